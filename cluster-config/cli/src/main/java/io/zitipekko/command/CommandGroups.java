@@ -18,7 +18,7 @@ final class CommandGroups {
             new Group("Check", "status explain ping history"),
             new Group("Manage", "login list revoke plan apply export"),
             new Group("Access for a time", "grant request requests approve deny"),
-            new Group("On this machine", "tunnel exec"));
+            new Group("On this machine", "tunnel exec connect"));
 
     private CommandGroups() {}
 

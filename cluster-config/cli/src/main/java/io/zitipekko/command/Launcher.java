@@ -1,5 +1,6 @@
 package io.zitipekko.command;
 
+import io.zitipekko.transport.system.OperatingSystem;
 import io.zitipekko.transport.text.ProgramName;
 import java.util.Optional;
 
@@ -25,8 +26,14 @@ public final class Launcher {
                 .or(() -> Optional.ofNullable(System.getProperty("ziti.clone")).map(clone -> clone + "/ziti-pekko"));
     }
 
-    /** Quotes a word of such a command for a shell. */
+    /** Returns what starts this program from any folder, without quotes. */
+    public static String anywhere() {
+        // Other programs than shells find no batch file by its bare name.
+        return typed().matches("[\\w-]+") && !OperatingSystem.isWindows() ? typed() : script().orElse(typed());
+    }
+
+    /** Quotes a word of such a command for this system's shell. */
     public static String quoted(String word) {
-        return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+        return Shell.usual().quoted(word);
     }
 }

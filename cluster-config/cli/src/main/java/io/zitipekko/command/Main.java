@@ -17,6 +17,7 @@ import io.zitipekko.command.edge.login.SessionOptions;
 import io.zitipekko.command.fleet.FabricCommand;
 import io.zitipekko.command.history.HistoryCommand;
 import io.zitipekko.command.job.CiCommand;
+import io.zitipekko.command.local.ConnectCommand;
 import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.command.logging.ProcessLog;
 import io.zitipekko.command.network.ExportCommand;
@@ -84,6 +85,7 @@ import picocli.CommandLine.Command;
     HostCommand.class,
     TunnelCommand.class,
     ExecCommand.class,
+    ConnectCommand.class,
     ExplainCommand.class,
     PingCommand.class,
     StatusCommand.class,

@@ -1,5 +1,6 @@
 package io.zitipekko.command;
 
+import io.zitipekko.transport.system.OperatingSystem;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -57,6 +58,10 @@ public final class Progress implements AutoCloseable {
     private static boolean isTerminal() {
         if (Invocation.console() == null || "dumb".equals(System.getenv("TERM"))) {
             return false;
+        }
+        if (OperatingSystem.isWindows()) {
+            // The old console would show the escape sequences.
+            return System.getenv("WT_SESSION") != null;
         }
         try {
             return isTerminal(1) && isTerminal(2);

@@ -3,6 +3,7 @@ package io.zitipekko.local;
 import io.zitipekko.config.MinimalConfigs;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.pki.FileOwner;
+import io.zitipekko.transport.identity.pem.OwnerAcl;
 import io.zitipekko.transport.text.Explanation;
 import java.io.Closeable;
 import java.io.IOException;
@@ -60,9 +61,12 @@ public final class PrivateHome {
         Files.createDirectories(folder);
         PosixFileAttributeView modes = Files.getFileAttributeView(folder, PosixFileAttributeView.class);
         try (Stream<Path> content = Files.list(folder)) {
-            if (modes != null
-                    && content.findAny().isEmpty()
-                    && modes.getOwner().getName().equals(System.getProperty("user.name"))) {
+            if (content.findAny().isPresent()) {
+                return;
+            }
+            if (modes == null) {
+                OwnerAcl.restrict(folder);
+            } else if (modes.getOwner().getName().equals(System.getProperty("user.name"))) {
                 modes.setPermissions(PosixFilePermissions.fromString("rwx------"));
             }
         }

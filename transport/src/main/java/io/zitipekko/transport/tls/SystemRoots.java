@@ -2,6 +2,7 @@ package io.zitipekko.transport.tls;
 
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.system.OperatingSystem;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.security.KeyStore;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -22,7 +24,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The certificate authorities that the operating system trusts. Administrators add their company's own authorities
- * there. OpenZiti reads the same files. If none of these files exists, the JDK's own list is used.
+ * there. OpenZiti reads the same files. If none of these files exists, the JDK's own list is used. Windows and
+ * macOS have {@link SystemStores}.
  */
 public final class SystemRoots {
     private static final Logger LOG = LoggerFactory.getLogger(SystemRoots.class);
@@ -37,7 +40,20 @@ public final class SystemRoots {
 
     /** Trusts servers with certificates of these authorities, and of those in the file that {@code SSL_CERT_FILE} names. */
     public static X509TrustManager trust() {
-        return trust(System.getenv("SSL_CERT_FILE"), FILES);
+        X509TrustManager ofFiles =
+                trust(System.getenv("SSL_CERT_FILE"), OperatingSystem.isWindows() ? List.of() : FILES);
+        return OperatingSystem.isLinux() ? ofFiles : with(ofFiles, SystemStores.authorities(OperatingSystem.CURRENT));
+    }
+
+    /** Also with the JDK's own, because Windows fetches a public CA only when one of its own programs needs it. */
+    static X509TrustManager with(X509TrustManager ofFiles, List<X509Certificate> ofStores) {
+        return under(Stream.of(
+                        Stream.of(ofFiles.getAcceptedIssuers()),
+                        Stream.of(manager(null).getAcceptedIssuers()),
+                        ofStores.stream())
+                .flatMap(Function.identity())
+                .distinct()
+                .toList());
     }
 
     /** The named file adds to the system's authorities. Otherwise a company's own authority would replace all public ones. */
@@ -87,7 +103,7 @@ public final class SystemRoots {
             if (cause instanceof CertPathBuilderException) {
                 return Explanation.of(failure)
                         + ": add the CA to the operating system's trust store, or set SSL_CERT_FILE to its PEM"
-                        + " file (on macOS only the latter works)";
+                        + " file";
             }
         }
         return Explanation.of(failure);

@@ -10,8 +10,10 @@ import io.zitipekko.transport.pki.KeyPairs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +48,31 @@ class SystemRootsTest {
         assertThat(SystemRoots.trust(named.toString(), List.of()).getAcceptedIssuers())
                 .contains(own)
                 .contains(SystemRoots.trust(null, List.of()).getAcceptedIssuers());
+    }
+
+    @Test
+    void theStoresOfWindowsAndMacosAddToTheJdksAuthorities() {
+        assertThat(SystemRoots.with(SystemRoots.trust(null, system), List.of(own))
+                        .getAcceptedIssuers())
+                .contains(common, own)
+                .contains(SystemRoots.trust(null, List.of()).getAcceptedIssuers());
+    }
+
+    @Test
+    void ofAKeychainOnlyWhatItTrustsForTlsCounts() {
+        assertThat(trustedFor("2.5.29.37.0")).matches(SystemStores::isTrustedForTls);
+        assertThat(trustedFor("[1.2.840.113635.100.1.8, 1.2.840.113635.100.1.3]"))
+                .matches(SystemStores::isTrustedForTls);
+        assertThat(SystemStores.isTrustedForTls(trustedFor("1.2.840.113635.100.1.30")))
+                .isFalse();
+        assertThat(SystemStores.isTrustedForTls(new KeyStore.TrustedCertificateEntry(own)))
+                .isFalse();
+    }
+
+    private record Attribute(String getName, String getValue) implements KeyStore.Entry.Attribute {}
+
+    private KeyStore.Entry trustedFor(String usage) {
+        return new KeyStore.TrustedCertificateEntry(own, Set.of(new Attribute("2.16.840.1.113894.746875.1.1", usage)));
     }
 
     @Test

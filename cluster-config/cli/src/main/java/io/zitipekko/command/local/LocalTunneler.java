@@ -20,7 +20,9 @@ public final class LocalTunneler {
         MACHINE,
         /** Those, and the steps from there to the service. */
         EXPLAIN,
-        PING
+        PING,
+        /** How a program gets to an address: by which proxy, or without one. */
+        CONNECT
     }
 
     private LocalTunneler() {}

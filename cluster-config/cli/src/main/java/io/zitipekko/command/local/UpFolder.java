@@ -1,6 +1,7 @@
 package io.zitipekko.command.local;
 
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.transport.system.OperatingSystem;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +29,7 @@ public record UpFolder(Path path) {
         if (!ofUnit.isBlank()) {
             return new UpFolder(Path.of(ofUnit.replaceFirst(":.*", "")));
         }
-        if (user.equals("root")) {
+        if (user.equals("root") && !OperatingSystem.isWindows()) {
             return OF_ROOT;
         }
         String home = environment.getOrDefault("HOME", "");

@@ -3,6 +3,7 @@ package io.zitipekko.command.local;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.node.agent.TunnelerSocket;
+import io.zitipekko.transport.system.OperatingSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,6 +58,7 @@ public final class UpIdentity {
 
     /** The line for a machine that has joined, and whose tunneler does not run. */
     public static String notRunning() {
-        return "the tunneler is not running: start it with '" + Launcher.typed() + " up', or with 'up --service'";
+        return "the tunneler is not running: start it with '" + Launcher.typed() + " up'"
+                + (OperatingSystem.isLinux() ? ", or with 'up --service'" : "");
     }
 }

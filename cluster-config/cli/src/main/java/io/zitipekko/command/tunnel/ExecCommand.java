@@ -9,6 +9,7 @@ import io.zitipekko.actors.tunneler.sandbox.Job;
 import io.zitipekko.actors.tunneler.sandbox.SignalRelay;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
+import io.zitipekko.command.Launcher;
 import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.application.ResumeOption;
 import io.zitipekko.command.credentials.CredentialOptions;
@@ -21,6 +22,7 @@ import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.ZitiOptions;
 import io.zitipekko.transport.identity.IdentityConfig;
+import io.zitipekko.transport.system.OperatingSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,6 +123,10 @@ public final class ExecCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        if (!OperatingSystem.isLinux()) {
+            throw new CommandFailure(
+                    "'exec' works only on Linux: run '" + Launcher.typed() + " up', and use its proxy");
+        }
         return run(new SignalRelay()).repeat();
     }
 

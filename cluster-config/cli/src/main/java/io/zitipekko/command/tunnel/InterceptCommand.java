@@ -1,7 +1,6 @@
 package io.zitipekko.command.tunnel;
 
 import io.zitipekko.actors.tunneler.Engine;
-import io.zitipekko.actors.tunneler.EngineSettings;
 import io.zitipekko.actors.tunneler.intercept.Interception;
 import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
 import io.zitipekko.actors.tunneler.tproxy.InterceptionUnavailableException;
@@ -13,6 +12,7 @@ import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -63,18 +63,17 @@ final class InterceptCommand implements Callable<Integer> {
             throw failure(e);
         }
         CompletableFuture<Interception> started = new CompletableFuture<>();
-        RunningTunnel tunnel =
-                options.start(settings.applyTo(EngineSettings.BARE, "this identity"), (system, engine) -> {
-                    try {
-                        started.complete(Interception.start(system, engine, settings));
-                    } catch (IOException e) {
-                        throw failure(e);
-                    }
-                    return started.join()::close;
-                });
+        RunningTunnel tunnel = options.start(options.engine(settings), (system, engine) -> {
+            try {
+                started.complete(Interception.start(system, engine, settings));
+            } catch (IOException e) {
+                throw failure(e);
+            }
+            return started.join()::close;
+        });
         Interception interception = started.join();
         tunnel.status().add(interception);
-        LocalRequests.serve(tunnel, options.home, true);
+        LocalRequests.serve(tunnel, options.home, Optional.empty());
         CompletableFuture<Void> failed = new CompletableFuture<>();
         var unusedEnd = interception.ended().thenRun(() -> failed.complete(null));
         var unusedStart = tunnel.served()

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.tunneler.config.Intercept;
 import io.zitipekko.actors.tunneler.dial.DialTable;
 import io.zitipekko.actors.tunneler.dial.DialedService;
+import io.zitipekko.actors.tunneler.dns.HostNames;
 import io.zitipekko.actors.tunneler.overlay.Client;
 import io.zitipekko.actors.tunneler.overlay.Protocol;
 import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
@@ -18,10 +19,12 @@ import io.zitipekko.command.edge.diagnosis.Steps;
 import io.zitipekko.command.edge.diagnosis.TrialDial;
 import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.OwnServices;
+import io.zitipekko.command.local.ProxyClient;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.node.agent.TunnelerSocket;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.json.JsonText;
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.IpLiteral;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.LimitQuestion;
@@ -31,25 +34,31 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * Answers the {@link LocalTunneler} requests of other commands. Any local user may send them, so they tell nothing about
- * the connections of others, and make only such dials as a program could make. One request is served at a time.
+ * the connections of others, and make only such dials as a program could make. One slow request is served at a time.
  */
 final class LocalRequests {
     private final RunningTunnel tunnel;
     private final Optional<Path> home;
+    private final Optional<ProxyClient> proxy;
 
-    private LocalRequests(RunningTunnel tunnel, Optional<Path> home) {
+    private LocalRequests(RunningTunnel tunnel, Optional<Path> home, Optional<ProxyClient> proxy) {
+        this.proxy = proxy;
         this.tunnel = tunnel;
         this.home = home;
     }
 
-    /** @param home the state directory, if this is {@code up} */
-    static void serve(RunningTunnel tunnel, Optional<Path> home, boolean forEveryone) {
+    /**
+     * @param home the state directory, if this is {@code up}
+     * @param proxy empty if the tunneler intercepts, and so serves every user
+     */
+    static void serve(RunningTunnel tunnel, Optional<Path> home, Optional<ProxyClient> proxy) {
         home.ifPresent(folder -> LoginReminder.start(tunnel, folder));
-        TunnelerSocket.open(forEveryone, new LocalRequests(tunnel, home)::answer)
+        TunnelerSocket.open(proxy.isEmpty(), new LocalRequests(tunnel, home, proxy)::answer)
                 .ifPresent(
                         socket -> tunnel.system().getWhenTerminated().whenComplete((done, failure) -> socket.close()));
     }
@@ -64,32 +73,58 @@ final class LocalRequests {
                     .orElseThrow(() -> new CommandFailure("the tunneler is of an older release: restart it"));
             response.set(
                     "data",
-                    kind == LocalTunneler.Request.ABOUT
-                            ? about()
-                            : answer(
-                                    kind,
-                                    request.path("service").asText(),
-                                    request.path("address").asText()));
+                    answer(
+                            kind,
+                            request.path("service").asText(),
+                            request.path("address").asText()));
         } catch (RuntimeException e) {
             response.put("error", Explanation.of(e));
         }
         return response.toString();
     }
 
-    private synchronized JsonNode answer(LocalTunneler.Request kind, String service, String address) {
+    private JsonNode answer(LocalTunneler.Request kind, String service, String address) {
         return switch (kind) {
             case ABOUT -> about();
-            case STATUS -> tunnel.status().json().without("refusals");
+            case CONNECT -> connect(address);
+            case STATUS -> inTurn(() -> tunnel.status().json().without("refusals"));
             case SERVICES ->
-                OwnServices.of(identities().stream().map(this::connected).toList());
+                inTurn(() -> OwnServices.of(
+                        identities().stream().map(this::connected).toList()));
             case MACHINE ->
-                table().named(service)
+                inTurn(() -> table().named(service)
                         .map(known -> machine(known, address(known, address)))
                         .orElseGet(() -> Steps.none("", service))
-                        .json();
-            case EXPLAIN -> explain(service, address).json();
-            case PING -> ping(service, address);
+                        .json());
+            case EXPLAIN -> inTurn(() -> explain(service, address).json());
+            case PING -> inTurn(() -> ping(service, address));
         };
+    }
+
+    private synchronized JsonNode inTurn(Supplier<JsonNode> slow) {
+        return slow.get();
+    }
+
+    /** Refuses an address of no service, to which a program would connect outside the network. */
+    private JsonNode connect(String address) {
+        HostPort given = HostPort.parse(address);
+        String target = "tcp:" + new HostPort(HostNames.normalized(given.host()).orElse(given.host()), given.port());
+        DialTable table = table();
+        if (table.services().stream()
+                .flatMap(service -> service.intercept().stream())
+                .noneMatch(intercept -> table.find(client(target, intercept)).isPresent())) {
+            // An identity that is cut off may be the one that has the service.
+            throw new CommandFailure(identities().stream()
+                    .flatMap(identity -> identity.catalog().problem().stream())
+                    .findFirst()
+                    .map(problem -> "the tunneler is not connected: " + problem)
+                    .orElse("no service that you may use is at " + address + ": '" + Launcher.typed()
+                            + " list services' shows yours, and 'request SERVICE' asks for access"));
+        }
+        ObjectNode way = JsonNodeFactory.instance.objectNode();
+        proxy.ifPresent(own -> way.put("port", own.port())
+                .put("passwordFile", own.passwordFile().map(Path::toString).orElse(null)));
+        return way;
     }
 
     private DialTable table() {

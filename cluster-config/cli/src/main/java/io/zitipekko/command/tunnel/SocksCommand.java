@@ -31,7 +31,8 @@ final class SocksCommand implements Callable<Integer> {
         }
         RunningTunnel tunnel = options.start(EngineSettings.BARE.withIntercepts());
         Foreground.await(tunnel.served());
-        String guide = socks.open(tunnel, new InterceptOptions().stateDirectory(System.getenv()));
+        String guide = socks.open(tunnel, new InterceptOptions().stateDirectory(System.getenv()), false)
+                .guide();
         ServiceSummary.print(tunnel.engine());
         Invocation.out().println(guide);
         return tunnel.untilStopped();

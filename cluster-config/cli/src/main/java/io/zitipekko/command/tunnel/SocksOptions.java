@@ -5,12 +5,11 @@ import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.Passwords;
+import io.zitipekko.command.Shell;
+import io.zitipekko.command.local.ProxyClient;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.pki.PkiFolder;
-import io.zitipekko.transport.text.Explanation;
-import io.zitipekko.transport.text.SavedText;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import io.zitipekko.transport.address.HostPort;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -21,8 +20,9 @@ import picocli.CommandLine.Option;
 /** The options of commands that offer the SOCKS5 and HTTP proxy. */
 final class SocksOptions {
     private static final int USUAL_PORT = 1080;
-    /** What SOCKS5 can carry. */
-    private static final int MAX_PASSWORD = 255;
+
+    /** @param guide what to type to use it */
+    record Opened(ProxyClient client, String guide) {}
 
     @Option(
             names = "--port",
@@ -40,18 +40,20 @@ final class SocksOptions {
     Path passwordFile;
 
     /**
-     * Opens the proxy, or stops the tunnel if that fails. Returns what to type to use it.
+     * Opens the proxy, or stops the tunnel if that fails.
      *
      * @param state holds the password if the system needs one and the user has named no file
+     * @param ofUp whether {@code connect} can ask the tunneler for the proxy
      */
-    String open(RunningTunnel tunnel, Path state) {
+    Opened open(RunningTunnel tunnel, Path state, boolean ofUp) {
         try {
             Optional<Path> file = Optional.ofNullable(passwordFile)
                     .or(() -> LocalProxy.knowsUsers() ? Optional.empty() : Optional.of(state.resolve("proxy-password")))
                     .map(Path::toAbsolutePath);
             LocalProxy.Listening proxy = listen(tunnel, file.map(SocksOptions::password));
             tunnel.status().add("proxy", () -> proxy);
-            return guide(proxy, file);
+            ProxyClient client = new ProxyClient(HostPort.parse(proxy.address()).port(), file);
+            return new Opened(client, new ProxyGuide(Shell.usual(), Launcher.anywhere(), ofUp).text(proxy, client));
         } catch (RuntimeException e) {
             Foreground.hasStopped(tunnel.stop());
             throw e;
@@ -83,35 +85,6 @@ final class SocksOptions {
             PkiFolder.requireWritable(file);
             PkiFolder.write(file, Passwords.random() + "\n", "rw-------");
         }
-        try {
-            String password = SavedText.read(file, 4_096).strip();
-            if (password.lines().count() != 1 || password.getBytes(StandardCharsets.UTF_8).length > MAX_PASSWORD) {
-                throw new CommandFailure(file + " must hold one line of at most " + MAX_PASSWORD
-                        + " bytes: correct it, or delete it to get a random password");
-            }
-            return password;
-        } catch (IOException e) {
-            throw new CommandFailure("cannot read the proxy's password: " + Explanation.of(e), e);
-        }
-    }
-
-    /** It holds no password, because a service's output goes to its log. */
-    private static String guide(LocalProxy.Listening proxy, Optional<Path> file) {
-        String at = proxy.address();
-        String login = file.map(path -> "me:$(cat " + Launcher.quoted(path.toString()) + ")")
-                .orElse("");
-        return String.join(
-                System.lineSeparator(),
-                "The SOCKS5 and HTTP proxy at " + at + " leads to your services. "
-                        + file.map(path -> "It takes any user name, and the password in " + path + ".")
-                                .orElse("Only your own programs can use it."),
-                file.isEmpty()
-                        ? "  curl     curl -x socks5h://" + at + " http://NAME/"
-                        : "  curl     curl -x \"socks5h://" + login + "@" + at + "\" http://NAME/",
-                file.isEmpty()
-                        ? "  ssh      ssh -o ProxyCommand='nc -x " + at + " %h %p' NAME"
-                        : "  ssh      NCAT_PROXY_AUTH=\"" + login + "\" ssh -o ProxyCommand='ncat --proxy " + at
-                                + " %h %p' NAME",
-                "  browser  set the automatic proxy configuration URL to " + proxy.pacUrl());
+        return ProxyClient.password(file);
     }
 }

@@ -2,6 +2,9 @@ package io.zitipekko.command.tunnel;
 
 import io.zitipekko.actors.tunneler.EngineSettings;
 import io.zitipekko.actors.tunneler.allow.AllowList;
+import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
+import io.zitipekko.actors.tunneler.port.PortSettings;
+import io.zitipekko.actors.tunneler.port.ServicePort;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.application.ResumeOption;
 import io.zitipekko.command.credentials.CredentialOptions;
@@ -27,6 +30,7 @@ import picocli.CommandLine.Spec;
 /** The options of every command that runs a tunneler. Its hidden options are OpenZiti's flags that have no effect here. */
 final class TunnelOptions {
     private static final Logger LOG = LoggerFactory.getLogger(TunnelOptions.class);
+    static final String LOOPBACK = "127.0.0.1";
 
     @Option(
             names = {"-i", "--identity"},
@@ -85,6 +89,16 @@ final class TunnelOptions {
 
     /** Those of {@code up}, for the kinds that have no option here. */
     AllowList stored = AllowList.OPEN;
+
+    /** Those of {@code up --forward}. */
+    List<ServicePort> forwarded = List.of();
+
+    /** The engine of a tunneler that does everything. */
+    EngineSettings engine(InterceptionSettings settings) {
+        String dialer = "this identity";
+        return settings.applyTo(EngineSettings.BARE, dialer)
+                .withPorts(new PortSettings(forwarded, LOOPBACK, settings.udpIdle(), dialer));
+    }
 
     /** Starts the engine, and returns when the identities of {@code -i} are logged in. */
     RunningTunnel start(EngineSettings settings) {

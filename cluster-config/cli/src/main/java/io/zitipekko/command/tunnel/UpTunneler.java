@@ -1,21 +1,27 @@
 package io.zitipekko.command.tunnel;
 
 import io.zitipekko.actors.tunneler.Engine;
-import io.zitipekko.actors.tunneler.EngineSettings;
 import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
+import io.zitipekko.actors.tunneler.port.ServicePort;
 import io.zitipekko.actors.tunneler.tproxy.InterceptionUnavailableException;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Launcher;
+import io.zitipekko.command.application.ProxyCommand;
 import io.zitipekko.command.application.ResumeOption;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.run.Foreground;
+import io.zitipekko.transport.address.TransportAddress;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** The tunneler of {@code up}, with its options. It intercepts if it can, and otherwise offers the proxy. */
 public final class UpTunneler {
@@ -30,6 +36,35 @@ public final class UpTunneler {
 
     @Mixin
     ResumeOption resume = new ResumeOption();
+
+    @Option(
+            names = "--forward",
+            paramLabel = "SERVICE:PORT[:udp]",
+            description =
+                    "Also offer the service at this port of 127.0.0.1, for programs that know no proxy. Every user"
+                            + " of this machine can use the port. May be repeated.")
+    List<String> forwarded = List.of();
+
+    public boolean forwards() {
+        return !forwarded.isEmpty();
+    }
+
+    /** Refuses a wrong option before a token is spent. */
+    public void requireValid() {
+        Set<TransportAddress> taken = new HashSet<>();
+        for (ServicePort port : ports()) {
+            if (port.bind().port() == 0 || !taken.add(port.bind())) {
+                throw new CommandFailure("--forward " + port.service() + ":"
+                        + port.bind().port() + " (expected: a port from 1 to 65535 that no other --forward has)");
+            }
+        }
+    }
+
+    private List<ServicePort> ports() {
+        return forwarded.stream()
+                .map(text -> ProxyCommand.port(text, TunnelOptions.LOOPBACK))
+                .toList();
+    }
 
     public CredentialOptions credentials() {
         return credentials;
@@ -51,21 +86,22 @@ public final class UpTunneler {
         options.resume = resume;
         options.home = Optional.of(state);
         options.stored = limits;
+        options.forwarded = ports();
         try {
             return InterceptCommand.run(options, settings, UpTunneler::announce);
         } catch (CommandFailure e) {
             if (!(e.getCause() instanceof InterceptionUnavailableException unavailable)) {
                 throw e;
             }
-            RunningTunnel tunnel = options.start(settings.applyTo(EngineSettings.BARE, "this identity"));
+            RunningTunnel tunnel = options.start(options.engine(settings));
             Foreground.await(tunnel.served());
-            String guide = socks.open(tunnel, state);
-            LocalRequests.serve(tunnel, options.home, false);
+            SocksOptions.Opened proxy = socks.open(tunnel, state, true);
+            LocalRequests.serve(tunnel, options.home, Optional.of(proxy.client()));
             ServiceSummary.print(tunnel.engine());
             Invocation.out()
                     .println("Hosting works, but programs reach services only through a proxy, because "
                             + reason(unavailable, identities, limits));
-            Invocation.out().println(guide);
+            Invocation.out().println(proxy.guide());
             return tunnel.untilStopped();
         }
     }

@@ -14,6 +14,7 @@ import io.zitipekko.command.tunnel.StoredLimits;
 import io.zitipekko.command.tunnel.UpTunneler;
 import io.zitipekko.sdk.enroll.NetworkUrl;
 import io.zitipekko.transport.pkcs11.Pkcs11Url;
+import io.zitipekko.transport.tls.engine.NativeTls;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,6 +41,10 @@ import picocli.CommandLine.Spec;
                         + " runs the tunneler or the router. Later runs need neither. While the tunneler runs, it renews your login.")
 public final class UpCommand implements Callable<Integer> {
     private static final String LOGIN_OPTIONS = "browser|device|signer";
+    private static final String CANNOT_VERIFY =
+            "warning: this machine cannot verify connections, because the native TLS"
+                    + " library does not load. Services that require verification refuse it. If it enrolls in this state, it lifts"
+                    + " 'verified: auto' for the services that it may use, until it enrolls again with the library.";
 
     /** Takes any number, so that picocli never prints a part of a token as an unexpected argument. */
     @Parameters(
@@ -100,6 +105,7 @@ public final class UpCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         AllowList given = limits.given().over(Boolean.TRUE.equals(strict) ? AllowList.STRICT : AllowList.OPEN);
+        tunneler.requireValid();
         Optional<String> script = service ? Optional.of(requireService()) : Optional.empty();
         UpHome home = new UpHome(folder != null ? folder : (service ? UpFolder.OF_ROOT : UpFolder.usual()).path());
         Optional<NetworkUrl> url =
@@ -142,6 +148,9 @@ public final class UpCommand implements Callable<Integer> {
             if (folder != null && !join.isGiven()) {
                 KnownHomes.add(home.folder());
             }
+            if (!NativeTls.isAvailable()) {
+                Invocation.err().println(CANNOT_VERIFY);
+            }
             way.join();
             // Joining as a person's device narrows them.
             AllowList allowed = stored.read();
@@ -159,10 +168,11 @@ public final class UpCommand implements Callable<Integer> {
         return options;
     }
 
-    /** A token, a job or other limits need a restart. */
+    /** A token, a job, local ports or other limits need a restart. */
     private boolean mayOnlyLogIn(Optional<NetworkUrl> url, AllowList given) {
         return (url.isPresent() || words.isEmpty())
                 && !join.isGiven()
+                && !tunneler.forwards()
                 && strict == null
                 && given.options().isEmpty();
     }

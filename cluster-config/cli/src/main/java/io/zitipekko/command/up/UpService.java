@@ -6,6 +6,7 @@ import io.zitipekko.command.Launcher;
 import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.credentials.SystemBrowser;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.transport.system.OperatingSystem;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,6 +46,9 @@ record UpService(String script, boolean router) {
 
     /** Refuses before anything is read or changed. Returns the script. */
     static String requirePossible() {
+        if (!OperatingSystem.isLinux()) {
+            throw new CommandFailure("--service works only on Linux: leave it out, and keep the command running");
+        }
         if (!Files.isDirectory(Path.of("/run/systemd/system"))) {
             throw new CommandFailure("--service needs systemd, which does not run here: leave it out, and let your"
                     + " service manager run '" + Launcher.typed() + " up'");

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** A command's connection to a {@link ProcessSocket}, for one request. Blocks, but not beyond its timeout. */
 final class AgentConnection implements AutoCloseable {
     /** The routes of a busy router are long. */
-    private static final int MAX_ANSWER = 64 << 20;
+    static final int MAX_ANSWER = 64 << 20;
 
     private final SocketChannel connection;
     private final Selector selector;

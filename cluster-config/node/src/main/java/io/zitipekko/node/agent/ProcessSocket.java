@@ -90,10 +90,14 @@ public final class ProcessSocket implements AutoCloseable {
     }
 
     private ProcessSocket(
-            Path file, Set<PosixFilePermission> mode, Requests requests, Duration longest, Runnable closed)
-            throws IOException {
+            ServerSocketChannel socket,
+            Path file,
+            Set<PosixFilePermission> mode,
+            Requests requests,
+            Duration longest,
+            Runnable closed) {
         this.mode = mode;
-        this.socket = bind(file, mode);
+        this.socket = socket;
         this.file = file;
         this.requests = requests;
         this.tooLate = CompletableFuture.delayedExecutor(longest.toMillis(), TimeUnit.MILLISECONDS);
@@ -104,7 +108,18 @@ public final class ProcessSocket implements AutoCloseable {
     static ProcessSocket listen(
             Path file, Set<PosixFilePermission> mode, Requests requests, Duration longest, Runnable closed)
             throws IOException {
-        ProcessSocket opened = new ProcessSocket(file, mode, requests, longest, closed);
+        return serve(bind(file, mode), file, mode, requests, longest, closed);
+    }
+
+    /** @param file by which clients find the socket; it ends with it */
+    static ProcessSocket serve(
+            ServerSocketChannel socket,
+            Path file,
+            Set<PosixFilePermission> mode,
+            Requests requests,
+            Duration longest,
+            Runnable closed) {
+        ProcessSocket opened = new ProcessSocket(socket, file, mode, requests, longest, closed);
         // A process that is told to end does not wait for close().
         file.toFile().deleteOnExit();
         thread(opened::accept, "ziti-agent").start();
@@ -146,8 +161,7 @@ public final class ProcessSocket implements AutoCloseable {
                     () -> TAKEN.set(false)));
         } catch (IOException | UnsupportedOperationException e) {
             TAKEN.set(false);
-            LOG.warn(
-                    "'agent' commands and 'tunnel status' will not find this process: {}: {}", file, Explanation.of(e));
+            LOG.warn("'agent' commands will not find this process: {}: {}", file, Explanation.of(e));
             return Optional.empty();
         }
     }
@@ -178,8 +192,9 @@ public final class ProcessSocket implements AutoCloseable {
     private static ServerSocketChannel bind(Path file, Set<PosixFilePermission> mode) throws IOException {
         Path own = Files.createTempDirectory(file.resolveSibling(""), "ziti-");
         Path made = own.resolve("s");
-        ServerSocketChannel socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+        ServerSocketChannel socket = null;
         try {
+            socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
             socket.bind(UnixDomainSocketAddress.of(made));
             // Windows has no modes, and a temp folder for each user.
             if (File.separatorChar == '/') {
@@ -188,7 +203,9 @@ public final class ProcessSocket implements AutoCloseable {
             Files.move(made, file, StandardCopyOption.ATOMIC_MOVE);
             return socket;
         } catch (IOException | RuntimeException e) {
-            socket.close();
+            if (socket != null) {
+                socket.close();
+            }
             throw e;
         } finally {
             Files.deleteIfExists(made);

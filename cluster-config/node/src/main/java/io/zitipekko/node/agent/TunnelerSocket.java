@@ -1,6 +1,7 @@
 package io.zitipekko.node.agent;
 
 import io.zitipekko.node.NodeException;
+import io.zitipekko.transport.system.OperatingSystem;
 import io.zitipekko.transport.text.Explanation;
 import java.io.File;
 import java.io.IOException;
@@ -26,6 +27,9 @@ import org.slf4j.LoggerFactory;
  * <p>Every user may ask a tunneler that intercepts, because every user may use its services. Its socket is in a directory
  * that only root or the service can write, so nobody can pose as it. A tunneler that only has a proxy serves one user, and
  * so does its socket. The name has the network namespace, because interception ends there and {@code /run} does not.
+ *
+ * <p>Other systems than Linux get a {@link LoopbackSocket}, because older Windows has no Unix sockets, and macOS allows them
+ * only short paths. Its file is in the user's home, because both delete old temporary files.
  */
 public final class TunnelerSocket {
     private static final Logger LOG = LoggerFactory.getLogger(TunnelerSocket.class);
@@ -43,6 +47,10 @@ public final class TunnelerSocket {
         try {
             Optional<Path> shared = forEveryone ? sharedFolder() : Optional.empty();
             note();
+            if (!OperatingSystem.isLinux()) {
+                return Optional.of(LoopbackSocket.listen(
+                        createOwnFolder().resolve(name()), request -> answer(request, responses), LONGEST_REQUEST));
+            }
             Path folder = shared.isPresent() ? shared.get() : createOwnFolder();
             return Optional.of(ProcessSocket.listen(
                     folder.resolve(name()),
@@ -51,7 +59,7 @@ public final class TunnelerSocket {
                     LONGEST_REQUEST,
                     () -> {}));
         } catch (IOException | UnsupportedOperationException e) {
-            LOG.warn("'status' and 'explain' will not find this tunneler: {}", Explanation.of(e));
+            LOG.warn("'status', 'explain' and 'connect' will not find this tunneler: {}", Explanation.of(e));
             return Optional.empty();
         }
     }
@@ -94,15 +102,23 @@ public final class TunnelerSocket {
     }
 
     private static Path ownFolder() {
+        if (!OperatingSystem.isLinux()) {
+            String below = OperatingSystem.isWindows() ? "AppData/Local" : ".local/state";
+            return Path.of(System.getProperty("user.home"), below, "ziti-pekko-status");
+        }
         return ProcessSocket.folder()
                 .resolve("ziti-pekko-" + System.getProperty("user.name", "").replaceAll("\\W", "_"));
     }
 
     private static boolean isOwn(Path folder) throws IOException {
-        return Files.exists(folder) && AgentFolder.belongsTo(folder, AgentFolder.user());
+        return Files.exists(folder)
+                && (!OperatingSystem.isLinux() || AgentFolder.belongsTo(folder, AgentFolder.user()));
     }
 
     private static String name() throws IOException {
+        if (!OperatingSystem.isLinux()) {
+            return "port";
+        }
         Path namespace = Path.of("/proc/self/ns/net");
         String number = Files.isSymbolicLink(namespace)
                 ? Files.readSymbolicLink(namespace).toString().replaceAll("\\D", "")
@@ -138,12 +154,17 @@ public final class TunnelerSocket {
                 .array();
         try {
             List<Path> folders = new ArrayList<>(isOwn(ownFolder()) ? List.of(ownFolder()) : List.of());
-            folders.addAll(List.of(ProcessSocket.SERVICE_FOLDER, ROOT_FOLDER));
+            if (OperatingSystem.isLinux()) {
+                folders.addAll(List.of(ProcessSocket.SERVICE_FOLDER, ROOT_FOLDER));
+            }
             for (Path folder : folders) {
                 Path socket = folder.resolve(name());
                 try {
                     if (Files.exists(socket)) {
-                        return Optional.of(AgentConnection.text(socket, LONGEST_REQUEST, framed));
+                        return Optional.of(
+                                OperatingSystem.isLinux()
+                                        ? AgentConnection.text(socket, LONGEST_REQUEST, framed)
+                                        : LoopbackSocket.text(socket, LONGEST_REQUEST, framed));
                     }
                 } catch (ConnectException leftByAKilledProcess) {
                     LOG.debug("nothing listens at {}", socket);

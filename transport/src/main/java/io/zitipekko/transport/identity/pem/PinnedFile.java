@@ -1,5 +1,6 @@
 package io.zitipekko.transport.identity.pem;
 
+import io.zitipekko.transport.system.OperatingSystem;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -34,7 +35,7 @@ public final class PinnedFile {
 
     /** @throws IOException if a process of this machine has pinned the file */
     public static void requireFree(Path file) throws IOException {
-        if (!Files.isReadable(LOCKS) || !Files.exists(file)) {
+        if (!OperatingSystem.isLinux() || !Files.isReadable(LOCKS) || !Files.exists(file)) {
             return;
         }
         // Without the device, whose number differs from that of stat on btrfs and overlayfs.

@@ -17,8 +17,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.AclEntry;
-import java.nio.file.attribute.AclEntryPermission;
-import java.nio.file.attribute.AclEntryType;
 import java.nio.file.attribute.AclFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
@@ -26,7 +24,6 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces a file of keys or certificates as a whole: a reader finds the old text or the new text and never a part,
@@ -47,8 +44,7 @@ public final class WholeFile {
     }
 
     /**
-     * Writes {@code text}. An existing file keeps its permissions. A new file is readable by its owner only. On Windows
-     * a new file has the permissions of its folder.
+     * Writes {@code text}. An existing file keeps its permissions. A new file is readable by its owner only.
      */
     public static void replace(Path file, String text) throws IOException {
         replace(file, text, file);
@@ -64,7 +60,7 @@ public final class WholeFile {
         return POSIX && Files.exists(file) ? Files.getPosixFilePermissions(file) : OWNER_ONLY;
     }
 
-    /** Writes {@code text} with these permissions, if the file system supports them. */
+    /** Writes {@code text} with these permissions. On Windows they only decide whether a new file is closed to other users. */
     public static void replace(Path file, String text, Set<PosixFilePermission> permissions) throws IOException {
         replace(file, out -> out.write(text), permissions, file);
     }
@@ -97,7 +93,11 @@ public final class WholeFile {
         try {
             try (FileChannel channel = FileChannel.open(part, StandardOpenOption.WRITE)) {
                 // After the opening, because the old file may be read-only. Still no key is in the new one.
-                keepAcl(model, part);
+                if (Files.exists(model)) {
+                    keepAcl(model, part);
+                } else if (!permissions.contains(PosixFilePermission.OTHERS_READ)) {
+                    OwnerAcl.restrict(part);
+                }
                 Writer out = new BufferedWriter(
                         new OutputStreamWriter(Channels.newOutputStream(channel), StandardCharsets.UTF_8));
                 content.writeTo(out);
@@ -117,14 +117,9 @@ public final class WholeFile {
 
     /** Deletes a new file if it has not taken the place of the old one. */
     public static void discard(Path fresh) throws IOException {
-        AclFileAttributeView view = Files.exists(fresh) ? acl(fresh) : null;
-        if (view != null) {
+        if (Files.exists(fresh)) {
             // The permissions of the old file may not let this user delete it. But an owner may always change them.
-            view.setAcl(List.of(AclEntry.newBuilder()
-                    .setType(AclEntryType.ALLOW)
-                    .setPrincipal(view.getOwner())
-                    .setPermissions(AclEntryPermission.values())
-                    .build()));
+            OwnerAcl.restrict(fresh);
         }
         Files.deleteIfExists(fresh);
     }
@@ -166,8 +161,8 @@ public final class WholeFile {
 
     /** Windows gives a new file the permissions of its folder. The old file may be open to fewer users. */
     public static void keepAcl(Path old, Path fresh) throws IOException {
-        AclFileAttributeView before = Files.exists(old) ? acl(old) : null;
-        AclFileAttributeView now = before == null ? null : acl(fresh);
+        AclFileAttributeView before = Files.exists(old) ? OwnerAcl.of(old) : null;
+        AclFileAttributeView now = before == null ? null : OwnerAcl.of(fresh);
         if (before != null && now != null) {
             keepAcl(before, now);
         }
@@ -179,14 +174,6 @@ public final class WholeFile {
         if (!before.isEmpty() && !before.equals(fresh.getAcl())) {
             fresh.setAcl(before);
         }
-    }
-
-    /** Null where files have no such list: on other systems than Windows, and on some of its drives. */
-    private static @Nullable AclFileAttributeView acl(Path file) throws IOException {
-        AclFileAttributeView view = Files.getFileAttributeView(file, AclFileAttributeView.class);
-        return view != null && Files.getFileStore(file).supportsFileAttributeView(AclFileAttributeView.class)
-                ? view
-                : null;
     }
 
     /** Root may replace the file of another user, who must still be able to read it. */

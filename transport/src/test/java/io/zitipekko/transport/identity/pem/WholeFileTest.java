@@ -12,6 +12,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.AclEntry;
+import java.nio.file.attribute.AclEntryFlag;
 import java.nio.file.attribute.AclEntryPermission;
 import java.nio.file.attribute.AclEntryType;
 import java.nio.file.attribute.AclFileAttributeView;
@@ -19,6 +20,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,6 +105,18 @@ class WholeFileTest {
         WholeFile.keepAcl(new Acl(List.of()), fresh);
 
         assertThat(fresh.getAcl()).containsExactly(allowing("owner"));
+    }
+
+    @Test
+    void aSecretOnWindowsIsOpenOnlyToItsOwnerAndTheUser() throws IOException {
+        Acl folder = new Acl(List.of(allowing("everybody")));
+
+        OwnerAcl.restrict(folder, Optional.of(new User("alice")), true);
+
+        assertThat(folder.getAcl())
+                .extracting(entry -> entry.principal().getName())
+                .containsExactly("owner", "alice");
+        assertThat(folder.getAcl()).allMatch(entry -> entry.flags().contains(AclEntryFlag.FILE_INHERIT));
     }
 
     private static AclEntry allowing(String user) {

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.tunneler.socks;
 
+import io.zitipekko.transport.system.OperatingSystem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -27,7 +28,7 @@ record SocketOwners(Path process) {
     private static final int ATTEMPTS = 3;
 
     boolean isAvailable() {
-        return Files.isReadable(process.resolve("net/tcp"));
+        return OperatingSystem.isLinux() && Files.isReadable(process.resolve("net/tcp"));
     }
 
     /** False if the client's socket is not found. */

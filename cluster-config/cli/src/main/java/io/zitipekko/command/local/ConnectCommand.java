@@ -1,0 +1,95 @@
+package io.zitipekko.command.local;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
+import io.zitipekko.transport.address.HostPort;
+import io.zitipekko.transport.text.Explanation;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code connect HOST PORT}: netcat for services. It uses the running tunneler, so it needs neither a key nor a login. */
+@Command(
+        name = "connect",
+        description = "Connect standard input and output to a service, as ssh's ProxyCommand. Needs a running 'up'.",
+        footer = {
+            "",
+            "Example: ssh -o ProxyCommand='ziti-pekko connect %%h %%p' box.ziti",
+            "Exits with 1 if the connection fails or breaks."
+        })
+public final class ConnectCommand implements Callable<Integer> {
+    private static final int CONNECT_MILLIS = 30_000;
+
+    @Parameters(index = "0", paramLabel = "HOST", description = "The service's name or IP address, such as box.ziti.")
+    String host = "";
+
+    @Parameters(index = "1", paramLabel = "PORT", description = "Its TCP port.")
+    int port;
+
+    @Option(
+            names = "--proxy-port",
+            paramLabel = "PORT",
+            description = "Use the proxy at this port of 127.0.0.1, such as that of 'tunnel socks', instead of 'up'.")
+    @Nullable
+    Integer proxyPort;
+
+    @Option(names = "--password-file", paramLabel = "FILE", description = "With --proxy-port: the proxy's password.")
+    @Nullable
+    Path passwordFile;
+
+    @Override
+    public Integer call() {
+        String name = HostPort.unbracketed(host);
+        if (!name.matches("[\\p{L}\\p{N}_.:-]{1,254}")) {
+            throw new CommandFailure("'" + host + "' is no host (expected: a name or an IP address)");
+        }
+        HostPort target = new HostPort(name, checked(port));
+        Optional<ProxyClient> proxy = proxy(target);
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.setTcpNoDelay(true);
+            if (proxy.isPresent()) {
+                proxy.get().connect(socket, target);
+            } else {
+                socket.connect(new InetSocketAddress(target.host(), target.port()), CONNECT_MILLIS);
+            }
+            StreamCopy.run(socket, Invocation.in(), Invocation.out(), Invocation.console() != null);
+            return 0;
+        } catch (IOException e) {
+            throw new CommandFailure("the connection to " + target + " failed: " + Explanation.of(e), e);
+        }
+    }
+
+    /** Empty if the tunneler intercepts the address. */
+    private Optional<ProxyClient> proxy(HostPort target) {
+        if (proxyPort != null) {
+            return Optional.of(new ProxyClient(checked(proxyPort), Optional.ofNullable(passwordFile)));
+        }
+        if (passwordFile != null) {
+            throw new CommandFailure("--password-file needs --proxy-port: 'up' tells its own file");
+        }
+        JsonNode way = LocalTunneler.ask(LocalTunneler.Request.CONNECT, "", target.toString())
+                .orElseThrow(() -> new CommandFailure(UpIdentity.notRunning()));
+        return way.has("port")
+                ? Optional.of(new ProxyClient(
+                        way.path("port").asInt(),
+                        Optional.ofNullable(way.path("passwordFile").textValue())
+                                .map(Path::of)))
+                : Optional.empty();
+    }
+
+    private static int checked(int port) {
+        if (port < 1 || port > 65_535) {
+            throw new CommandFailure("port " + port + " (expected: 1 to 65535)");
+        }
+        return port;
+    }
+}
