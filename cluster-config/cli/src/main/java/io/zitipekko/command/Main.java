@@ -35,6 +35,7 @@ import io.zitipekko.command.run.ServiceManager;
 import io.zitipekko.command.server.InviteCommand;
 import io.zitipekko.command.server.ServerCommand;
 import io.zitipekko.command.sso.SsoCommand;
+import io.zitipekko.command.systemd.Handover;
 import io.zitipekko.command.tunnel.ExecCommand;
 import io.zitipekko.command.tunnel.TunnelCommand;
 import io.zitipekko.command.up.DownCommand;
@@ -49,6 +50,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.Security;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -191,7 +193,7 @@ public final class Main {
     }
 
     /** Only the commands that these arguments need. */
-    static CommandLine commandLineFor(String... args) {
+    public static CommandLine commandLineFor(String... args) {
         return configured(CommandTree.of(Main.class, List.of(args)));
     }
 
@@ -243,6 +245,10 @@ public final class Main {
             Integer helped = CommandLine.executeHelpRequest(parsed);
             if (helped != null) {
                 return helped;
+            }
+            OptionalInt handedOver = Handover.runIfNeeded(parsed);
+            if (handedOver.isPresent()) {
+                return handedOver.getAsInt();
             }
             prepareProcess(parsed.asCommandLineList());
             return SessionOptions.during(parsed, () -> new CommandLine.RunLast().execute(parsed));

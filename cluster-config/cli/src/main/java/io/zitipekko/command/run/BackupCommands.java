@@ -4,6 +4,8 @@ import io.zitipekko.command.Invocation;
 import io.zitipekko.command.KnownHomes;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.Progress;
+import io.zitipekko.command.systemd.HandedOver;
+import io.zitipekko.command.systemd.ServerUnit;
 import io.zitipekko.config.ConfigException;
 import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.local.ServerHome;
@@ -41,12 +43,14 @@ final class BackupCommands {
                 paramLabel = "BACKUP.zip",
                 description = "New archive. Without --encrypt-to, a name without .zip gives a folder with only the data"
                         + " directory.")
+        @HandedOver(created = true)
         Path target = Path.of("");
 
         @Option(
                 names = "--encrypt-to",
                 paramLabel = "KEY|FILE",
                 description = "Encrypt the archive to this age public key, or those in a file. May be repeated.")
+        @HandedOver
         List<String> recipients = List.of();
 
         @Option(names = "--without-root-key", description = "Leave out the root CA's key, which no node needs.")
@@ -125,6 +129,7 @@ final class BackupCommands {
             description = "Restore a network from an archive of 'controller backup'. Overwrites nothing.")
     static final class Restore implements Runnable {
         @Parameters(index = "0", paramLabel = "BACKUP.zip", description = "The archive.")
+        @HandedOver
         Path archive = Path.of("");
 
         @Parameters(
@@ -156,7 +161,13 @@ final class BackupCommands {
             Invocation.out()
                     .println("start it with: "
                             + (home.exists()
-                                    ? command("server --home", home.folder())
+                                    ? command(
+                                            ServerUnit.home()
+                                                            .filter(home.folder()::equals)
+                                                            .isPresent()
+                                                    ? "server --service --home"
+                                                    : "server --home",
+                                            home.folder())
                                     : command("controller run", file)));
         }
     }

@@ -3,6 +3,7 @@ package io.zitipekko.command.server;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Launcher;
+import io.zitipekko.command.systemd.HandedOver;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.local.JoinFile;
@@ -29,6 +30,7 @@ final class GrowCommand implements Runnable {
             names = {"-o", "--output"},
             paramLabel = "FILE",
             description = "Join file to write (default: ${DEFAULT-VALUE}).")
+    @HandedOver(created = true)
     Path output = Path.of("join.json");
 
     @Option(

@@ -155,7 +155,8 @@ final class RunningServer {
             routerAddresses = awaitConnected(listening.get());
         }
         ServiceManager.ready();
-        new ServerGuide(home, started.config(), routerAddresses).print(first, loggedIn);
+        new ServerGuide(home, started.config(), routerAddresses)
+                .print(first, loggedIn ? ServerGuide.Login.SAVED : ServerGuide.Login.NONE);
         return true;
     }
 
@@ -238,14 +239,7 @@ final class RunningServer {
 
     /** Returns the addresses that the router advertises. */
     private List<TransportAddress> awaitConnected(Router started) {
-        RouterSettings settings = started.settings();
-        List<TransportAddress> advertised = Stream.concat(
-                        settings.edge().stream()
-                                .flatMap(edge -> edge.listeners().stream())
-                                .map(RouterSettings.EdgeListener::advertise),
-                        settings.link().listeners().stream().map(RouterSettings.LinkListener::advertise))
-                .distinct()
-                .toList();
+        List<TransportAddress> advertised = ServerGuide.advertised(started.settings());
         if (routerPort != null && advertised.stream().noneMatch(address -> address.port() == routerPort)) {
             LOG.warn("--router-port {} has no effect after the first run: edit {}", routerPort, home.routerFile());
         }

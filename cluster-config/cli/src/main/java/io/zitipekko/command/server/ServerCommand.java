@@ -11,9 +11,13 @@ import io.zitipekko.command.local.UpFolder;
 import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.command.run.ServiceManager;
 import io.zitipekko.command.run.StrictOption;
+import io.zitipekko.command.systemd.HandedOver;
+import io.zitipekko.command.systemd.Handover;
+import io.zitipekko.command.systemd.ServerUnit;
 import io.zitipekko.config.ConfigException;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
+import io.zitipekko.config.RouterConfigReader;
 import io.zitipekko.local.JoinFile;
 import io.zitipekko.local.ServerHome;
 import io.zitipekko.transport.address.FreePorts;
@@ -30,7 +34,9 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** {@code server}: creates a network at its first run, and runs its controller and its router in this process. */
 @Command(
@@ -69,6 +75,7 @@ public final class ServerCommand implements Callable<Integer> {
             paramLabel = "FILE",
             description =
                     "First run: join an HA cluster with the file from 'server grow', instead of creating a network.")
+    @HandedOver
     @Nullable
     Path join;
 
@@ -79,6 +86,21 @@ public final class ServerCommand implements Callable<Integer> {
     @Nullable
     Integer clusterPort;
 
+    @Option(
+            names = Handover.SERVICE_OPTION,
+            negatable = true,
+            description = "Run as a systemd service, now and at each boot. Repeat it to change options. --no-service"
+                    + " stops and removes the service, and keeps the network. Needs root.")
+    @Nullable
+    Boolean service;
+
+    @Option(names = ServerService.STEP, hidden = true)
+    ServerService.@Nullable Step step;
+
+    @Spec
+    @Nullable
+    CommandSpec command;
+
     @Mixin
     AcmeOptions acme = new AcmeOptions();
 
@@ -86,7 +108,12 @@ public final class ServerCommand implements Callable<Integer> {
     StrictOption strict = new StrictOption();
 
     @Mixin
-    LogOptions log = new LogOptions(() -> new ServerHome(home).controllerFile());
+    LogOptions log = new LogOptions(this::logConfig);
+
+    /** Root reads nothing in the service's home. */
+    private Path logConfig() {
+        return service == null ? new ServerHome(home).controllerFile() : Path.of("");
+    }
 
     @Override
     public Integer call() throws IOException {
@@ -94,9 +121,23 @@ public final class ServerCommand implements Callable<Integer> {
             throw new CommandFailure("--cluster-port needs --join: a first server opens that port with 'server grow'");
         }
         ServerHome files = new ServerHome(home);
+        if (Boolean.FALSE.equals(service)) {
+            new ServerService(files).remove();
+            return 0;
+        }
         if (!files.exists() && address.isEmpty()) {
             throw new CommandFailure(files.folder() + " has no network yet: to create one, add --address with the name"
                     + " at which other machines reach this one");
+        }
+        if (service != null) {
+            new ServerService(files)
+                    .install(
+                            Objects.requireNonNull(command).root().commandLine().getParseResult());
+            return 0;
+        }
+        if (step != null && step != ServerService.Step.SETUP) {
+            ServerGuide.ofService(files).print(step == ServerService.Step.FIRST_GUIDE, ServerGuide.Login.OF_ROOT);
+            return 0;
         }
         Optional<Runnable> creation = files.exists() ? Optional.empty() : Optional.of(creation(files));
         Closeable lock = files.lock();
@@ -110,7 +151,12 @@ public final class ServerCommand implements Callable<Integer> {
             if (!first) {
                 check(files, config);
             }
-            return new RunningServer(files, acme.apply(files, config), routerPort, strict).run();
+            config = acme.apply(files, config);
+            if (step != null) {
+                requireRouterPort(files);
+                return 0;
+            }
+            return new RunningServer(files, config, routerPort, strict).run();
         } catch (ConfigException e) {
             // Another start would fail in the same way.
             Invocation.err().println("ziti-pekko: " + e.getMessage());
@@ -119,7 +165,18 @@ public final class ServerCommand implements Callable<Integer> {
     }
 
     static Path usualHome() {
-        return UpFolder.usual().path().resolveSibling("ziti-pekko-server");
+        return ServerUnit.homeForRoot().orElse(UpFolder.usual().path().resolveSibling("ziti-pekko-server"));
+    }
+
+    /** The unit does not get this option, so its log would not tell that it has no effect. */
+    private void requireRouterPort(ServerHome files) {
+        if (routerPort != null
+                && Files.exists(files.routerFile())
+                && RouterConfigReader.readListeners(files.routerFile()).stream()
+                        .noneMatch(listener -> listener.port() == routerPort)) {
+            throw new CommandFailure(
+                    "--router-port " + routerPort + " has no effect after the first run: edit " + files.routerFile());
+        }
     }
 
     /** Checks the options of a first run before anything is written. */

@@ -1,10 +1,13 @@
 package io.zitipekko.command.server;
 
 import io.zitipekko.actors.controller.settings.PublicName;
+import io.zitipekko.actors.router.RouterSettings;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.config.ControllerConfig;
+import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.config.MinimalConfigs;
+import io.zitipekko.config.RouterConfigReader;
 import io.zitipekko.local.ServerHome;
 import io.zitipekko.transport.address.TransportAddress;
 import java.net.InetAddress;
@@ -15,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a server prints once it runs. It holds no secret, because a service's output goes to its log.
@@ -22,7 +26,40 @@ import java.util.Optional;
  * @param router the addresses that the router advertises
  */
 record ServerGuide(ServerHome home, ControllerConfig controller, List<TransportAddress> router) {
-    void print(boolean first, boolean loggedIn) {
+    /** How the reader's next commands log in. */
+    enum Login {
+        NONE("Next, in another terminal:"),
+        SAVED("You are logged in. Next, in another terminal:"),
+        OF_ROOT("Root is logged in on this machine. Next, as root:");
+
+        private final String next;
+
+        Login(String next) {
+            this.next = next;
+        }
+    }
+
+    /** That of a server that runs in another process. */
+    static ServerGuide ofService(ServerHome home) {
+        return new ServerGuide(
+                home,
+                ControllerConfigReader.readOnce(home.controllerFile()),
+                Files.exists(home.routerFile())
+                        ? advertised(RouterConfigReader.readForRun(home.routerFile(), new ArrayList<>()))
+                        : List.of());
+    }
+
+    static List<TransportAddress> advertised(RouterSettings settings) {
+        return Stream.concat(
+                        settings.edge().stream()
+                                .flatMap(edge -> edge.listeners().stream())
+                                .map(RouterSettings.EdgeListener::advertise),
+                        settings.link().listeners().stream().map(RouterSettings.LinkListener::advertise))
+                .distinct()
+                .toList();
+    }
+
+    void print(boolean first, Login login) {
         TransportAddress api =
                 TransportAddress.parse("tls:" + controller.settings().edgeApi().hostAndPort());
         List<String> lines = new ArrayList<>();
@@ -49,8 +86,8 @@ record ServerGuide(ServerHome home, ControllerConfig controller, List<TransportA
                 .address()
                 .ifPresent(address -> lines.add(row("cluster", address + ", to the other servers only")));
         lines.add("");
-        lines.add(loggedIn ? "You are logged in. Next, in another terminal:" : "Next, in another terminal:");
-        if (!loggedIn) {
+        lines.add(login.next);
+        if (login == Login.NONE) {
             lines.add(step("log in", "edge login -f " + quoted(home.administratorFile())));
         }
         lines.add(step("add a machine", "invite db1"));

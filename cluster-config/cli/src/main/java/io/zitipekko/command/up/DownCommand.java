@@ -39,7 +39,7 @@ public final class DownCommand implements Callable<Integer> {
         }
         if (UpService.owns(home)) {
             // The service can write its lock file, so root does not signal the process that it names.
-            UpUnits.disable(forget);
+            UpService.disable(forget);
             Invocation.out().println("The service has stopped, and does not start at boot.");
         } else {
             Invocation.out().println(home.stop() ? "Disconnected." : "'up' was not running.");

@@ -10,6 +10,8 @@ import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.UpFolder;
 import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.command.run.LimitOptions;
+import io.zitipekko.command.systemd.ServiceUser;
+import io.zitipekko.command.systemd.Unit;
 import io.zitipekko.command.tunnel.StoredLimits;
 import io.zitipekko.command.tunnel.UpTunneler;
 import io.zitipekko.sdk.enroll.NetworkUrl;
@@ -114,7 +116,7 @@ public final class UpCommand implements Callable<Integer> {
         if (mayOnlyLogIn(url, given) && loggedInForAnother(home, login, url)) {
             return 0;
         }
-        if (!service && UpService.owns(home) && !UpService.USER.equals(System.getProperty("user.name"))) {
+        if (!service && UpService.owns(home) && !UpService.USER.name().equals(System.getProperty("user.name"))) {
             throw new CommandFailure(
                     home.folder() + " belongs to the systemd service: add --service, or choose another --home");
         }
@@ -179,15 +181,15 @@ public final class UpCommand implements Callable<Integer> {
 
     /** Renews the login of a tunneler that keeps running, so that its connections stay open. */
     private boolean loggedInForAnother(UpHome home, UpLogin login, Optional<NetworkUrl> url) throws IOException {
-        if (!UpService.owns(home) || !"root".equals(System.getProperty("user.name"))) {
+        if (!UpService.owns(home) || !ServiceUser.isRoot()) {
             return !service && home.isRunning() && login.whileRunning();
         }
-        boolean hasLogin = UpService.isTunnelActive()
+        boolean hasLogin = UpService.TUNNEL.isActive()
                 && url.map(login::hasJoined).orElseGet(() -> LocalTunneler.ask(LocalTunneler.Request.STATUS)
                         .filter(status -> !status.path("logins").isEmpty())
                         .isPresent());
         if (hasLogin) {
-            new UpService(UpService.requirePossible(), false)
+            new UpService(Unit.requirePossible("up"), false)
                     .logIn(home, url.map(this::loginArguments).orElseGet(this::loginOptions));
         }
         return hasLogin;
@@ -226,6 +228,6 @@ public final class UpCommand implements Callable<Integer> {
                         + ": leave it out, and change the unit's ExecStart with 'systemctl edit' if you need it");
             }
         }
-        return UpService.requirePossible();
+        return Unit.requirePossible("up");
     }
 }

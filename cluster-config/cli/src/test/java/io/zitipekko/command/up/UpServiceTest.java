@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class UpServiceTest {
     @Test
@@ -14,7 +12,7 @@ class UpServiceTest {
         assertThat(new UpService("/home/a b/100%/ziti-pekko", false).unit().lines())
                 .contains("ExecStart=\"/home/a b/100%%/ziti-pekko\" up", "ProtectHome=read-only", "Type=notify")
                 .contains("ConditionFileIsExecutable=/home/a b/100%%/ziti-pekko")
-                .contains("Environment=\"ZITI_PEKKO_NO_BUILD=1\"", "User=" + UpService.USER);
+                .contains("Environment=\"ZITI_PEKKO_NO_BUILD=1\"", "User=" + UpService.USER.name());
     }
 
     @Test
@@ -22,15 +20,6 @@ class UpServiceTest {
         assertThat(new UpService("/opt/ziti-pekko", true).unit())
                 .contains("CapabilityBoundingSet=CAP_NET_BIND_SERVICE\n", "/var/lib/ziti-pekko-up/router.yml\n")
                 .doesNotContain("CAP_NET_ADMIN", "CAP_NET_RAW", "/dev/net/tun", "RuntimeDirectory");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"user_home_t", "admin_home_t", "home_bin_t", "user_tmp_t", "default_t"})
-    void aProgramThatSelinuxKeepsFromSystemdIsRefused(String type) {
-        UpService.requireExecutable("/opt/z", "unconfined_u:object_r:bin_t:s0");
-
-        assertThatThrownBy(() -> UpService.requireExecutable("/opt/z", "unconfined_u:object_r:" + type + ":s0"))
-                .hasMessageContainingAll(type, "restorecon");
     }
 
     @Test

@@ -76,7 +76,10 @@ record KeyFiles(String identity, String certificate, String key) {
     }
 
     private IdentityConfig ofIdentityFile(String caPem) throws IOException {
-        ZitiIdentityFile file = ZitiIdentityFile.read(Path.of(identity));
+        Path path = Path.of(identity);
+        ZitiIdentityFile file = ServiceLogin.file().filter(path::equals).isPresent()
+                ? ServiceLogin.read(path)
+                : ZitiIdentityFile.read(path);
         if (file.cert() == null || file.key() == null) {
             throw new CommandFailure(
                     identity + " has no certificate: log in with a username (-u) or an external JWT (-e)");

@@ -1,6 +1,8 @@
 package io.zitipekko.command.edge.login;
 
+import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
+import java.nio.file.Files;
 import picocli.CommandLine.Command;
 
 /** {@code edge logout}: ends and forgets the saved session. */
@@ -9,6 +11,9 @@ public final class LogoutCommand implements Runnable {
     @Override
     public void run() {
         SavedLogin saved = SavedLogin.load();
+        if (Files.notExists(saved.file())) {
+            throw new CommandFailure("root has no saved login, and needs none on the server's machine");
+        }
         saved.end();
         Invocation.out().println("logged out of " + saved.url());
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.nimbusds.jwt.JWTParser;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
+import io.zitipekko.command.systemd.ServerUnit;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.management.ManagementException;
 import io.zitipekko.pki.PkiFolder;
@@ -181,7 +182,16 @@ public record SavedLogin(
 
     /** Whether the user has logged in, or has named a login. Otherwise some commands use the identity of {@code up}. */
     public static boolean isChosen() {
-        return SessionOptions.current().identity().isPresent() || Files.exists(LoginFiles.of(LoginFiles.selected()));
+        return SessionOptions.current().identity().isPresent()
+                || Files.exists(LoginFiles.of(LoginFiles.selected()))
+                || ServiceLogin.file().isPresent();
+    }
+
+    /** Whether root's commands use another login than that of {@code server --service}. */
+    public static boolean hidesService() {
+        return find().filter(saved -> saved.keyFiles == null
+                        || !ServiceLogin.file().equals(Optional.of(Path.of(saved.keyFiles.identity()))))
+                .isPresent();
     }
 
     /** The login that the running command uses. */
@@ -192,7 +202,12 @@ public record SavedLogin(
     static SavedLogin load(String name) {
         Path file = LoginFiles.of(name);
         if (!Files.exists(file)) {
-            throw new CommandFailure("not logged in as an administrator: run this on the server, or run '"
+            Optional<Path> ofService = ServiceLogin.file().filter(any -> name.equals(LoginFiles.DEFAULT));
+            if (ofService.isPresent()) {
+                return ServiceLogin.of(ofService.get());
+            }
+            throw new CommandFailure("not logged in as an administrator: run this "
+                    + (ServerUnit.home().isPresent() ? "with sudo" : "on the server") + ", or run '"
                     + ProgramName.typed() + " edge login HOST:PORT -u USER"
                     + (name.equals(LoginFiles.DEFAULT) ? "" : " -i " + name) + "' first");
         }

@@ -1,0 +1,164 @@
+package io.zitipekko.command.systemd;
+
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
+import io.zitipekko.command.Launcher;
+import io.zitipekko.command.TerminalText;
+import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.transport.system.OperatingSystem;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A systemd unit of this program. Blocks.
+ *
+ * @param proxyFile the unit reads it. Only root can, because it may hold the proxy's password
+ */
+public record Unit(String name, Path proxyFile) {
+    /** What has to be done while the unit is stopped. */
+    public interface Setup {
+        SystemProgram.Result run() throws IOException;
+    }
+
+    /** Writes the unit's file, and whatever else it needs. */
+    public interface Installation {
+        void write() throws IOException;
+    }
+
+    /**
+     * Refuses before anything is read or changed. Returns the script.
+     *
+     * @param command such as {@code up}
+     */
+    public static String requirePossible(String command) {
+        if (!OperatingSystem.isLinux()) {
+            throw new CommandFailure("--service works only on Linux: leave it out, and keep the command running");
+        }
+        if (!Files.isDirectory(Path.of("/run/systemd/system"))) {
+            throw new CommandFailure("--service needs systemd, which does not run here: leave it out, and let your"
+                    + " service manager run '" + Launcher.typed() + " " + command + "'");
+        }
+        if (!ServiceUser.isRoot()) {
+            throw new CommandFailure("--service needs root: run it with sudo");
+        }
+        return script();
+    }
+
+    static String script() {
+        return Launcher.script()
+                .orElseThrow(
+                        () -> new CommandFailure("the service needs the script 'ziti-pekko': start that, not java"));
+    }
+
+    public Path file() {
+        return Path.of("/etc/systemd/system", name);
+    }
+
+    public boolean isActive() throws IOException {
+        return SystemProgram.run("systemctl", "is-active", "--quiet", name).ok();
+    }
+
+    private boolean exists() throws IOException {
+        return SystemProgram.run("systemctl", "cat", name).ok();
+    }
+
+    /** Starts or restarts the unit, and returns when it is ready. After a failed setup, it is as it was. */
+    public void install(Setup setup, Installation installation) throws IOException {
+        boolean wasRunning = isActive();
+        if (exists()) {
+            SystemProgram.require("systemctl", "stop", name);
+        }
+        boolean done = false;
+        try {
+            print(setup.run());
+            String proxy = proxySettings(System.getenv());
+            if (!proxy.isEmpty()) {
+                PkiFolder.write(proxyFile, proxy, "rw-------");
+            }
+            installation.write();
+            done = true;
+        } finally {
+            if (!done && wasRunning) {
+                SystemProgram.require("systemctl", "start", name);
+            }
+        }
+        SystemProgram.require("systemctl", "daemon-reload");
+        SystemProgram.require("systemctl", "enable", name);
+        if (!SystemProgram.run("systemctl", "start", name).ok()) {
+            throw new CommandFailure(name + " is installed, but has not started. Its log ends with:\n"
+                    + SystemProgram.run("journalctl", "--unit", name, "--lines=8", "--output=cat")
+                            .output());
+        }
+        Invocation.out().println(name + " is running, and starts at boot.");
+        Invocation.out().println("  log     journalctl -u " + name);
+    }
+
+    /** Passes on the output of this program, or its failure. */
+    public static void print(SystemProgram.Result result) {
+        if (!result.ok()) {
+            throw new CommandFailure(result.output().replaceFirst("(?m)^ziti-pekko: ", ""));
+        }
+        if (!result.output().isEmpty()) {
+            Invocation.out().println(TerminalText.lines(result.output()));
+        }
+    }
+
+    /** @param remove whether to delete what {@link #install} has written, too */
+    public void disable(boolean remove) throws IOException {
+        if (exists()) {
+            SystemProgram.require("systemctl", "disable", "--now", name);
+        }
+        if (remove) {
+            Files.deleteIfExists(file());
+            Files.deleteIfExists(proxyFile);
+            SystemProgram.require("systemctl", "daemon-reload");
+        }
+    }
+
+    /** The proxy of this command, so that the service takes the same way. */
+    static String proxySettings(Map<String, String> environment) {
+        return ServiceUser.PROXY_VARIABLES.stream()
+                .filter(environment::containsKey)
+                .map(name ->
+                        name + "=\"" + environment.getOrDefault(name, "").replaceAll("[\"\\\\$`]", "\\\\$0") + "\"\n")
+                .collect(Collectors.joining());
+    }
+
+    /** A unit's text for this script, from one that runs {@code /usr/bin/ziti-pekko COMMAND}. */
+    public static String text(String template, String command, String script) {
+        String environment = ServiceUser.environment().stream()
+                .map(variable -> "Environment=" + quoted(variable) + "\n")
+                .collect(Collectors.joining());
+        String text = template.replace("ExecStart=/usr/bin/ziti-pekko", environment + "ExecStart=" + quoted(script))
+                // The unit outlives a removal of the program, and would then fail every two seconds.
+                .replace("[Unit]\n", "[Unit]\nConditionFileIsExecutable=" + script.replace("%", "%%") + "\n");
+        if (Stream.of(script, System.getProperty("java.home")).anyMatch(path -> path.matches("/(home|root)/.*"))) {
+            text = text.replace("ProtectHome=yes", "ProtectHome=read-only");
+        }
+        return header(command) + text;
+    }
+
+    static String header(String command) {
+        return "# Written by 'ziti-pekko " + command + " --service'. Change it with 'systemctl edit'.\n";
+    }
+
+    static String quoted(String word) {
+        if (!word.matches("[^\"'\\\\$\\p{Cntrl}]+")) {
+            throw new CommandFailure("systemd cannot use the path " + word + ": choose one without quotes, \\ and $");
+        }
+        return "\"" + word.replace("%", "%%") + "\"";
+    }
+
+    public static String resource(Class<?> beside, String name) throws IOException {
+        try (InputStream in = Objects.requireNonNull(beside.getResourceAsStream(name))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+}
