@@ -14,6 +14,7 @@ import io.zitipekko.command.run.StrictOption;
 import io.zitipekko.command.systemd.HandedOver;
 import io.zitipekko.command.systemd.Handover;
 import io.zitipekko.command.systemd.ServerUnit;
+import io.zitipekko.command.systemd.Unit;
 import io.zitipekko.config.ConfigException;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
@@ -121,6 +122,9 @@ public final class ServerCommand implements Callable<Integer> {
             throw new CommandFailure("--cluster-port needs --join: a first server opens that port with 'server grow'");
         }
         ServerHome files = new ServerHome(home);
+        if (service != null) {
+            Unit.requirePossible("server");
+        }
         if (Boolean.FALSE.equals(service)) {
             new ServerService(files).remove();
             return 0;

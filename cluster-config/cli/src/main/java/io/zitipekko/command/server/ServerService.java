@@ -30,7 +30,7 @@ record ServerService(ServerHome home) {
 
     /** @param parsed the whole command line */
     void install(ParseResult parsed) throws IOException {
-        String script = Unit.requirePossible("server");
+        String script = Unit.script();
         ServerUnit.requireOwn();
         Path folder = home.folder();
         // The other options change files, and so last by themselves.
@@ -102,7 +102,6 @@ record ServerService(ServerHome home) {
     }
 
     void remove() throws IOException {
-        Unit.requirePossible("server");
         ServerUnit.requireOwn();
         if (Files.notExists(ServerUnit.UNIT.file())) {
             Invocation.out().println(ServerUnit.UNIT.name() + " is not installed.");

@@ -51,7 +51,7 @@ public record Unit(String name, Path proxyFile) {
         return script();
     }
 
-    static String script() {
+    public static String script() {
         return Launcher.script()
                 .orElseThrow(
                         () -> new CommandFailure("the service needs the script 'ziti-pekko': start that, not java"));
