@@ -1,5 +1,6 @@
 package io.zitipekko.pki;
 
+import io.zitipekko.transport.system.OperatingSystem;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,7 +23,7 @@ public final class FileOwner {
     }
 
     static Optional<String> refusal(Path file, String user) {
-        if (!user.equals(ROOT) || !Files.exists(file)) {
+        if (!user.equals(ROOT) || OperatingSystem.isWindows() || !Files.exists(file)) {
             return Optional.empty();
         }
         try {

@@ -1,6 +1,6 @@
 package io.zitipekko.command.local;
 
-import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -38,7 +38,7 @@ final class StreamCopy {
             try {
                 sent.join();
             } catch (CompletionException e) {
-                throw new IOException("not all input was sent", Cause.of(e));
+                throw new IOException("not all input was sent: " + Explanation.of(e));
             }
         }
     }
