@@ -21,11 +21,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "connect",
         description = "Connect standard input and output to a service, as ssh's ProxyCommand. Needs a running 'up'.",
-        footer = {
-            "",
-            "Example: ssh -o ProxyCommand='ziti-pekko connect %%h %%p' box.ziti",
-            "Exits with 1 if the connection fails or breaks."
-        })
+        footer = {"", "Exits with 1 if the connection fails or breaks."})
 public final class ConnectCommand implements Callable<Integer> {
     private static final int CONNECT_MILLIS = 30_000;
 
