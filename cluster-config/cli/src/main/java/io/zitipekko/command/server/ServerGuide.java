@@ -2,6 +2,7 @@ package io.zitipekko.command.server;
 
 import io.zitipekko.actors.controller.settings.PublicName;
 import io.zitipekko.actors.router.RouterSettings;
+import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.config.ControllerConfig;
@@ -41,6 +42,10 @@ record ServerGuide(ServerHome home, ControllerConfig controller, List<TransportA
 
     /** That of a server that runs in another process. */
     static ServerGuide ofService(ServerHome home) {
+        // A member tells systemd that it is ready after a while, even without its cluster.
+        if (!Files.exists(home.administratorFile())) {
+            throw new CommandFailure("the server still waits for its cluster: its log says why");
+        }
         return new ServerGuide(
                 home,
                 ControllerConfigReader.readOnce(home.controllerFile()),

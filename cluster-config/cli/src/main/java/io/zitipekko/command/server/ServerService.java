@@ -111,7 +111,6 @@ record ServerService(ServerHome home) {
         ServerUnit.UNIT.disable(true);
         Invocation.out()
                 .println(ServerUnit.UNIT.name() + " has stopped, and is removed. The network stays in " + folder
-                        + ": '" + Launcher.typed() + " server --service --home " + Launcher.quoted(folder.toString())
-                        + "' starts it again.");
+                        + ". To start it again: " + Launcher.typed() + " server --service --home " + Launcher.quoted(folder.toString()));
     }
 }
