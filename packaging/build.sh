@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Makes packages of the built distribution, for the kind of machine that builds. The script 'ziti-pekko' calls it:
+# Makes packages of the built distribution, those for Linux for the CPU that builds. The script 'ziti-pekko' calls it:
 #   packaging/build.sh JAVA-HOME DISTRIBUTION [KIND...]
 # docs/install.md lists the kinds, docs/internals/decisions/0012-packages.md has the reasons.
 set -euo pipefail
@@ -9,7 +9,7 @@ java_home=$1
 distribution=$2
 shift 2
 kinds=("$@")
-[ ${#kinds[@]} -gt 0 ] || kinds=(tar deb image chart)
+[ ${#kinds[@]} -gt 0 ] || kinds=(tar deb image chart portable ${ZITI_PEKKO_WINDOWS_JDK:+windows})
 main=io.zitipekko.command.Main
 
 say() { printf '%s: %s\n' "$name" "$1" >&2; }
@@ -20,7 +20,7 @@ name=$(sed -n 's:^  <artifactId>\(.*\)</artifactId>$:\1:p' "$root/pom.xml" | hea
 version=$(sed -n 's:^ *<revision>\(.*\)</revision>$:\1:p' "$root/pom.xml" | head -n 1)
 about=$(sed -n 's:^  <description>\(.*\)</description>$:\1:p' "$root/pom.xml" | head -n 1)
 for kind in "${kinds[@]}"; do
-  case $kind in tar | deb | image | chart | maven) ;; *) die "unknown package '$kind' (expected: tar deb image chart maven)" ;; esac
+  case $kind in tar | deb | image | chart | portable | windows | maven) ;; *) die "unknown package '$kind' (expected: tar deb image chart portable windows maven)" ;; esac
 done
 read -r commit committed <<<"$("$packaging/commit.sh")"
 # Every file is as old as the commit, so that the same commit gives the same packages.
@@ -70,15 +70,28 @@ c_library() { # TREE
 . "$packaging/training.sh"
 . "$packaging/jdk.sh"
 . "$packaging/tree.sh"
-tree=$work/$name-$version
-case " ${kinds[*]} " in *' tar '* | *' deb '* | *' image '*)
+wanted() { [[ " ${kinds[*]} " =~ \ ($1)\  ]]; } # KIND|KIND...
+tree=$(tree_of "${platform:-}") jdk=$java_home platforms=()
+if wanted windows; then
+  windows_jlink=$(choose_windows_jlink "$java_home")
+  say "bundling Java $(jdk_fact "$ZITI_PEKKO_WINDOWS_JDK" JAVA_VERSION) for Windows"
+  warn_of_old_jdk "$ZITI_PEKKO_WINDOWS_JDK" "$(date +%F)"
+  platforms+=(windows-x64)
+elif [ $# = 0 ]; then
+  say "leaving out the zip for Windows: $windows_jdk_advice"
+fi
+! wanted portable || platforms+=(portable)
+if wanted 'tar|deb|image'; then
   jdk=$(choose_jdk "$java_home")
   java_version=$(jdk_fact "$jdk" JAVA_VERSION)
   say "bundling Java $java_version from $jdk"
   java_version=${java_version%%.*}
   warn_of_old_jdk "$jdk" "$(date +%F)"
-  make_tree ;;
-esac
+  make_linux_tree "${platforms[@]}"
+  glibc=$(c_library "$tree")
+elif [ ${#platforms[@]} -gt 0 ]; then
+  make_trees "${platforms[@]}"
+fi
 # Side by side, because each compresses the whole tree.
 makers=()
 for kind in $(printf '%s\n' "${kinds[@]}" | sort -u); do
@@ -87,6 +100,8 @@ for kind in $(printf '%s\n' "${kinds[@]}" | sort -u); do
     deb) . "$packaging/deb/build.sh" ;;
     image) . "$packaging/image/build.sh" ;;
     chart) . "$packaging/chart/build.sh" ;;
+    portable) . "$packaging/portable/build.sh" ;;
+    windows) . "$packaging/windows/build.sh" ;;
     maven) . "$packaging/maven/build.sh" ;;
   esac &
   makers+=($!)

@@ -1,7 +1,9 @@
 # shellcheck shell=bash
 # Chooses the JDK whose runtime the packages carry. Needs the functions 'say' and 'die'.
 
-jdk_fact() { sed -n "s/^$2=\"\(.*\)\"\$/\1/p" "$1/release" 2>/dev/null || true; } # JDK KEY
+jdk_fact() { sed -n "s/^$2=\"\(.*\)\"\r*\$/\1/p" "$1/release" 2>/dev/null || true; } # JDK KEY
+
+jdk_feature() { jdk_fact "$1" JAVA_VERSION | sed 's/[^0-9].*//'; } # JDK
 
 makes_runtimes() { # JDK
   [ -x "$1/bin/jlink" ] || return 1
@@ -11,8 +13,7 @@ makes_runtimes() { # JDK
 
 fits_packages() { # JDK: a finished long-term release (17, 21, 25, …) for this machine
   local feature
-  feature=$(jdk_fact "$1" JAVA_VERSION)
-  feature=${feature%%.*}
+  feature=$(jdk_feature "$1")
   [[ $feature =~ ^[0-9]+$ ]] && ((feature >= 17 && feature % 4 == 1)) || return 1
   [ "$(jdk_fact "$1" OS_ARCH | sed s/amd64/x86_64/)" = "$(uname -m)" ] || return 1
   # The launcher has options that only HotSpot knows.
@@ -26,13 +27,39 @@ newest_jdk() { # FOLDER...: prints nothing if none fits
   done | sort -t $'\t' -k 1,1V | tail -n 1 | cut -f 2
 }
 
+# Sets 'installed' to the folders that may be JDKs.
+find_installed_jdks() { # JDK-THAT-BUILDS
+  installed=("$1" /usr/{lib,lib64}/jvm/* /usr/java/* /opt/{java/*,*jdk*} /opt/hostedtoolcache/Java_*/*/*
+    "${HOME:-}"/{.sdkman/candidates/java,.jdks,.asdf/installs/java,.local/share/mise/installs/java}/*)
+}
+
 choose_jdk() { # JDK-THAT-BUILDS
-  local jdk=${ZITI_PEKKO_PACKAGE_JDK:-} home=${HOME:-}
-  [ -n "$jdk" ] || jdk=$(newest_jdk "$1" /usr/{lib,lib64}/jvm/* /usr/java/* /opt/{java/*,*jdk*} /opt/hostedtoolcache/Java_*/*/* \
-    "$home"/{.sdkman/candidates/java,.jdks,.asdf/installs/java,.local/share/mise/installs/java}/*)
+  local jdk=${ZITI_PEKKO_PACKAGE_JDK:-} installed
+  find_installed_jdks "$1"
+  [ -n "$jdk" ] || jdk=$(newest_jdk "${installed[@]}")
   jdk=${jdk:-$1}
   makes_runtimes "$jdk" || die "$jdk cannot create a Java runtime: install a full JDK with 'bin/jlink' and 'jmods' (Debian: default-jdk-headless), or set ZITI_PEKKO_PACKAGE_JDK to one"
   printf %s "$jdk"
+}
+
+windows_jdk_advice="unpack a JDK for Windows x64 that has the folder 'jmods', and set ZITI_PEKKO_WINDOWS_JDK to it. docs/install.md says how to get one"
+
+# A jlink makes a runtime for any system, but only of its own Java version.
+choose_windows_jlink() { # JDK-THAT-BUILDS
+  local windows=${ZITI_PEKKO_WINDOWS_JDK:-} feature jdk installed
+  [ -n "$windows" ] || die "the zip for Windows needs a JDK for Windows: $windows_jdk_advice"
+  [[ -f $windows/jmods/java.base.jmod && "$(jdk_fact "$windows" OS_NAME) $(jdk_fact "$windows" OS_ARCH)" =~ ^Windows\ (x86_64|amd64)$ ]] \
+    || die "ZITI_PEKKO_WINDOWS_JDK is '$windows', which is no such JDK: $windows_jdk_advice"
+  feature=$(jdk_feature "$windows")
+  [ "$feature" -ge 17 ] || die "the JDK for Windows in $windows is Java $feature, but 17 or newer is needed"
+  find_installed_jdks "$1"
+  for jdk in ${ZITI_PEKKO_PACKAGE_JDK:+"$ZITI_PEKKO_PACKAGE_JDK"} "${installed[@]}"; do
+    if [ -x "$jdk/bin/jlink" ] && [ "$(jdk_feature "$jdk")" = "$feature" ]; then
+      printf %s "$jdk/bin/jlink"
+      return
+    fi
+  done
+  die "the JDK for Windows is Java $feature, so the build needs a JDK $feature for Linux too: install one, and set JAVA_HOME to it"
 }
 
 # The JDK gets security fixes every three months.

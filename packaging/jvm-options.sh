@@ -175,6 +175,8 @@ list_jars() ( # FOLDER
 # Where no locale is set (containers, cron, 'su -'), the JVM would lose every letter of an argument or a path that is not ASCII.
 # shellcheck disable=SC2031
 set_locale() {
+  # The JVM of macOS always uses UTF-8, and its shell would warn of a locale that it lacks.
+  [ ! -x /usr/libexec/java_home ] || return 0
   case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
     C.UTF-8) ;;
     C | POSIX) export LC_ALL=C.UTF-8 ;;

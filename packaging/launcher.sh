@@ -1,7 +1,8 @@
 #!/bin/sh
-# Runs the program with the Java runtime of this package. Needs only a shell and the commands of coreutils.
+# Runs the program with the Java runtime of this package, or else with the system's. Needs only a POSIX shell and its usual commands.
 set -eu
-java=@java@
+# The version of the package's runtime, if it has one.
+version=@java@
 typed=$0
 [ "$(command -v @name@ || true)" != "$0" ] || typed=@name@
 # Messages tell users to type it again.
@@ -11,21 +12,27 @@ while [ -L "$program" ]; do
   next=$(readlink "$program")
   case $next in /*) program=$next ;; *) program=${program%/*}/$next ;; esac
 done
-home=$(cd "${program%/*}/.." && pwd -P)
+home=$(CDPATH='' cd "${program%/*}/.." && pwd -P)
 # shellcheck source=jvm-options.sh
 . "$home/lib/jvm-options.sh"
+java_bin=$home/runtime/bin/java
+if [ -z "$version" ]; then
+  # shellcheck source=find-java.sh
+  . "$home/lib/find-java.sh"
+  find_java
+fi
 starter=
 if [ "${1:-}" = exec ]; then
   # shellcheck source=caller.sh
   . "$home/lib/caller.sh"
-  remember_caller "$home"
+  remember_caller "$java_bin"
 fi
 set_locale
 
 # Before Java 25 a class archive is valid for jars with the paths that they had when it was made. By this descriptor they have the same paths
 # wherever the package lies, unless the caller uses it.
 lib=$home/lib
-if [ $java -lt 25 ] && [ -d /proc/self/fd ] && [ ! -e /proc/self/fd/9 ]; then
+if [ "$version" -lt 25 ] && [ -f "$home/lib/archived-jars" ] && [ -d /proc/self/fd ] && [ ! -e /proc/self/fd/9 ]; then
   exec 9<"$lib"
   lib=/proc/self/fd/9
 fi
@@ -34,11 +41,11 @@ while read -r jar; do
   classpath=$classpath${classpath:+:}$lib/$jar
 done <"$home/lib/classpath"
 choose_role "$@"
-jvm_options $java "$role"
+jvm_options "$version" "$role"
 archive_option=
 if [ -f "$home/lib/$role.jsa" ] && [ "$(list_jars "$home/lib")" = "$(cat "$home/lib/archived-jars" 2>/dev/null || echo none)" ]; then
-  choose_archive_option use $java "$home/lib/$role.jsa"
+  choose_archive_option use "$version" "$home/lib/$role.jsa"
 fi
 # shellcheck disable=SC2086
-exec $starter "$home/runtime/bin/java" $options ${starter:+-Xrs} "-Dziti.program=$typed" "-Dziti.launcher=$home/bin/@name@" ${archive_option:+"$archive_option"} \
+exec $starter "$java_bin" $options ${starter:+-Xrs} "-Dziti.program=$typed" "-Dziti.launcher=$home/bin/@name@" ${archive_option:+"$archive_option"} \
   ${ZITI_PEKKO_JAVA_OPTS:-} -cp "$classpath" @main@ "$@"

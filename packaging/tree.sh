@@ -1,38 +1,65 @@
 # shellcheck shell=bash disable=SC2154 # packaging/build.sh sets the variables.
-# The files that all packages have, below $tree: launcher, libraries, Java runtime, class archives, manual, completion, docs.
+# The files of the packages, one tree for each platform: launcher, libraries, manual, completion, docs. That of Linux, $tree, also has
+# a Java runtime and class archives.
 
-make_tree() {
-  say "copying libraries and creating a Java runtime …"
-  mkdir -p "$tree/bin" "$tree/lib"
-  filled "$packaging/launcher.sh" >"$tree/bin/$name"
-  chmod 755 "$tree/bin/$name"
-  cp "$packaging"/{jvm-options,caller}.sh "$tree/lib"
-  make_runtime &
-  local runtime=$! asm=("$distribution"/lib/asm-[0-9]*.jar)
-  "$jdk/bin/java" -XX:TieredStopAtLevel=1 -cp "${asm[0]}" "$packaging/PackagedJars.java" "$platform" "$distribution/lib" "$tree/lib"
-  (cd "$tree/lib" && printf '%s\n' *.jar | LC_ALL=C sort) >"$tree/lib/classpath"
-  # Not the distribution's file: a commit that changes only docs or scripts causes no new build.
-  "$packaging/commit.sh" >"$tree/lib/commit"
-  cp -R "$root"/{LICENSE,NOTICE,{README,CHANGELOG,SECURITY,CONTRIBUTING}.md,docs} "$distribution/THIRD-PARTY.txt" "$tree"
-  make_manual
-  wait $runtime
-  cp -R "$packaging/grafana" "$packaging/prometheus" "$tree/share"
-  aged "$tree"
-  make_class_archives
+tree_of() { printf %s "$work/$1/$name-$version"; } # PLATFORM
+
+# These programs end before the JVM's second compiler would pay off.
+brief=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC)
+
+# What all platforms have.
+make_trees() { # PLATFORM...
+  say "copying libraries …"
+  local each folder targets=() asm=("$distribution"/lib/asm-[0-9]*.jar)
+  for each; do
+    folder=$(tree_of "$each")
+    mkdir -p "$folder"/{bin,lib}
+    targets+=("$each=$folder/lib")
+  done
+  "$jdk/bin/java" "${brief[@]}" -Xmx768m -cp "${asm[0]}" "$packaging/PackagedJars.java" "$distribution/lib" "${targets[@]}"
+  "$jdk/bin/java" "${brief[@]}" "-Dziti.launcher=$folder/bin/$name" -cp "$folder/lib/*" "$packaging/CommandLineManual.java" \
+    "$main" "$version" "$(date -u -d "@$epoch" +%F)" "$work/share"
+  cp -R "$packaging/grafana" "$packaging/prometheus" "$work/share"
+  for each; do
+    folder=$(tree_of "$each")
+    # Not the distribution's file: a commit that changes only docs or scripts causes no new build.
+    "$packaging/commit.sh" >"$folder/lib/commit"
+    cp -R "$root"/{LICENSE,NOTICE,{README,CHANGELOG,SECURITY,CONTRIBUTING}.md,docs} "$distribution/THIRD-PARTY.txt" "$work/share" "$folder"
+  done
 }
 
-make_runtime() {
+add_launcher() { # TREE
+  filled "$packaging/launcher.sh" >"$1/bin/$name"
+  chmod 755 "$1/bin/$name"
+  cp "$packaging"/{jvm-options,caller}.sh "$1/lib"
+  (cd "$1/lib" && printf '%s\n' *.jar | LC_ALL=C sort) >"$1/lib/classpath"
+}
+
+# cmd.exe misses labels in a file with other line ends.
+add_windows_launcher() { filled "$packaging/launcher.cmd" | sed 's/\r*$/\r/' >"$1/bin/$name.cmd"; } # TREE
+
+make_runtime() { # JLINK JAVA-VERSION FOLDER OPTION...
+  local compression=zip-6
+  [ "$2" -ge 21 ] || compression=2
   # .ci/runtime-modules compares this list with what the jars use.
   # Nobody names the last ones in code: they bring elliptic curves, sockets' options, more character sets, and the means to look into a running node.
-  "$jdk/bin/jlink" --add-modules java.base,java.instrument,java.logging,java.management,java.naming,java.net.http,java.sql,java.xml,jdk.httpserver \
+  "$1" "${brief[@]/#/-J}" --add-modules java.base,java.instrument,java.logging,java.management,java.naming,java.net.http,java.sql,java.xml,jdk.httpserver \
     --add-modules jdk.unsupported,jdk.crypto.ec,jdk.net,jdk.management,jdk.charsets,jdk.zipfs,jdk.jfr,jdk.jcmd \
-    --strip-java-debug-attributes --no-header-files --no-man-pages --output "$tree/runtime"
-  # From Java 25 on each archive has the classes of the JDK and of the program.
-  [ "$java_version" -ge 25 ] || "$tree/runtime/bin/java" -Xshare:dump -Xlog:disable -Xlog:all=error:stderr >/dev/null
+    --strip-java-debug-attributes --no-header-files --no-man-pages --compress=$compression --output "${@:3}"
 }
 
-make_manual() {
-  "$jdk/bin/java" "-Dziti.launcher=$tree/bin/$name" -cp "$tree/lib/*" "$packaging/CommandLineManual.java" "$main" "$version" "$(date -u -d "@$epoch" +%F)" "$tree/share"
+make_linux_tree() { # OTHER-PLATFORM...
+  make_runtime "$jdk/bin/jlink" "$java_version" "$tree/runtime" &
+  local runtime=$!
+  make_trees "$@" "$platform"
+  wait $runtime
+  # Only a crash report shows these symbols. PackagedJars uses the same program.
+  strip "$tree/runtime/lib/server/libjvm.so" || say "warning: without 'strip' the packages for Linux are 12 MiB larger: install binutils"
+  # From Java 25 on each archive has the classes of the JDK and of the program.
+  [ "$java_version" -ge 25 ] || "$tree/runtime/bin/java" -Xshare:dump -Xlog:disable -Xlog:all=error:stderr >/dev/null
+  add_launcher "$tree"
+  aged "$tree"
+  make_class_archives
 }
 
 # These files alone differ from one build to the next.

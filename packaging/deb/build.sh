@@ -28,7 +28,7 @@ make_deb() {
   # A later build of the same version is an upgrade, too.
   { filled "$packaging/deb/control" | sed "s:@release@:$version+$(date -u -d "@$epoch" +%Y%m%d%H%M)${commit:+.g${commit/-/.}}:"
     printf 'Maintainer: %s\n' "$(maintainer)"
-    printf 'Depends: adduser, init-system-helpers, iproute2, nftables, libc6 (>= %s), libgcc-s1, libstdc++6, zlib1g\n' "$(c_library "$tree")"
+    printf 'Depends: adduser, init-system-helpers, iproute2, nftables, libc6 (>= %s), libgcc-s1, libstdc++6, zlib1g\n' "$glibc"
     printf 'Recommends: polkitd | policykit-1\n'
     printf 'Installed-Size: %s\n' "$(du -sk --apparent-size "$files" | cut -f 1)"; } >"$control/control"
   (cd "$files" && find etc usr var -type f -print0 | LC_ALL=C sort -z | xargs -0 md5sum) >"$control/md5sums"

@@ -64,7 +64,7 @@ commit_release() {
 
 make_packages() {
   local told expected
-  ZITI_PEKKO_PACKAGE_FOLDER=$out ./ziti-pekko package tar deb image chart maven
+  ZITI_PEKKO_PACKAGE_FOLDER=$out ./ziti-pekko package tar deb image chart portable ${ZITI_PEKKO_WINDOWS_JDK:+windows} maven
   tar -C "$work" -xzf "$out/$name"-linux-*.tar.gz
   told=$("$work/$name/bin/ziti-pekko" --version)
   expected="ziti-pekko $version (commit $(git rev-parse HEAD | cut -c 1-8))"

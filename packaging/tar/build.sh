@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154 # packaging/build.sh sets the variables.
 # An archive to unpack anywhere.
 package=$out/$name-$version-$platform.tar.gz
-archived "$work" "$name-$version" | gzip -n -6 >"$package"
-say "built ${package#"$PWD/"}, for machines with glibc $(c_library "$tree") or newer"
+archived "${tree%/*}" "$name-$version" | gzip -n -6 >"$package"
+say "built ${package#"$PWD/"}, for machines with glibc $glibc or newer"

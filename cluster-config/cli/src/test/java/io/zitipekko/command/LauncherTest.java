@@ -23,7 +23,11 @@ class LauncherTest {
     @BeforeEach
     void sourceTree() throws IOException {
         for (String file : List.of(
-                "ziti-pekko", "packaging/jvm-options.sh", "packaging/training.sh", "packaging/maven/program.sh")) {
+                "ziti-pekko",
+                "packaging/jvm-options.sh",
+                "packaging/find-java.sh",
+                "packaging/training.sh",
+                "packaging/maven/program.sh")) {
             Path copy = folder.resolve("tree").resolve(file);
             Files.createDirectories(copy.getParent());
             Files.copy(TREE.resolve(file), copy);

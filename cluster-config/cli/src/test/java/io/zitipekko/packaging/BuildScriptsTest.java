@@ -25,6 +25,7 @@ class BuildScriptsTest {
                         ".gitattributes",
                         "packaging/commit.sh",
                         "packaging/jdk.sh",
+                        "packaging/find-java.sh",
                         "packaging/tree.sh",
                         "packaging/jvm-options.sh",
                         "packaging/training.sh",
@@ -92,6 +93,42 @@ class BuildScriptsTest {
                 .isEmpty();
         assertThat(tree.run(". packaging/jdk.sh; warn_of_old_jdk jvm/a 2026-08-22"))
                 .startsWith("warning: this Java is from 2026-04-21");
+    }
+
+    private Result jlinkFor(String windowsJdk) throws Exception {
+        return tree.attempt(
+                ". packaging/jdk.sh; ZITI_PEKKO_WINDOWS_JDK=" + windowsJdk + " choose_windows_jlink jvm/linux");
+    }
+
+    @Test
+    void theRuntimeForWindowsIsLinkedByAJdkOfItsOwnVersion() throws Exception {
+        jdk("linux", "97.0.1", "OS_NAME=\"Linux\"");
+        jdk("windows", "97.0.2", "OS_NAME=\"Windows\"");
+        jdk("newer", "98", "OS_NAME=\"Windows\"");
+        tree.run("sed -i 's/$/\\r/' jvm/windows/release");
+
+        assertThat(jlinkFor("jvm/windows")).isEqualTo(new Result(0, "jvm/linux/bin/jlink"));
+        assertThat(jlinkFor("jvm/newer").output()).contains("needs a JDK 98 for Linux too");
+        assertThat(jlinkFor("jvm/linux").output()).startsWith("ZITI_PEKKO_WINDOWS_JDK is 'jvm/linux', which is no");
+        assertThat(jlinkFor("").output()).contains("set ZITI_PEKKO_WINDOWS_JDK", "docs/install.md");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "17.0.15, 17",
+        "25, 25",
+        "26-ea, 26",
+        "11.0.2, 'ziti-pekko: Java 11 found at jvm/a/bin/java, 17 or newer is needed: install OpenJDK 17, or set JAVA_HOME'",
+        "1.8.0_452, 'ziti-pekko: Java 8 found at jvm/a/bin/java, 17 or newer is needed: install OpenJDK 17, or set JAVA_HOME'"
+    })
+    void aPlainShellFindsTheSystemsJavaWithoutGnuReadlink(String version, String output) throws Exception {
+        jdk("a", version);
+        tree.write("jvm/a/bin/java", "#!/bin/sh\nexit 1\n");
+        tree.write("bin/readlink", "#!/bin/sh\necho 'illegal option' >&2; exit 1\n");
+
+        assertThat(tree.attempt("PATH=jvm/a/bin:$PATH sh -euc '. packaging/find-java.sh; find_java; echo $version'")
+                        .output())
+                .isEqualTo(output);
     }
 
     private Result classArchiveWith(String program) throws Exception {
