@@ -43,6 +43,7 @@ import io.zitipekko.command.up.UpCommand;
 import io.zitipekko.node.HeadStart;
 import io.zitipekko.transport.provider.NativeCryptography;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.tls.JdkTlsSettings;
 import io.zitipekko.transport.tls.engine.EngineSignatures;
 import io.zitipekko.version.ProductVersion;
 import java.io.PrintWriter;
@@ -110,9 +111,6 @@ import picocli.CommandLine.Command;
     VersionCommand.class
 })
 public final class Main {
-    /** Extensions of the ClientHello that the JDK leaves alone. It reads this property at its first use of TLS. */
-    private static final String SERVER_EXTENSIONS = "jdk.tls.server.disableExtensions";
-
     /** How long the JDK remembers the addresses of a name, in seconds. It reads this property at its first look-up. */
     private static final String NAMES_REMEMBERED = "networkaddress.cache.ttl";
 
@@ -149,11 +147,7 @@ public final class Main {
 
     /** Runs one command, and returns its exit code. */
     public static int run(String... args) {
-        // Our listeners read the client's wish for a host themselves. The JDK would refuse the whole connection if the
-        // name has an underscore, as names of containers often have.
-        if (System.getProperty(SERVER_EXTENSIONS) == null) {
-            System.setProperty(SERVER_EXTENSIONS, "server_name");
-        }
+        JdkTlsSettings.apply();
         List<String> command = Shortcuts.usual(args);
         if (Set.of("quickstart", "exec").contains(command.get(0))) {
             QuickstartCommand.quietenNodes();

@@ -27,7 +27,7 @@ final class EnginePair implements AutoCloseable {
     boolean inTask;
 
     private boolean begun;
-    private final ByteBuffer toServer = ByteBuffer.allocate(40_000);
+    private final ByteBuffer toServer = ByteBuffer.allocate(140_000);
     private final ByteBuffer toClient = ByteBuffer.allocate(40_000);
     private final ByteBuffer plain = ByteBuffer.allocate(20_000);
     private final ServerHelloReader serverHello = new ServerHelloReader();

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * and it applies a single date to all certificates of a path.
  */
 public final class CertificatePath {
-    /** Longest path, including leaf and anchor. A peer may present no more certificates than this. */
+    /** Longest path, including leaf and anchor. A peer may present no more different certificates than this. */
     public static final int MAX_LENGTH = 10;
 
     /** Larger keys make a signature check cost more than an unauthenticated peer may ask for. */

@@ -1,6 +1,7 @@
 package io.zitipekko.transport.identity.trust;
 
 import java.security.cert.X509Certificate;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -8,13 +9,14 @@ import java.util.Optional;
  * The certificates that a peer presented in its TLS handshake. TLS proved that the peer has the key of the first one,
  * the leaf. The others are unproved and only help to build a path. {@link LeafVerifier} decides about trust.
  *
- * @param chain in the order presented; empty when the peer presented none
+ * @param chain in the order presented; empty when the peer presented none. Each counts once, because OpenZiti's C SDK adds its
+ *     intermediate CA again at each login. The TLS engines bound the bytes
  */
 public record PresentedCertificates(List<X509Certificate> chain) {
     public static final PresentedCertificates NONE = new PresentedCertificates(List.of());
 
     public PresentedCertificates {
-        chain = List.copyOf(chain);
+        chain = List.copyOf(chain.size() > 1 ? new LinkedHashSet<>(chain) : chain);
     }
 
     /** The certificate whose private key the handshake proved. */
