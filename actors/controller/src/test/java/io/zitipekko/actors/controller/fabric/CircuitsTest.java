@@ -263,6 +263,7 @@ class CircuitsTest {
                 .extracting(CircuitEvent::failureCause)
                 .containsExactly("ROUTER_ERR_REJECTED_BY_APPLICATION", "ROUTER_ERR_DIAL_TIMED_OUT");
         assertThat(events).extracting(CircuitEvent::triedAgain).containsExactly(true, false);
+        assertThat(events).extracting(CircuitEvent::failureText).containsOnly("refused by the test");
     }
 
     @Test

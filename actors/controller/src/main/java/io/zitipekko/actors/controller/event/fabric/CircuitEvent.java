@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param serviceId as requested; may have the form {@code instance@service}
  * @param terminatorId null when none was chosen
  * @param failureCause OpenZiti's text for the cause; only for {@code failed}
+ * @param failureText the words of the host or router that refused, as one short line; may be empty
  * @param creationTime time that the creation took; only for {@code created} and {@code failed}
  * @param route null if none was chosen
  * @param triedAgain whether another attempt follows this failed one; the dial may still succeed
@@ -34,8 +35,41 @@ public record CircuitEvent(
         @Nullable Duration creationTime,
         Map<String, String> tags,
         @Nullable Route route,
-        boolean triedAgain)
+        boolean triedAgain,
+        String failureText)
         implements Event {
+
+    /** Without a failure's text. */
+    public CircuitEvent(
+            Instant at,
+            String eventType,
+            String circuitId,
+            String clientId,
+            String serviceId,
+            @Nullable String terminatorId,
+            List<RouterId> nodes,
+            List<LinkId> links,
+            @Nullable String failureCause,
+            @Nullable Duration creationTime,
+            Map<String, String> tags,
+            @Nullable Route route,
+            boolean triedAgain) {
+        this(
+                at,
+                eventType,
+                circuitId,
+                clientId,
+                serviceId,
+                terminatorId,
+                nodes,
+                links,
+                failureCause,
+                creationTime,
+                tags,
+                route,
+                triedAgain,
+                "");
+    }
 
     /**
      * The ends of the path.

@@ -98,6 +98,7 @@ final class CircuitEvents {
                 elapsed,
                 all,
                 plan == null ? null : route(plan, CircuitSockets.of(dial.clientData(), PeerData.EMPTY), cost, null),
-                triedAgain);
+                triedAgain,
+                failure.reason());
     }
 }

@@ -164,15 +164,17 @@ final class Records {
                 .service(service(service).orElse(new Named(service, "")))
                 .host(party(host).orElse(new Named(host, "")))
                 .verified(circuit.tags().containsKey(CircuitStatus.VERIFIED))
-                .detail(cause == null ? "" : failure(cause));
+                .detail(cause == null ? "" : failure(cause, circuit.failureText()));
         return circuit.tags().containsKey("clientId") ? record.allowedBy(permits(dialer, service)) : record;
     }
 
-    /** A host's refusal has the generic code, and its text does not reach the event. */
-    private static String failure(String cause) {
-        return cause.equals("ROUTER_ERR_GENERIC")
-                ? "the host or a router refused the dial"
-                : cause.replace("ROUTER_ERR_", "").toLowerCase(Locale.ROOT).replace('_', ' ');
+    /** Most refusals of a host have the generic code. */
+    private static String failure(String cause, String text) {
+        if (cause.equals("ROUTER_ERR_GENERIC")) {
+            return text.isEmpty() ? "the host or a router refused the dial" : text;
+        }
+        return cause.replace("ROUTER_ERR_", "").toLowerCase(Locale.ROOT).replace('_', ' ')
+                + (text.isEmpty() ? "" : ": " + text);
     }
 
     private List<Permit> permits(String identity, String service) {

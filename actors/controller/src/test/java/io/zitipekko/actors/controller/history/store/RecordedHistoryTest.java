@@ -19,6 +19,7 @@ import io.zitipekko.actors.controller.event.access.TokenSubject;
 import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
 import io.zitipekko.actors.controller.event.fabric.UsageCopy;
 import io.zitipekko.actors.controller.event.fabric.UsageEvent;
+import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitFailure;
 import io.zitipekko.actors.controller.history.History;
 import io.zitipekko.actors.controller.history.HistoryPage;
 import io.zitipekko.actors.controller.history.HistoryPage.Cause;
@@ -693,6 +694,35 @@ class RecordedHistoryTest {
 
     private void close(String id, String dialer, String service, String... tag) {
         events.publish(circuit("deleted", id, dialer, service, tag));
+    }
+
+    @Test
+    void aFailedDialHasTheWordsOfItsHost() {
+        String wrapped = "failed to establish connection with terminator address t1. error: (no proof (none)\nok)";
+        for (CircuitFailure failure : List.of(
+                new CircuitFailure(CircuitFailure.Cause.ROUTER_ERR_GENERIC, wrapped),
+                new CircuitFailure(CircuitFailure.Cause.ROUTER_ERR_CONN_REFUSED, "cannot connect to db:5432"),
+                new CircuitFailure(CircuitFailure.Cause.NO_PATH, "between r1 and r2"))) {
+            events.publish(new CircuitEvent(
+                    now,
+                    "failed",
+                    "c1",
+                    "session",
+                    "db",
+                    null,
+                    List.of(),
+                    List.of(),
+                    failure.cause().name(),
+                    null,
+                    Map.of("clientId", "laptop"),
+                    null,
+                    false,
+                    failure.reason()));
+        }
+
+        assertThat(records(query()))
+                .map(HistoryRecord::detail)
+                .containsExactlyInAnyOrder("no proof (none)?ok", "conn refused: cannot connect to db:5432", "no path");
     }
 
     private CircuitEvent circuit(String what, String id, String dialer, String service, String... tag) {

@@ -1,6 +1,8 @@
 package io.zitipekko.actors.controller.fabric.circuit.dial;
 
 import io.zitipekko.transport.control.RouteErrorCode;
+import io.zitipekko.transport.refusal.PlainText;
+import io.zitipekko.transport.text.RefusalText;
 
 /**
  * The reason why a circuit could not be built.
@@ -9,6 +11,11 @@ import io.zitipekko.transport.control.RouteErrorCode;
  * @param text for the requester
  */
 public record CircuitFailure(Cause cause, String text) {
+    /** What the host or a router has said, as one short line. Empty for other causes, whose names say it all. */
+    public String reason() {
+        return cause.name().startsWith("ROUTER_ERR_") ? PlainText.of(RefusalText.reason(text)) : "";
+    }
+
     /** Whether it follows from the known terminators, routers and links, and no host was dialed. */
     public boolean isOfKnowledge() {
         return switch (cause) {
