@@ -69,6 +69,7 @@ public final class LeaderWork extends AbstractBehavior<LeaderWork.Command> {
                 "spent-tokens", ExpiryReaper.ofSpentTokens(model, clock),
                 "requests", ExpiryReaper.ofRequests(model, clock),
                 "invitations", ExpiryReaper.ofInvitations(model, clock),
+                "logins", ExpiryReaper.ofLogins(model, clock),
                 "orphans", OrphanReaper.create(model));
         system.systemActorOf(create(cluster, work), "ziti-leader-work", Props.empty());
     }

@@ -17,6 +17,7 @@ import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.AccessRequest;
 import io.zitipekko.actors.model.entity.ApiSession;
 import io.zitipekko.actors.model.entity.ApiSessionCertificate;
+import io.zitipekko.actors.model.entity.Device;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PostureData;
@@ -26,10 +27,13 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.access.AccessRequests;
 import io.zitipekko.actors.model.type.access.Grants;
+import io.zitipekko.actors.model.type.people.DeviceNames;
 import io.zitipekko.actors.model.type.people.Devices;
+import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.actors.model.type.people.SsoAdministrators;
 import java.time.InstantSource;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -71,6 +75,13 @@ record ModelAudit(EventBus events, InstantSource clock, ControllerCluster cluste
             }
             if (change.type() == Devices.TYPE && origin.leads() && !what.equals("updated")) {
                 device(commit, new IdentityId(change.id().value()), what);
+            }
+            if (origin.leads()
+                    && before.orElse(null) instanceof Device was
+                    && after.orElse(null) instanceof Device is
+                    && is.warnedOf() != null
+                    && !Objects.equals(is.warnedOf(), was.warnedOf())) {
+                device(commit, is.id(), "expiring");
             }
             if (change.type() == Grants.TYPE && origin.leads()) {
                 grant(commit, change.id(), what);
@@ -145,13 +156,19 @@ record ModelAudit(EventBus events, InstantSource clock, ControllerCluster cluste
     }
 
     private void device(Model.Commit commit, IdentityId id, String what) {
-        ModelView view = what.equals("created") ? commit.after() : commit.before();
+        ModelView view = what.equals("deleted") ? commit.before() : commit.after();
         Proposal.Source source = commit.changeSet().author().source();
         Identity identity = view.get(Identities.TYPE, id).orElseThrow();
         Devices.owner(view, id)
                 .filter(person -> !SsoAdministrators.isOne(identity))
                 .ifPresent(person -> events.publish(new DeviceEvent(
-                        clock.instant(), what, identity, person, source == null ? "" : source.remoteAddress())));
+                        clock.instant(),
+                        what,
+                        identity,
+                        person,
+                        source == null ? "" : source.remoteAddress(),
+                        DeviceNames.host(view, identity, person),
+                        LoginPeriods.end(view, id).orElse(null))));
     }
 
     /**

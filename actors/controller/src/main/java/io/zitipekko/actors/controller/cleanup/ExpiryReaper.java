@@ -10,6 +10,7 @@ import io.zitipekko.actors.model.type.access.AccessRequests;
 import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.access.JobIdentities;
 import io.zitipekko.actors.model.type.people.DeviceInvitations;
+import io.zitipekko.actors.model.type.people.LoginWarnings;
 import io.zitipekko.actors.model.type.trust.SpentTokens;
 import java.time.Duration;
 import java.time.Instant;
@@ -102,6 +103,12 @@ public final class ExpiryReaper extends AbstractBehavior<ExpiryReaper.Command> {
                 Proposal.Author.CONTROLLER,
                 Duration.ofMinutes(1),
                 DeviceInvitations::due);
+    }
+
+    /** Stores which logins end soon. The shortest notice is 15 seconds. */
+    public static Behavior<Command> ofLogins(Model model, InstantSource clock) {
+        return create(
+                model, clock, "login warnings", Proposal.Author.CONTROLLER, Duration.ofSeconds(10), LoginWarnings::due);
     }
 
     /** Stores that pending access requests have expired, and later deletes them like the decided ones. */

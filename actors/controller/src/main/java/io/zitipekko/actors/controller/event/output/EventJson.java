@@ -32,6 +32,7 @@ import io.zitipekko.actors.model.entity.AccessRequest;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.entity.Terminator;
+import io.zitipekko.actors.model.type.people.ReportedHost;
 import io.zitipekko.actors.token.ServiceSessionTokens;
 import java.time.Instant;
 import java.util.List;
@@ -198,7 +199,10 @@ record EventJson(String nodeId) {
                     .put("person_id", change.person().id().value())
                     .put("person_name", change.person().name())
                     .put("provider_id", Objects.toString(change.person().providerId(), ""))
-                    .put("remote_address", change.remoteAddress());
+                    .put("remote_address", change.remoteAddress())
+                    .put("host", change.host())
+                    .put("system", ReportedHost.of(change.device()).system())
+                    .put("login_ends_at", Objects.toString(change.loginEnd(), ""));
         } else if (event instanceof GrantEvent change) {
             grant(json, change);
         } else if (event instanceof AccessRequestEvent change) {

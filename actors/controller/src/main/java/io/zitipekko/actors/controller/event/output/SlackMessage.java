@@ -31,13 +31,19 @@ final class SlackMessage {
 
     static ObjectNode of(String type, JsonNode event, Optional<String> approvals) {
         boolean request = event.path("namespace").asText().equals("accessRequest");
-        String title = request ? requestTitle(event.path("event_type").asText()) : type;
+        boolean expiring = type.equals("device.expiring");
+        String title = request
+                ? requestTitle(event.path("event_type").asText())
+                : expiring ? "A device's login ends soon" : type;
         String id = event.path("request_id").asText();
         boolean hasId = request && ID.matcher(id).matches();
         List<String> actions = new ArrayList<>();
         if (hasId && type.equals("accessRequest.requested")) {
             approvals.ifPresent(url -> actions.add("<" + url + "#" + id + "|Approve or deny in the browser>"));
             actions.add("Run `ziti-pekko approve " + id + "` or `ziti-pekko deny " + id + "`");
+        }
+        if (expiring) {
+            approvals.ifPresent(url -> actions.add("<" + url + "|Renew it in the portal>"));
         }
         // Notifications and Mattermost show only this text, and Slack parses it. Ours are the only words in it.
         ObjectNode message = JsonNodeFactory.instance
@@ -48,7 +54,7 @@ final class SlackMessage {
         add(blocks, "mrkdwn", "*" + title + "*");
 
         StringBuilder text = new StringBuilder();
-        for (String line : request ? requestLines(event) : fields(event)) {
+        for (String line : request ? requestLines(event) : expiring ? deviceLines(event) : fields(event)) {
             String escaped = line.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
             if (text.length() + escaped.length() >= MAX_BLOCK_TEXT) {
                 add(blocks, "plain_text", text.toString());
@@ -83,6 +89,15 @@ final class SlackMessage {
         String person = event.path("decider_person_name").asText();
         line(lines, "By", person.isEmpty() ? event.path("decider_identity_name").asText() : person);
         line(lines, "Comment", event.path("comment").asText());
+        return lines;
+    }
+
+    private static List<String> deviceLines(JsonNode event) {
+        List<String> lines = new ArrayList<>();
+        line(lines, "Person", event.path("person_name").asText());
+        line(lines, "Device", event.path("host").asText());
+        line(lines, "System", event.path("system").asText());
+        line(lines, "Ends", event.path("login_ends_at").asText());
         return lines;
     }
 

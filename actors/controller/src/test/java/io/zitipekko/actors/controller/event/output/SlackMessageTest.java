@@ -3,9 +3,16 @@ package io.zitipekko.actors.controller.event.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.controller.event.access.DeviceEvent;
+import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.entity.Identity;
+import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +54,28 @@ final class SlackMessageTest {
                         "*Access requested*",
                         "<https://net.example.com/portal/#r7|Approve or deny in the browser>",
                         "Run `ziti-pekko approve r7` or `ziti-pekko deny r7`");
+    }
+
+    @Test
+    void aWarningSaysWhoseLoginEndsAndWhereToRenewIt() throws IOException {
+        Identity phone = Samples.identity("d1").withEnvInfo(Map.of("os", "iOS", "osRelease", "<!here>"));
+        DeviceEvent event = new DeviceEvent(
+                Samples.THEN,
+                "expiring",
+                phone,
+                Samples.person("ann"),
+                "",
+                "iphone",
+                Instant.parse("2027-01-05T12:20:00Z"));
+
+        JsonNode message = WebhookFormat.SLACK.body(
+                new ObjectMapper().readTree(new EventJson("ctrl1").line(event, "device")),
+                Optional.of("https://net.example.com/portal/"));
+
+        assertThat(texts(message, "plain_text"))
+                .containsExactly("Person: ann\nDevice: iphone\nSystem: iOS &lt;!here&gt;\nEnds: 2027-01-05T12:20:00Z");
+        assertThat(message.path("text").asText())
+                .isEqualTo("A device's login ends soon\n<https://net.example.com/portal/|Renew it in the portal>");
     }
 
     @Test
