@@ -13,8 +13,7 @@ import io.zitipekko.actors.model.id.GrantId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.ServiceId;
-import io.zitipekko.actors.model.policy.AutoVerification;
-import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.policy.UnprovenDevices;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.Grants;
@@ -167,25 +166,16 @@ public final class GrantResource extends EntityResource<Grant> {
             // The commit's state has the grant, however short it is.
             ModelView view = commit.after();
             ObjectNode out = json(grant, new Reading(view, context.fabric(), request.now(), request.caller()));
-            out.set("withoutProof", Shapes.texts(withoutProof(grant, view)));
+            UnprovenDevices unproven = new UnprovenDevices(view);
+            Service service = view.get(Services.TYPE, grant.serviceId()).orElseThrow();
+            out.set(
+                    "withoutProof",
+                    Shapes.texts(unproven.of(grant.holder(), service).stream()
+                            .map(Identity::name)
+                            .toList()));
+            unproven.warning(grant.holder(), service).ifPresent(warning -> out.put("warning", warning));
             return ApiResponse.ok(out).withStatus(201);
         });
-    }
-
-    /** The identities that the service's verification may refuse, and that a policy would have let in without proof. */
-    private static List<String> withoutProof(Grant grant, ModelView view) {
-        AutoVerification rule = new AutoVerification(view);
-        Service service = view.get(Services.TYPE, grant.serviceId()).orElse(null);
-        if (service == null || !AutoVerification.isOn(view, service)) {
-            return List.of();
-        }
-        List<String> names = identities(grant, view)
-                .filter(rule::lifts)
-                .limit(FEW)
-                .flatMap(id -> view.get(Identities.TYPE, id).stream())
-                .map(Identity::name)
-                .toList();
-        return !names.isEmpty() && rule.demandsProof(service, PolicyType.DIAL, "") ? names : List.of();
     }
 
     private CompletionStage<ApiResponse> extend(RequestContext request) {

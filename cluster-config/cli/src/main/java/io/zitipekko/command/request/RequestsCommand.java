@@ -8,6 +8,7 @@ import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.TableOutput;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,9 +42,12 @@ public final class RequestsCommand implements Runnable {
         } else if (requests.isEmpty() && !output.isCsv()) {
             Invocation.out().println("No requests.");
         } else {
-            output.print(Table.of(
-                    ShownRequest.COLUMNS,
-                    requests.valueStream().map(ShownRequest::new).toList()));
+            List<ShownRequest> shown =
+                    requests.valueStream().map(ShownRequest::new).toList();
+            output.print(Table.of(ShownRequest.COLUMNS, shown));
+            shown.stream()
+                    .filter(request -> request.status().equals("pending"))
+                    .forEach(request -> request.printWarning(request.id() + ": "));
         }
     }
 

@@ -40,6 +40,14 @@ record ShownRequest(JsonNode json) {
         Invocation.out()
                 .println(TerminalText.line(verb + " request " + id() + ": " + holder + " to reach '"
                         + text("serviceName") + "' for " + duration() + end + ". Reason: " + text("reason")));
+        printWarning("");
+    }
+
+    /** If the grant cannot work on some of its holder's devices. */
+    void printWarning(String prefix) {
+        if (json.has("warning")) {
+            Invocation.err().println(TerminalText.line(prefix + text("warning")));
+        }
     }
 
     private String duration() {

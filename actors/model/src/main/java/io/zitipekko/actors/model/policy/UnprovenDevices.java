@@ -11,7 +11,9 @@ import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.people.DeviceNames;
 import io.zitipekko.actors.model.type.people.Devices;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -25,6 +27,7 @@ public final class UnprovenDevices {
 
     private final ModelView view;
     private final AutoVerification rule;
+    private final Map<Service, Boolean> demanding = new HashMap<>();
 
     public UnprovenDevices(ModelView view) {
         this.view = view;
@@ -34,11 +37,11 @@ public final class UnprovenDevices {
     /** The first few of the holder's identities that the service would refuse. The holder is a person or an identity. */
     public List<Identity> of(EntityId holder, Service service) {
         List<Identity> unproven = identities(holder)
-                .filter(rule::lifts)
-                .limit(FEW)
                 .flatMap(id -> view.get(Identities.TYPE, id).stream())
+                .filter(this::cannotProve)
+                .limit(FEW)
                 .toList();
-        return !unproven.isEmpty() && demandsProof(service) ? unproven : List.of();
+        return !unproven.isEmpty() && demanding.computeIfAbsent(service, this::demandsProof) ? unproven : List.of();
     }
 
     /** The same as a sentence for the holder and for approvers; empty if there is no such device. */
@@ -54,6 +57,14 @@ public final class UnprovenDevices {
                 : Optional.of("A grant of " + service.name() + " will not work on " + String.join(", ", names)
                         + ": the service accepts only verified connections, which OpenZiti's apps cannot make."
                         + " Use a device that has joined with 'ziti-pekko up'.");
+    }
+
+    /** Our SDK proves itself without the mark too. But {@code up} leaves the mark out only if it cannot. */
+    private boolean cannotProve(Identity identity) {
+        return rule.cause(identity.id())
+                .filter(cause -> cause == AutoVerification.Cause.SELF_ENROLLED
+                        || !"ziti-pekko-sdk".equals(identity.sdkInfo().get("type")))
+                .isPresent();
     }
 
     private Stream<IdentityId> identities(EntityId holder) {

@@ -183,9 +183,8 @@ public final class GrantCommand implements Runnable {
                 + grant.path("expiresAt").asText().replaceFirst("\\.\\d+Z$", "Z") + " (grant "
                 + grant.path("id").asText() + ").");
         printOtherAccess(grant);
-        if (!grant.path("withoutProof").isEmpty()) {
-            say("The service keeps its verification, which 'up' has not set up for " + names(grant.path("withoutProof"))
-                    + ". OpenZiti's SDKs and tunnelers will be refused.");
+        if (grant.has("warning")) {
+            say(grant.path("warning").asText());
         }
     }
 

@@ -12,6 +12,7 @@ import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.Device;
 import io.zitipekko.actors.model.entity.Enrollment;
 import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Semantic;
@@ -23,6 +24,7 @@ import io.zitipekko.actors.model.policy.UnprovenDevices;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.Enrollments;
+import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.trust.OwnEnds;
 import io.zitipekko.actors.model.writer.InMemoryModel;
@@ -238,6 +240,17 @@ final class DeviceInvitationsTest {
 
         change(Samples.put(Samples.certificate("of-host", "host")));
         assertThat(warning()).as("a host that is another program").isEmpty();
+    }
+
+    @Test
+    void aGrantWorksForOurSdkWithoutTheMark() {
+        Identity program = Samples.identity("program");
+        change(Samples.put(program), Samples.put(Samples.certificate("of-program", "program")));
+        assertThat(new UnprovenDevices(model.view()).of(program.id(), DB)).containsExactly(program);
+
+        change(Samples.replace(Identities.TYPE, program, program.withSdkInfo(Map.of("type", "ziti-pekko-sdk"))));
+
+        assertThat(new UnprovenDevices(model.view()).of(program.id(), DB)).isEmpty();
     }
 
     @Test
