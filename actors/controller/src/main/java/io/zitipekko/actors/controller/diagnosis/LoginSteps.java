@@ -14,6 +14,7 @@ import io.zitipekko.actors.model.entity.Enrollment;
 import io.zitipekko.actors.model.entity.ExternalJwtSigner;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Mfa;
+import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.ExternalJwtSignerId;
 import io.zitipekko.actors.model.type.AuthPolicies;
@@ -23,6 +24,7 @@ import io.zitipekko.actors.model.type.Enrollments;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Mfas;
+import io.zitipekko.actors.model.type.people.Apps;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.LoginPeriods;
 import java.security.cert.X509Certificate;
@@ -132,10 +134,16 @@ record LoginSteps(ModelView view, Identity identity, boolean connected, Instant 
         if (isRouter()) {
             return LOGIN.ok(name() + " is enabled");
         }
+        Optional<SsoProvider> forbidding = Apps.forbiddenBy(view, identity.id());
+        if (forbidding.isPresent()) {
+            return LOGIN.failed(name() + " runs an app, which provider '"
+                            + forbidding.get().name() + "' does not allow")
+                    .fix("Let its owner join with 'up URL', or allow apps with 'sso update NAME --apps'.");
+        }
         Optional<Instant> expired = LoginPeriods.end(view, identity.id()).filter(end -> !end.isAfter(now));
         if (expired.isPresent()) {
             return LOGIN.failed("the SSO login of " + name() + " expired at " + expired.get())
-                    .fix("Let its owner log in again, with 'up' on that device.");
+                    .fix("Let its owner log in again, with 'up' on that device or in the portal.");
         }
         Optional<Step> best = authenticators().stream().map(this::login).min(Comparator.comparing(Step::result));
         if (best.filter(step -> step.result() == Step.Result.OK).isPresent()) {

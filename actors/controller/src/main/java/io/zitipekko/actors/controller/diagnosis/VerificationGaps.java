@@ -62,10 +62,12 @@ final class VerificationGaps {
 
     private static String advice(Cause cause) {
         return switch (cause) {
-            case CERTIFICATE -> "invite each with --re-enroll and run 'up', or take its access away";
+            case CERTIFICATE ->
+                "invite each with --re-enroll and run 'up', or take its access away. A phone cannot run 'up': 'expose --verified' keeps it out of a service";
             case SELF_ENROLLED ->
-                "each joined by SSO with a program that cannot verify. Revoke it and let its owner join with 'up URL',"
-                        + " or refuse such programs with 'expose --verified'";
+                "each is a person's device with a program that cannot verify, such as OpenZiti's apps on phones. Accept that,"
+                        + " or keep such devices out of a service with 'expose --verified', or out of the network with"
+                        + " 'sso update NAME --no-apps'";
             case ROUTER -> "invite each with --router --re-enroll and run 'up', or take its access away";
             case LOGIN ->
                 "each can log in with a password, an external ID or an external JWT. Replace that login with an"

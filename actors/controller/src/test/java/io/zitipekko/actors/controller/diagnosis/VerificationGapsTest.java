@@ -61,7 +61,7 @@ final class VerificationGapsTest {
                 .map(Gaps.Gap::text)
                 .satisfiesExactlyInAnyOrder(
                         text -> assertThat(text)
-                                .contains("of 'wiki' is lifted by 'alice-phone-", "'up URL'", "Revoke it")
+                                .contains("of 'wiki' is lifted by 'alice-phone-", "'expose --verified'", "--no-apps")
                                 .doesNotContain("--re-enroll"),
                         text -> assertThat(text).contains("of 'menu' is lifted by 'kiosk':", "with --re-enroll"),
                         text -> assertThat(text)
