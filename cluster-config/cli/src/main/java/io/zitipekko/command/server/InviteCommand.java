@@ -45,7 +45,8 @@ public final class InviteCommand implements Runnable {
     @Option(
             names = "--person",
             paramLabel = "PERSON",
-            description = "Invite a new device of this person, who is created if needed.")
+            description =
+                    "Invite a new device of this person, who is created if needed. An SSO person's provider must allow apps.")
     @Nullable
     String person;
 
@@ -104,6 +105,9 @@ public final class InviteCommand implements Runnable {
     boolean revoke;
 
     @Mixin
+    AppInvitation forApps = new AppInvitation();
+
+    @Mixin
     TableOutput table = new TableOutput();
 
     @Override
@@ -114,6 +118,9 @@ public final class InviteCommand implements Runnable {
         } else if (revoke) {
             invitations().revoke(name);
             Invocation.out().println("revoked the token of " + TerminalText.line(name));
+        } else if (forApps.isRequested()) {
+            forApps.requireWritable();
+            forApps.write(arguments(wanted()), InviteCommand::note);
         } else {
             // The line is for another machine, where the program is installed.
             Invocation.out().println("ziti-pekko up " + arguments(wanted()));
@@ -126,6 +133,9 @@ public final class InviteCommand implements Runnable {
         refuse(
                 (list || revoke) && (ofIdentities || reEnroll || !roles.isEmpty()),
                 "--list and --revoke create no token: leave out the other options");
+        refuse(
+                forApps.isRequested() && (list || revoke || router),
+                "-o, --qr and --qr-file are for the token of an identity: leave out --list, --revoke and --router");
         refuse(person == null && groups != null, "--group needs --person: give other identities a --role");
         refuse(
                 person != null && (ofIdentities || router || reEnroll || list || revoke),

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.zitipekko.api.client.factor.QrCode;
 import io.zitipekko.command.KnownHomes;
 import io.zitipekko.command.edge.login.JoinUrl;
 import io.zitipekko.command.quickstart.VerifiedExchange;
@@ -298,6 +299,28 @@ class ServerIT {
                 .hasToString("[\"staff\"]");
         assertThat(cli.refusal("invite", "alice")).contains("already enrolled", "--re-enroll");
         assertThat(Files.readString(up("laptop", invite("alice --re-enroll")))).isNotEqualTo(first);
+    }
+
+    @Test
+    void anInvitationForAnAppIsTheTokenAloneAsAPrivateFileAndAQrCode() throws IOException {
+        Path file = folder.resolve("phone.jwt");
+        Path picture = folder.resolve("phone.png");
+        assertThat(cli.refusal("invite", "--person", "quinn", "--qr-file", folder.toString()))
+                .contains(folder.toString());
+
+        String shown =
+                run("invite", "--person", "quinn", "-o", file.toString(), "--qr-file", picture.toString(), "--qr");
+
+        String token = Files.readString(file);
+        assertThat(token).matches("[\\w-]+\\.[\\w-]+\\.[\\w-]+").hasSizeLessThanOrEqualTo(520);
+        assertThat(picture).hasBinaryContent(QrCode.png(token));
+        assertThat(shown).isEqualTo(QrCode.forTerminal(token));
+        for (Path secret : List.of(file, picture)) {
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(secret)))
+                    .isEqualTo("rw-------");
+        }
+        assertThat(list("identities", "name contains \"quinn-\"")).hasSize(1);
+        assertThat(cli.refusal("invite", "far", "--router", "--qr")).contains("leave out");
     }
 
     @Test
