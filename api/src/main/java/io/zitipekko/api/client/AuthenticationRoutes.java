@@ -130,7 +130,11 @@ final class AuthenticationRoutes {
             List<ExternalJwtSigner> signers = context.view().all(ExternalJwtSigners.TYPE).stream()
                     .filter(ExternalJwtSigner::enabled)
                     .toList();
-            throw ApiErrors.refusedToken(refused.token(), refused.reason(), signers);
+            throw ApiErrors.refusedToken(
+                    refused.token(),
+                    refused.reason(),
+                    signers,
+                    context.api().settings().portalUrl());
         }
         throw ApiErrors.invalidAuth();
     }

@@ -84,6 +84,11 @@ public record ApiSettings(
      */
     public record Offer(String binding, String path, List<String> urls) {}
 
+    /** The network's URL, which leads to the portal. */
+    public String portalUrl() {
+        return publicUrl.orElse("https://" + edgeApiAddress);
+    }
+
     /** The APIs with at least one address. */
     public List<Offer> offers() {
         return PATHS.entrySet().stream()

@@ -20,8 +20,9 @@ import java.util.List;
  * @param services the controller's OpenID services
  * @param issuers the addresses at which this web server is an issuer
  * @param redirects the allowed targets of redirects
+ * @param portalUrl for the refusals that people read in an app
  */
-public record OidcContext(OidcServices services, Issuers issuers, RedirectRules redirects) {
+public record OidcContext(OidcServices services, Issuers issuers, RedirectRules redirects, String portalUrl) {
     /** The issuer at the address that the request uses. @throws io.zitipekko.api.http.answer.ApiError 404 if there is none */
     public String issuer(RequestContext request) {
         return issuers.at(request.header("host").orElse("")).orElseThrow(ApiErrors::notFound);

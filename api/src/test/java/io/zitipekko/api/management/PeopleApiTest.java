@@ -134,7 +134,7 @@ class PeopleApiTest {
         long index = world.model.view().index();
 
         assertThat(tryInvite("sso-user", "").refused(400, "COULD_NOT_VALIDATE").text())
-                .contains("up URL");
+                .contains("the provider of 'sso-user' does not exist");
         tryInvite("--all", "").blaming("name");
         tryInvite("a\\u001b[2J", "").blaming("name");
         tryInvite("", "").blaming("name");

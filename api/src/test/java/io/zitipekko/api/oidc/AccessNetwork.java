@@ -72,7 +72,7 @@ final class AccessNetwork implements AutoCloseable {
             if (answer.status() != 401) {
                 return answer;
             }
-            Answer login = client.post(client.authorize().header("location"));
+            Answer login = client.post(client.authorize("method", "cert").header("location"));
             if (login.status() != 302) {
                 return login;
             }

@@ -112,7 +112,7 @@ final class LoginClient {
                 "POST", "/oidc/authorize", parameters(changed), "content-type", "application/x-www-form-urlencoded");
     }
 
-    private String parameters(String... changed) {
+    String parameters(String... changed) {
         Map<String, String> parameters = new LinkedHashMap<>();
         parameters.put("client_id", "openziti");
         parameters.put("response_type", "code");

@@ -177,7 +177,8 @@ final class OidcWorld implements AutoCloseable {
                         OidcApi.routes(new OidcContext(
                                 oidc,
                                 new Issuers(List.of("localhost:" + port), () -> server, List.of("a.wild.example")),
-                                RedirectRules.DEFAULT)))));
+                                RedirectRules.DEFAULT,
+                                api.settings().portalUrl())))));
     }
 
     /** The nonce of a login that is made for this network. */

@@ -54,14 +54,12 @@ final class SsoNetwork implements AutoCloseable {
     }
 
     Answer manage(String method, String path, JsonNode body) {
+        return administer(method, "sso-providers" + path, body);
+    }
+
+    Answer administer(String method, String path, JsonNode body) {
         return nobody.call(
-                method,
-                MANAGEMENT + "/sso-providers" + path,
-                body.toString(),
-                "zt-session",
-                session,
-                "content-type",
-                JSON);
+                method, MANAGEMENT + "/" + path, body.toString(), "zt-session", session, "content-type", JSON);
     }
 
     Provider add(ObjectNode settings) {
@@ -74,11 +72,21 @@ final class SsoNetwork implements AutoCloseable {
     }
 
     Answer enroll(String token, KeyPair keys) {
+        return enroll(token, keys, "");
+    }
+
+    Answer enroll(String token, KeyPair keys, String query) {
         String csr = Csr.create(CertificateSubject.commonName("device"), AlternativeNames.NONE, keys)
                 .pem();
         String body = Json.object().put("clientCsr", csr).toString();
         return nobody.call(
-                "POST", CLIENT + "/enroll/token", body, "authorization", "Bearer " + token, "content-type", JSON);
+                "POST",
+                CLIENT + "/enroll/token" + query,
+                body,
+                "authorization",
+                "Bearer " + token,
+                "content-type",
+                JSON);
     }
 
     /** @param enrolled the answer to the enrollment of these keys */

@@ -49,7 +49,13 @@ public final class ApiErrors {
     }
 
     /** A login with an external token has failed. Only the owner of an SSO provider's valid token learns why. */
-    public static ApiError refusedToken(TokenAnswer answer, String reason, List<ExternalJwtSigner> signers) {
+    public static ApiError refusedToken(
+            TokenAnswer answer, String reason, List<ExternalJwtSigner> signers, String portalUrl) {
+        if (answer == TokenAnswer.UNBOUND) {
+            String advice = "Add this device at " + portalUrl;
+            return ApiError.of("SSO_REFUSED", 401, reason + ". " + advice)
+                    .withHeader(ApiResponse.REASON_PHRASE, "A user session does not work here. " + advice);
+        }
         return answer == TokenAnswer.REFUSED
                 ? ApiError.of("SSO_REFUSED", 401, reason)
                 : unauthorized(signers.isEmpty() ? List.of() : List.of(Challenge.primaryToken(answer, signers)));

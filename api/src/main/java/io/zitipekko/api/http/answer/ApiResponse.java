@@ -29,6 +29,9 @@ public record ApiResponse(
         Optional<Path> file) {
     public static final String JSON = "application/json";
 
+    /** A pseudo-header for the text in the status line. OpenZiti's apps show nothing else of a refused login. */
+    public static final String REASON_PHRASE = ":reason";
+
     public ApiResponse(int status, String contentType, byte[] body, Map<String, String> headers) {
         this(status, contentType, ByteString.fromArrayUnsafe(body), headers, Optional.empty(), Optional.empty());
     }

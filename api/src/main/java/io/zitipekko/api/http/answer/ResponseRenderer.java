@@ -28,6 +28,7 @@ import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.ResponseEntity;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.Connection;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.http.javadsl.model.ws.Message;
@@ -80,7 +81,11 @@ public final class ResponseRenderer {
                     .map(host -> moves.get(hostHeader(host.value())))
                     .ifPresent(headers::add);
         }
-        response.headers().forEach((name, value) -> headers.add(RawHeader.create(name, value)));
+        response.headers().forEach((name, value) -> {
+            if (!name.equals(ApiResponse.REASON_PHRASE)) {
+                headers.add(RawHeader.create(name, value));
+            }
+        });
         boolean preflight = request.method().value().equals("OPTIONS");
         if (!preflight && Cors.isCrossOrigin(request)) {
             Cors.GRANT.forEach((name, value) -> headers.add(RawHeader.create(name, value)));
@@ -89,10 +94,15 @@ public final class ResponseRenderer {
             return file(response, request, response.file().get()).addHeaders(headers);
         }
         ResponseEntity entity = entity(response, request, headers);
-        return HttpResponse.create()
-                .withStatus(response.status())
-                .addHeaders(headers)
-                .withEntity(entity);
+        return withStatus(response).addHeaders(headers).withEntity(entity);
+    }
+
+    private static HttpResponse withStatus(ApiResponse response) {
+        String phrase = response.headers().get(ApiResponse.REASON_PHRASE);
+        return phrase == null
+                ? HttpResponse.create().withStatus(response.status())
+                : HttpResponse.create()
+                        .withStatus(StatusCodes.custom(response.status(), phrase.replaceAll("[^ -~]", "?"), ""));
     }
 
     /** Clients leave out the usual port. */

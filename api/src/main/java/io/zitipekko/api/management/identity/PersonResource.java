@@ -13,15 +13,15 @@ import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.SsoProviderId;
-import io.zitipekko.actors.model.type.AuthPolicies;
-import io.zitipekko.actors.model.type.Authenticators;
-import io.zitipekko.actors.model.type.Enrollments;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.people.DeviceInvitations;
 import io.zitipekko.actors.model.type.people.DeviceNames;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.GroupNames;
 import io.zitipekko.actors.model.type.people.Groups;
+import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.actors.model.type.people.People;
+import io.zitipekko.actors.model.type.people.ReportedHost;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.people.Written;
@@ -124,10 +124,13 @@ public final class PersonResource extends EntityResource<Person> {
         ArrayNode devices = out.putArray("devices");
         for (Device device : Devices.ends(view, person.id())) {
             Identity identity = view.get(Identities.TYPE, device.id()).orElseThrow();
+            ReportedHost reported = ReportedHost.of(identity);
             devices.addObject()
                     .put("id", device.id().value())
                     .put("name", identity.name())
                     .put("host", DeviceNames.host(view, identity, person))
+                    .put("hostName", reported.name())
+                    .put("system", reported.system())
                     .put("state", state(device, identity, reading))
                     .put("lastLogin", device.lastLogin() == null ? null : Json.date(device.lastLogin()));
         }
@@ -145,18 +148,13 @@ public final class PersonResource extends EntityResource<Person> {
         if (identity.disabled(reading.now())) {
             return "disabled";
         }
-        return isInvited(device, reading.view())
-                ? "invited"
-                : reading.fabric().isOnline(device.id()) ? "online" : "offline";
-    }
-
-    private static boolean isInvited(Device device, ModelView view) {
-        return device.lastLogin() == null
-                && view.count(
-                                Authenticators.TYPE,
-                                Authenticators.BY_IDENTITY,
-                                device.id().value())
-                        == 0;
+        if (DeviceInvitations.isInvited(reading.view(), device)) {
+            return "invited";
+        }
+        if (LoginPeriods.isOver(reading.view(), device.id(), reading.now())) {
+            return "expired";
+        }
+        return reading.fabric().isOnline(device.id()) ? "online" : "offline";
     }
 
     /** Changes only the local groups. All else is the provider's, or fixed. */
@@ -202,11 +200,14 @@ public final class PersonResource extends EntityResource<Person> {
                             .filter(known -> known.providerId() == null)
                             .or(() -> People.byIdOrName(view, name))
                             .orElse(null);
-                    if (before != null && before.providerId() != null) {
+                    // Somebody else may be meant, and the token would give them this person's access.
+                    if (before != null
+                            && before.providerId() != null
+                            && !before.name().equalsIgnoreCase(name)) {
                         throw ApiErrors.couldNotValidate(
                                 "name",
                                 "'" + before.name()
-                                        + "' logs in at a provider, and adds a device with 'up URL'. For somebody else, choose another name",
+                                        + "' logs in at a provider: to invite their device, give this full name. For somebody else, choose another name",
                                 name);
                     }
                     Person person = patched(
@@ -220,16 +221,18 @@ public final class PersonResource extends EntityResource<Person> {
                                             .withName(name),
                             request);
                     List<Change> changes = new ArrayList<>(lapsed(view, person, request.now()));
-                    changes.add(new Change.Put<>(People.TYPE, person, before));
+                    // A change would end the person's session in the portal.
+                    if (before == null || !before.localGroups().equals(person.localGroups())) {
+                        changes.add(new Change.Put<>(People.TYPE, person, before));
+                    }
                     for (Change change :
-                            Devices.create(person, device, host, AuthPolicies.DEFAULT, null, request.now())) {
+                            DeviceInvitations.create(view, person, enrollment, host, null, request.now())) {
                         changes.add(
                                 change instanceof Change.Put<?> put && put.entity() instanceof Identity identity
                                         ? new Change.Put<>(
                                                 Identities.TYPE, identity.withRoleAttributes(attributes), null)
                                         : change);
                     }
-                    changes.add(new Change.Put<>(Enrollments.TYPE, enrollment, null));
                     return changes;
                 })
                 .thenApply(done -> {
@@ -240,12 +243,10 @@ public final class PersonResource extends EntityResource<Person> {
                 });
     }
 
-    /** Deletes the devices whose invitation has expired or was revoked, because they count toward the limit. */
+    /** Deletes the devices whose invitation has expired or was revoked. */
     private static List<Change> lapsed(ModelView view, Person person, Instant now) {
         return Devices.of(view, person.id()).stream()
-                .filter(device -> isInvited(device, view))
-                .filter(device -> view.findAll(Enrollments.TYPE, Enrollments.BY_IDENTITY, device.id()).stream()
-                        .noneMatch(open -> open.expiresAt().isAfter(now)))
+                .filter(device -> DeviceInvitations.isLapsed(view, device, now))
                 .<Change>map(device -> new Change.Delete(Identities.TYPE, device.id()))
                 .toList();
     }

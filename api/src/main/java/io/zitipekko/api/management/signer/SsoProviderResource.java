@@ -15,11 +15,13 @@ import io.zitipekko.actors.model.id.SsoProviderId;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
+import io.zitipekko.actors.model.type.people.Apps;
 import io.zitipekko.actors.model.type.people.GroupNames;
 import io.zitipekko.actors.model.type.people.GroupPrefixes;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.ScimTokens;
 import io.zitipekko.actors.model.type.people.SsoProviders;
+import io.zitipekko.actors.model.type.trust.StrictModes;
 import io.zitipekko.actors.model.writer.Draft;
 import io.zitipekko.actors.token.InvalidTokenException;
 import io.zitipekko.api.entity.Shapes;
@@ -51,6 +53,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * SSO providers, for administrators. POST and PATCH read the issuer's discovery document. No answer has the client secret.
@@ -99,7 +102,9 @@ public final class SsoProviderResource extends EntityResource<SsoProvider> {
         out.put("loginPeriodSeconds", provider.loginPeriodSeconds());
         out.put("deviceCodes", provider.deviceCodes());
         out.put("boundOnly", provider.boundOnly());
+        out.put("allowsApps", provider.allowsApps());
         out.put("authPolicyId", provider.authPolicyId().value());
+        out.put("appDevices", Apps.count(reading.view(), provider));
         out.put("people", people(provider, reading.view()));
     }
 
@@ -143,6 +148,7 @@ public final class SsoProviderResource extends EntityResource<SsoProvider> {
                         "loginPeriodSeconds", SsoProvider::loginPeriodSeconds, SsoProviders.USUAL_PERIOD.toSeconds()))
                 .deviceCodes(fields.bool("deviceCodes", SsoProvider::deviceCodes, false))
                 .boundOnly(fields.bool("boundOnly", SsoProvider::boundOnly, false))
+                .appsForbidden(!fields.bool("allowsApps", SsoProvider::allowsApps, allowsAppsByDefault(before)))
                 .authPolicyId(Fields.id(
                         "authPolicyId",
                         fields.text("authPolicyId", old -> old.authPolicyId().value(), AuthPolicies.DEFAULT.value()),
@@ -157,7 +163,19 @@ public final class SsoProviderResource extends EntityResource<SsoProvider> {
             throw ApiErrors.couldNotValidate(
                     "boundOnly", "a controller would ignore it: upgrade all controllers first", true);
         }
+        if (!provider.allowsApps() && !Controllers.allHave(context.model().view(), CapabilityLevel.PORTAL)) {
+            throw ApiErrors.couldNotValidate(
+                    "allowsApps",
+                    "a controller would still let OpenZiti's apps in: upgrade all controllers first, or allow them with --apps",
+                    false);
+        }
         return provider;
+    }
+
+    private boolean allowsAppsByDefault(@Nullable SsoProvider before) {
+        return before != null
+                ? before.allowsApps()
+                : !StrictModes.isOn(context.model().view());
     }
 
     /** The provider that this request would add, after the checks of the writer. */

@@ -78,6 +78,10 @@ public final class AuthorizeRoutes {
                     "state",
                     state));
         }
+        Optional<ApiResponse> lockout = parameters.get("method").isPresent() ? Optional.empty() : lockout(request);
+        if (lockout.isPresent()) {
+            return lockout.get();
+        }
         AuthorizationRequest begun = context.services()
                 .requests()
                 .begin(
@@ -93,6 +97,24 @@ public final class AuthorizeRoutes {
                         .requests()
                         .idOf(begun, request.peer().remote().getAddress().getHostAddress()));
         return ResponseFormat.isPage(request) ? context.browser().remember(begun, answer) : answer;
+    }
+
+    /**
+     * OpenZiti's C SDK, which names no method, retries every few seconds. After each first step it adds a certificate to its
+     * chain, which would soon be too long for TLS. Refused here, it can still log in after a renewal on the next day.
+     */
+    private Optional<ApiResponse> lockout(RequestContext request) {
+        return context.services()
+                .logins()
+                .lockout(
+                        request.peer().certificates(),
+                        request.peer().remote().getAddress().getHostAddress())
+                .map(why -> switch (why) {
+                    case EXPIRED -> "This device's login has ended. Renew it at " + context.portalUrl();
+                    case FORBIDDEN -> "This network does not allow OpenZiti's apps. See " + context.portalUrl();
+                    case OTHER -> "This device may not log in. Ask an administrator";
+                })
+                .map(text -> Answers.text(401, text).withHeader(ApiResponse.REASON_PHRASE, text));
     }
 
     private static String page(RequestContext request, Parameters parameters) {

@@ -119,7 +119,8 @@ public final class LoginRoutes {
         ApiError refusal = busy
                 ? ApiErrors.tooManyRequests()
                 : step instanceof LoginStep.Refused refused && refused.token() != null
-                        ? ApiErrors.refusedToken(refused.token(), refused.reason(), refused.signers())
+                        ? ApiErrors.refusedToken(
+                                refused.token(), refused.reason(), refused.signers(), context.portalUrl())
                         : ApiErrors.invalidAuth();
         if (ResponseFormat.by(request) == ResponseFormat.PAGE) {
             return page.of(id, context.redirectUri(id))

@@ -91,6 +91,7 @@ final class AddProvider implements Runnable {
                             + added.path("groupPrefix").asText() + ":NAME, because "
                             + added.path("heldBack").asText() + "."));
         }
+        SsoCommand.printApps(added);
         JoinUrl.of(login, client).ifPresent(address -> {
             Invocation.out()
                     .println("For approvers and administrators, also register this redirect URI at the provider:\n  "

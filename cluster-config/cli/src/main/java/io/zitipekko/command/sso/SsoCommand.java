@@ -12,6 +12,7 @@ import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.credentials.TrialLogin;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
+import io.zitipekko.transport.text.ProgramName;
 import io.zitipekko.transport.tls.SslContexts;
 import java.time.Duration;
 import java.util.List;
@@ -62,6 +63,30 @@ public final class SsoCommand {
                 + (groups.isEmpty() ? "" : "group " + groups);
     }
 
+    private static boolean allowsApps(JsonNode provider) {
+        return provider.path("allowsApps").asBoolean(true);
+    }
+
+    /** What the choice about OpenZiti's apps costs, and how to change it. */
+    static void printApps(JsonNode provider) {
+        String update =
+                ProgramName.typed() + " sso update " + provider.path("name").asText();
+        long joined = provider.path("appDevices").asLong();
+        Invocation.out()
+                .println(
+                        allowsApps(provider)
+                                ? "OpenZiti's apps may join. They cannot prove themselves to a host, so each one lifts 'verified: auto'"
+                                        + " for the services that its owner may use. To forbid them:\n  " + update
+                                        + " --no-apps"
+                                : "OpenZiti's apps may not join, so no phone can."
+                                        + (joined == 0
+                                                ? ""
+                                                : " Devices that have joined with one and are now locked out: " + joined
+                                                        + ".")
+                                        + " To allow them, although each one lifts 'verified: auto' for its owner's services:\n  "
+                                        + update + " --apps");
+    }
+
     /** Also names each configured group that the login lacks, because a misspelled one would admit nobody. */
     static void printTrial(JsonNode trial) {
         JsonNode login = trial.path("login");
@@ -105,7 +130,8 @@ public final class SsoCommand {
                     "ADMIN GROUP",
                     "LOGIN PERIOD",
                     "DEVICE CODES",
-                    "PEOPLE");
+                    "PEOPLE",
+                    "APPS");
             for (JsonNode provider : SavedLogin.load().client().get(PROVIDERS + "?limit=500")) {
                 Duration period =
                         Duration.ofSeconds(provider.path("loginPeriodSeconds").asLong());
@@ -119,7 +145,8 @@ public final class SsoCommand {
                                 ? period.toDays() + "d"
                                 : period.toString().substring(2).toLowerCase(Locale.ROOT),
                         provider.path("deviceCodes").asBoolean() ? "yes" : "no",
-                        provider.path("people").asText());
+                        provider.path("people").asText(),
+                        allowsApps(provider) ? "yes" : "no");
             }
             output.print(table);
         }
@@ -148,6 +175,9 @@ public final class SsoCommand {
                             + (options.hasRule()
                                     ? " Who may join, from each next login: " + TerminalText.line(rule(changed)) + "."
                                     : ""));
+            if (options.apps != null) {
+                printApps(changed);
+            }
         }
     }
 

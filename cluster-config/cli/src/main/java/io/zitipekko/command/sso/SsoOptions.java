@@ -73,6 +73,15 @@ final class SsoOptions {
     Boolean boundOnly;
 
     @Option(
+            names = "--apps",
+            negatable = true,
+            description =
+                    "Allow OpenZiti's apps, which lift 'verified: auto'. --no-apps also locks out those that have joined"
+                            + " (default: yes, but no in a strict network).")
+    @Nullable
+    Boolean apps;
+
+    @Option(
             names = "--groups-claim",
             paramLabel = "CLAIM",
             description = "The claim with the groups, or 'none' (default: groups; none for Google).")
@@ -103,6 +112,10 @@ final class SsoOptions {
             throw new CommandFailure("the provider is stored without --bound-only, which needs controllers of 0.4.0:"
                     + " upgrade them, and run 'sso update --bound-only'");
         }
+        if (Boolean.FALSE.equals(apps) && !stored.has("allowsApps")) {
+            throw new CommandFailure("the provider still allows apps, because --no-apps needs controllers of 0.4.0:"
+                    + " upgrade them, and run 'sso update --no-apps'");
+        }
     }
 
     /** The given settings. A rule on who may join replaces the whole former one. */
@@ -124,6 +137,7 @@ final class SsoOptions {
                 .put("adminGroup", adminGroup)
                 .put("deviceCodes", deviceCodes)
                 .put("boundOnly", boundOnly)
+                .put("allowsApps", apps)
                 .put("groupsClaim", "none".equals(groupsClaim) ? "" : groupsClaim)
                 .put("authPolicyId", authPolicy == null ? null : client.resolve("auth-policies", authPolicy));
         if (period != null) {

@@ -443,7 +443,7 @@ public final class ControllerNode {
                 client,
                 settings.nodeId(),
                 web.bindings(),
-                web.oidc().map(options -> oidc(web, options, c)),
+                web.oidc().map(options -> oidc(web, options, c, api)),
                 member.map(ClusterMembership.class::cast),
                 others);
         return TlsServerProtocol.https(web.identity(), web.tlsVersions(), peer -> {
@@ -495,7 +495,10 @@ public final class ControllerNode {
     }
 
     private static OidcContext oidc(
-            ControllerConfig.WebServer web, ControllerConfig.OidcOptions options, ControllerContext controller) {
+            ControllerConfig.WebServer web,
+            ControllerConfig.OidcOptions options,
+            ControllerContext controller,
+            ApiContext api) {
         List<String> addresses = Stream.concat(
                         web.bindPoints().stream().map(ControllerConfig.BindPoint::address),
                         controller
@@ -507,6 +510,7 @@ public final class ControllerNode {
         return new OidcContext(
                 controller.oidc(),
                 new Issuers(addresses, web.identity(), options.allowedHostnames()),
-                RedirectRules.of(options.redirectUris(), options.postLogoutUris()));
+                RedirectRules.of(options.redirectUris(), options.postLogoutUris()),
+                api.settings().portalUrl());
     }
 }

@@ -20,6 +20,7 @@ import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.people.Apps;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.trust.OwnEnds;
@@ -75,6 +76,9 @@ public final class DeviceEnrollments {
         return explained(signing.run(() -> {
                     if (request.csrPem().isEmpty()) {
                         throw new SsoRefusal("a device needs a key of its own: enroll with a certificate");
+                    }
+                    if (!provider.allowsApps() && !request.ownEnd()) {
+                        throw new SsoRefusal(Apps.refusal(provider));
                     }
                     logins.check(provider, token);
                     Entity.Meta meta = Entity.Meta.created(clock.instant(), Map.of());

@@ -13,6 +13,7 @@ import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Cas;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.people.Apps;
 import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.trust.PeerIdentity;
@@ -134,6 +135,9 @@ public final class CertificateLogin {
         Identity identity = proved.identity();
         if (identity.disabled(now)) {
             return refused(proved, "identity " + identity.id() + " is disabled");
+        }
+        if (Apps.forbiddenBy(view, identity.id()).isPresent()) {
+            return refused(proved, "identity " + identity.id() + " is an app, which its SSO provider does not allow");
         }
         if (LoginPeriods.isOver(view, identity.id(), now)) {
             return refused(proved, "the SSO login of identity " + identity.id() + " has expired");

@@ -14,5 +14,7 @@ public enum TokenAnswer {
     /** A token was valid but has expired. */
     EXPIRED,
     /** A token is valid, but its SSO provider's rules refuse it. Its owner may know why. */
-    REFUSED
+    REFUSED,
+    /** The same, because its login was not made for this network: an app has tried a "user session". */
+    UNBOUND
 }

@@ -100,7 +100,7 @@ public record SsoProvider(
                 .clientId(clientId)
                 .scopes(scopes)
                 .targetToken(ExternalJwtSigner.TargetToken.ID)
-                .enrollToCertEnabled(true)
+                .enrollToCertEnabled(allowsApps())
                 .enrollAuthPolicyId(authPolicyId)
                 .build();
     }

@@ -6,6 +6,7 @@ import static io.zitipekko.command.edge.list.Field.roles;
 import static io.zitipekko.command.edge.list.Field.time;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.edge.EntityKind;
 import java.time.Duration;
@@ -77,9 +78,7 @@ final class EntityTables {
                         at("STATE", "/state"),
                         at("GROUPS", "/groups"),
                         Field.of("DEVICES", person -> Field.items(person.path("devices"))
-                                .map(device -> device.path("host")
-                                                .asText(device.path("name").asText()) + " ("
-                                        + device.path("state").asText() + ")")
+                                .map(EntityTables::device)
                                 .collect(Collectors.joining(", "))),
                         Field.of("IDENTITIES", person -> Field.items(person.path("devices"))
                                 .map(device -> device.path("name").asText())
@@ -344,5 +343,18 @@ final class EntityTables {
                 .distinct()
                 .map(address -> " <" + address + ">");
         return (person.path("displayName").asText("") + addresses.collect(Collectors.joining())).strip();
+    }
+
+    /** Such as {@code phone [Bobs-iPhone] with iOS 18.1 (online)}. The host name is left out if the label says the same. */
+    private static String device(JsonNode device) {
+        String label = device.path("host").asText(device.path("name").asText());
+        String hostName = device.path("hostName").asText();
+        String system = device.path("system").asText();
+        return label
+                + (hostName.isEmpty() || label.split(" ", 2)[0].equals(Identities.hostLabel(hostName))
+                        ? ""
+                        : " [" + hostName + "]")
+                + (system.isEmpty() ? "" : " with " + system)
+                + " (" + device.path("state").asText() + ")";
     }
 }

@@ -30,6 +30,7 @@ import io.zitipekko.actors.token.InvalidTokenException.Reason;
 import io.zitipekko.actors.token.SignedTokens;
 import io.zitipekko.actors.token.TrustedKeys;
 import io.zitipekko.transport.identity.Fingerprint;
+import io.zitipekko.transport.identity.LoginNonce;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.tls.SystemRoots;
@@ -217,6 +218,14 @@ public final class ExternalTokens {
 
     /** No claim of an SSO provider names an identity. */
     private CompletionStage<LoginCheck> admit(Verified token, SsoProvider provider) {
+        SsoClaims claims = token.of(provider);
+        if (claims.nonce().flatMap(LoginNonce::parse).isEmpty()) {
+            return CompletableFuture.completedStage(new LoginCheck.Failed(
+                    "the login of '" + PlainText.of(claims.wantedName())
+                            + "' is an app's user session, or otherwise not"
+                            + " bound to this network. Administrators use the dashboard, or 'login --browser' of 0.4.0 or later",
+                    TokenAnswer.UNBOUND));
+        }
         return people.administrator(provider, token)
                 .thenApply(identity ->
                         admit(token.signer(), identity, identity.id().value(), model.view()))

@@ -14,14 +14,21 @@ import io.zitipekko.actors.controller.session.token.TokenLogins;
 import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.ExternalJwtSigner;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.id.ExternalJwtSignerId;
+import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.people.Apps;
+import io.zitipekko.actors.model.type.people.Devices;
+import io.zitipekko.actors.model.type.people.LoginPeriods;
+import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import io.zitipekko.transport.text.Cause;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
@@ -96,6 +103,38 @@ public final class Logins {
             AuthorizationRequest request, PresentedCertificates presented, Accompanied by) {
         LoginCheck check = certificates.check(presented, model.view(), clock.instant());
         return admit(request, check, Method.CERTIFICATE, TokenLogins.CERTIFICATE, by);
+    }
+
+    /** Why a person's app may not log in now. */
+    public enum Lockout {
+        EXPIRED,
+        FORBIDDEN,
+        OTHER
+    }
+
+    /** Refuses an app of a person before its login begins, if {@link #byCertificate} would refuse it. Empty for all others. */
+    public Optional<Lockout> lockout(PresentedCertificates presented, String remoteAddress) {
+        ModelView view = model.view();
+        Identity app = presented
+                .leaf()
+                .flatMap(leaf -> view.find(
+                        Authenticators.TYPE,
+                        Authenticators.BY_FINGERPRINT,
+                        Fingerprint.of(leaf).hex()))
+                .map(Authenticator::identityId)
+                .filter(id -> Devices.owner(view, id).isPresent() && Apps.isOne(view, id))
+                .flatMap(id -> view.get(Identities.TYPE, id))
+                .orElse(null);
+        Instant now = clock.instant();
+        if (app == null || !(certificates.check(presented, view, now) instanceof LoginCheck.Failed failed)) {
+            return Optional.empty();
+        }
+        reports.failed(failed, Method.CERTIFICATE, remoteAddress);
+        if (Apps.forbiddenBy(view, app.id()).isPresent()) {
+            return Optional.of(Lockout.FORBIDDEN);
+        }
+        return Optional.of(
+                !app.disabled(now) && LoginPeriods.isOver(view, app.id(), now) ? Lockout.EXPIRED : Lockout.OTHER);
     }
 
     /** Takes a user name and password as the first factor. */

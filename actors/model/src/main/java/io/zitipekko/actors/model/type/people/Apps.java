@@ -28,6 +28,14 @@ public final class Apps {
                 .filter(provider -> !provider.allowsApps() && isOne(entities, device));
     }
 
+    /** How many devices of the provider's people are apps. */
+    public static long count(Entities entities, SsoProvider provider) {
+        return entities.findAll(People.TYPE, People.BY_PROVIDER, provider.id()).stream()
+                .flatMap(person -> Devices.of(entities, person.id()).stream())
+                .filter(device -> isOne(entities, device.id()))
+                .count();
+    }
+
     public static String refusal(SsoProvider provider) {
         return "provider '" + provider.name() + "' does not allow OpenZiti's apps, or other programs that cannot prove"
                 + " themselves to a host: join with 'ziti-pekko up URL', or ask an administrator";

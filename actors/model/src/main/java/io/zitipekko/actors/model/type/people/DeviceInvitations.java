@@ -49,6 +49,11 @@ public final class DeviceInvitations {
             @Nullable Instant login,
             Instant now) {
         Optional<SsoProvider> provider = SsoProviders.of(entities, person);
+        if (person.providerId() != null && provider.isEmpty()) {
+            // The device would never need a login.
+            throw new ModelException(
+                    Kind.INVALID, "the provider of '" + person.name() + "' does not exist", "name", person.name());
+        }
         IdentityId id = Objects.requireNonNull(enrollment.identityId(), "identityId");
         Device device = new Device(
                 id,
@@ -75,7 +80,7 @@ public final class DeviceInvitations {
     }
 
     /** Whether the device has no key, and its invitation has expired or was revoked. */
-    static boolean isLapsed(Entities entities, Device device, Instant now) {
+    public static boolean isLapsed(Entities entities, Device device, Instant now) {
         return isInvited(entities, device)
                 && enrollments(entities, device).stream()
                         .noneMatch(open -> open.expiresAt().isAfter(now));
