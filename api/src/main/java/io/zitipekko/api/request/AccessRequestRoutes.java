@@ -6,6 +6,8 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.AccessRequest;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.id.GrantId;
+import io.zitipekko.actors.model.policy.UnprovenDevices;
+import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.AccessRequests;
 import io.zitipekko.actors.model.type.access.Decider;
 import io.zitipekko.actors.model.type.access.Grants;
@@ -102,7 +104,8 @@ public final class AccessRequestRoutes {
                 .string("status", request -> request.status(call.now()).word())
                 .string("serviceId", request -> request.serviceId().value())
                 .build();
-        return Lists.answer(call, requests, symbols, view, request -> json(request, view, call.now()));
+        UnprovenDevices unproven = new UnprovenDevices(view);
+        return Lists.answer(call, requests, symbols, view, request -> json(request, view, unproven, call.now()));
     }
 
     private CompletionStage<ApiResponse> ask(RequestContext call) {
@@ -115,10 +118,13 @@ public final class AccessRequestRoutes {
     }
 
     private CompletionStage<ApiResponse> answer(RequestContext call, CompletionStage<AccessRequest> changed) {
-        return changed.thenApply(request -> ApiResponse.ok(json(request, view(), call.now())));
+        return changed.thenApply(request -> {
+            ModelView view = view();
+            return ApiResponse.ok(json(request, view, new UnprovenDevices(view), call.now()));
+        });
     }
 
-    private static ObjectNode json(AccessRequest request, ModelView view, Instant now) {
+    private static ObjectNode json(AccessRequest request, ModelView view, UnprovenDevices unproven, Instant now) {
         ObjectNode out = Json.object()
                 .put("id", request.id().value())
                 .put("createdAt", Json.date(request.meta().createdAt()))
@@ -141,6 +147,11 @@ public final class AccessRequestRoutes {
         }
         view.get(Grants.TYPE, new GrantId(request.id().value()))
                 .ifPresent(grant -> out.put("grantExpiresAt", Json.date(grant.expiresAt())));
+        if (request.status(now) == AccessRequest.Status.PENDING || out.has("grantExpiresAt")) {
+            view.get(Services.TYPE, request.serviceId())
+                    .flatMap(service -> unproven.warning(request.holder(), service))
+                    .ifPresent(warning -> out.put("warning", warning));
+        }
         return out;
     }
 }

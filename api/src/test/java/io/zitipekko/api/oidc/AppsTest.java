@@ -4,10 +4,14 @@ import static io.zitipekko.api.oidc.SsoNetwork.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.nimbusds.jwt.SignedJWT;
 import io.zitipekko.actors.controller.event.access.AuthenticationEvent;
 import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.policy.AutoVerification;
+import io.zitipekko.actors.model.type.access.RequestPolicies;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.trust.StrictModes;
 import io.zitipekko.api.http.Json;
@@ -30,6 +34,7 @@ import java.security.KeyPair;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLContext;
@@ -64,7 +69,8 @@ final class AppsTest {
 
     private Provider company(String person) {
         net.idp.logins.next(Profile.AUTHENTIK, Account.of(person, "admins"));
-        return net.add(net.settings().put("anyone", true).put("adminGroup", "admins").put("loginPeriodSeconds", 60));
+        return net.add(
+                net.settings().put("anyone", true).put("adminGroup", "admins").put("loginPeriodSeconds", 60));
     }
 
     private static String unbound(Provider provider) {
@@ -102,8 +108,9 @@ final class AppsTest {
     private String post(SSLContext tls, String path, String headers, String form) throws IOException {
         try (Socket socket = tls.getSocketFactory().createSocket("localhost", net.world.port)) {
             socket.getOutputStream()
-                    .write(("POST " + path + " HTTP/1.1\r\nHost: localhost:" + net.world.port + "\r\nContent-Type: " + FORM
-                                    + "\r\nAccept: application/json\r\nContent-Length: " + form.length() + "\r\n" + headers + "\r\n" + form)
+                    .write(("POST " + path + " HTTP/1.1\r\nHost: localhost:" + net.world.port + "\r\nContent-Type: "
+                                    + FORM + "\r\nAccept: application/json\r\nContent-Length: " + form.length() + "\r\n"
+                                    + headers + "\r\n" + form)
                             .getBytes(StandardCharsets.US_ASCII));
             return new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII))
                     .readLine();
@@ -144,7 +151,8 @@ final class AppsTest {
 
         assertThat(refusal(net.enroll(unbound(company), keys))).contains("does not allow OpenZiti's apps");
         assertThat(refusal(net.renew(unbound(company), enrolled, keys))).contains("does not allow");
-        assertThat(beginLogin(app)).isEqualTo("HTTP/1.1 401 This network does not allow OpenZiti's apps. See " + portal());
+        assertThat(beginLogin(app))
+                .isEqualTo("HTTP/1.1 401 This network does not allow OpenZiti's apps. See " + portal());
         assertThat(beginLogin(device(net.enroll(company.token(Purpose.JOIN, keys), keys, "?ownEnd=true"))))
                 .contains("302");
 
@@ -166,7 +174,11 @@ final class AppsTest {
                 "id=" + net.nobody.begun());
 
         assertThat(status).isEqualTo("HTTP/1.1 401 A user session does not work here. Add this device at " + portal());
-        assertThat(events).singleElement().extracting(AuthenticationEvent::reason).asString().contains("user session", "'carol");
+        assertThat(events)
+                .singleElement()
+                .extracting(AuthenticationEvent::reason)
+                .asString()
+                .contains("user session", "'carol");
         assertThat(refusal(net.administer(unbound(company)))).contains("user session", portal());
         assertThat(refusal(net.administer(company.token(Purpose.ADMINISTER)))).isEmpty();
     }
@@ -180,14 +192,17 @@ final class AppsTest {
         letTheLoginsEnd();
 
         assertThat(beginLogin(app)).isEqualTo("HTTP/1.1 401 This device's login has ended. Renew it at " + portal());
-        assertThat(new LoginClient(app, net.world.port).authorize("method", "cert").status())
+        assertThat(new LoginClient(app, net.world.port)
+                        .authorize("method", "cert")
+                        .status())
                 .as("other SDKs name a method, and expect the refusal at the second step")
                 .isEqualTo(302);
 
         assertThat(refusal(net.renew(unbound(company), enrolled, keys))).isEmpty();
         assertThat(beginLogin(app)).contains("302");
 
-        net.world.change(Samples.replace(People.TYPE, company.person("dora"), company.person("dora").withActive(false)));
+        net.world.change(Samples.replace(
+                People.TYPE, company.person("dora"), company.person("dora").withActive(false)));
         assertThat(beginLogin(app)).startsWith("HTTP/1.1 401 This device may not log in");
     }
 
@@ -204,9 +219,44 @@ final class AppsTest {
                 .isTrue();
     }
 
+    @Test
+    void aRequestAndAGrantSayThatTheyWillNotWorkOnAnApp() {
+        Provider company = company("gina");
+        LoginClient app = new LoginClient(device(net.enroll(unbound(company), keys, "?name=mac")), net.world.port);
+        net.world.change(Samples.put(Samples.service("db")
+                .withEncryptionRequired(true)
+                .withMeta(Entity.Meta.created(Samples.THEN, Map.of(AutoVerification.TAG, AutoVerification.AUTO)))));
+        net.world.add(RequestPolicies.TYPE, Samples.requestPolicy("ask", "@db", "#all", "#leads"));
+        ObjectNode wish = Json.object().put("durationSeconds", 60).put("reason", "incident");
+
+        Answer asked = app.call(
+                "POST",
+                CLIENT + "/access-requests",
+                wish.deepCopy().put("service", "db").toString(),
+                "authorization",
+                "Bearer " + app.tokensByCertificate().path("access_token").asText(),
+                "content-type",
+                "application/json");
+        Answer listed = net.administer("GET", "access-requests", Json.object());
+        Answer granted = net.administer(
+                "POST",
+                "grants",
+                wish.put("serviceId", "db")
+                        .put("personId", company.person("gina").id().value()));
+
+        assertThat(List.of(asked, listed, granted))
+                .allSatisfy(answer -> assertThat(answer.response().body())
+                        .contains("\"warning\":\"A grant of db will not work on mac: "));
+    }
+
     private Answer invite(String name) {
-        return net.administer("POST", "people/invite", Json.object().put("name", name).put("host", "phone")
-                .put("expiresAt", Instant.now().plusSeconds(900).toString()));
+        return net.administer(
+                "POST",
+                "people/invite",
+                Json.object()
+                        .put("name", name)
+                        .put("host", "phone")
+                        .put("expiresAt", Instant.now().plusSeconds(900).toString()));
     }
 
     @Test
@@ -214,22 +264,33 @@ final class AppsTest {
         Provider company = company("fred");
         company.join();
         Person fred = company.person("fred");
-        assertThat(refusal(invite(fred.name().replace("@example.com", "")))).contains("logs in at a provider", fred.name());
+        assertThat(refusal(invite(fred.id().value()))).contains("logs in at a provider", fred.name());
 
         String jwt = invite(fred.name()).json().at("/data/jwt").asText();
         Answer enrolled = net.nobody.call(
                 "POST",
-                CLIENT + "/enroll?method=ott&token=" + SignedJWT.parse(jwt).getJWTClaimsSet().getJWTID(),
-                Csr.create(CertificateSubject.commonName("phone"), AlternativeNames.NONE, keys).pem(),
-                "content-type", "application/x-pem-file", "accept", "application/json");
+                CLIENT + "/enroll?method=ott&token="
+                        + SignedJWT.parse(jwt).getJWTClaimsSet().getJWTID(),
+                Csr.create(CertificateSubject.commonName("phone"), AlternativeNames.NONE, keys)
+                        .pem(),
+                "content-type",
+                "application/x-pem-file",
+                "accept",
+                "application/json");
         LoginClient phone = new LoginClient(device(enrolled), net.world.port);
-        phone.call("POST", CLIENT + "/authenticate?method=cert",
+        phone.call(
+                "POST",
+                CLIENT + "/authenticate?method=cert",
                 "{\"envInfo\": {\"hostname\": \"Freds-iPhone\", \"os\": \"iOS\", \"osRelease\": \"18.1\"}}",
-                "content-type", "application/json");
+                "content-type",
+                "application/json");
         letTheLoginsEnd();
 
         assertThat(company.person("fred")).as("a change would end his sessions").isEqualTo(fred);
-        await().untilAsserted(() -> assertThat(net.administer("GET", "people/" + fred.id(), Json.object()).json().at("/data/devices/1").toString())
+        await().untilAsserted(() -> assertThat(net.administer("GET", "people/" + fred.id(), Json.object())
+                        .json()
+                        .at("/data/devices/1")
+                        .toString())
                 .contains("\"state\":\"expired\"", "\"hostName\":\"Freds-iPhone\"", "\"system\":\"iOS 18.1\""));
         allowApps(company, false);
         assertThat(refusal(invite(fred.name()))).contains("does not allow OpenZiti's apps");
