@@ -94,7 +94,7 @@ final class AddProvider implements Runnable {
         SsoCommand.printApps(added);
         JoinUrl.of(login, client).ifPresent(address -> {
             Invocation.out()
-                    .println("For approvers and administrators, also register this redirect URI at the provider:\n  "
+                    .println("For the portal and the dashboard, also register this redirect URI at the provider:\n  "
                             + URI.create(address).resolve("/dashboard/"));
             Invocation.out().println("People join with:\n  " + ProgramName.typed() + " up " + Launcher.quoted(address));
         });
