@@ -171,7 +171,7 @@ public final class Dialer {
     /** Dials one connection's host again, in the way of any dial. */
     private final class Resuming implements DialedResumes.Redialer {
         private final String serviceId;
-        private final String name;
+        private volatile String name;
         private final Supplier<? extends CompletionStage<?>> checkHost;
 
         Resuming(String serviceId, String name, Supplier<? extends CompletionStage<?>> checkHost) {
@@ -182,6 +182,24 @@ public final class Dialer {
 
         @Override
         public CompletionStage<?> dial(DialedResumes.Attempt attempt) {
+            return byName(attempt)
+                    .exceptionallyCompose(failure -> ZitiException.unwrapped(failure) instanceof ZitiException refusal
+                                    && refusal.kind() == ZitiException.Kind.NO_SERVICE
+                            ? afterRename(attempt, refusal)
+                            : CompletableFuture.failedStage(failure));
+        }
+
+        private CompletionStage<Void> afterRename(DialedResumes.Attempt attempt, ZitiException missing) {
+            return catalog.servicesWithIds(List.of(serviceId), List.of()).thenCompose(found -> {
+                if (found.isEmpty() || found.get(0).name().equals(name)) {
+                    return CompletableFuture.failedStage(missing);
+                }
+                name = found.get(0).name();
+                return byName(attempt);
+            });
+        }
+
+        private CompletionStage<Void> byName(DialedResumes.Attempt attempt) {
             return Dialer.this
                     .dial(
                             name,

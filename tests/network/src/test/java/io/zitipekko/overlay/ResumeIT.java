@@ -24,7 +24,9 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -175,6 +177,44 @@ final class ResumeIT {
 
                 restart(HOST_ROUTER);
                 circuit.assertEnds("its host's process has ended");
+            }
+        }
+    }
+
+    @Test
+    void aConnectionResumesAfterItsServiceWasRenamed() throws IOException {
+        try (ServerSocket server = new ServerSocket(0, 50, LOOPBACK)) {
+            String service = overlay.service("before");
+            overlay.management()
+                    .create(
+                            "terminators",
+                            JSON.createObjectNode()
+                                    .put("service", service)
+                                    .put(
+                                            "router",
+                                            overlay.management()
+                                                    .resolveRouter("name:" + NetworkHome.routerName(HOST_ROUTER)))
+                                    .put("binding", "edge_transport")
+                                    .put("address", "tcp:127.0.0.1:" + server.getLocalPort()));
+            ZitiContext client = client("renate");
+            List<String> seen = new CopyOnWriteArrayList<>();
+            client.serviceChanges(List.of())
+                    .to(Sink.foreach(now -> now.services().forEach(each -> seen.add(each.name()))))
+                    .run(overlay.applications());
+            OverlayCircuit circuit = await().atMost(PATIENCE)
+                    .ignoreExceptions()
+                    .until(() -> overlay.open(client, "before"), open -> true);
+            try (Socket served = server.accept()) {
+                served.setSoTimeout((int) PATIENCE.toMillis());
+                await().atMost(PATIENCE).until(() -> seen.contains("before"));
+                overlay.management()
+                        .patch("services", service, JSON.createObjectNode().put("name", "after"));
+                await().atMost(PATIENCE).until(() -> seen.contains("after"));
+
+                restart(CLIENT_ROUTER);
+
+                circuit.send(ByteString.fromString("1"));
+                assertThat(served.getInputStream().read()).isEqualTo('1');
             }
         }
     }
