@@ -11,6 +11,7 @@ import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServiceEdgeRouterPolicy;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.policy.AutoVerification;
+import io.zitipekko.actors.model.type.ExposedParts;
 import io.zitipekko.api.entity.Shapes;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.transport.verified.Verification;
@@ -31,13 +32,13 @@ import java.util.Optional;
  */
 record Exposure(String service, ObjectNode fields, Target target, List<String> addresses, List<Target.Ports> ports) {
     static final Shape SHAPE = Shape.FILE.member(NetworkFile.EXPOSE).member("");
-    static final String INTERCEPT = ".intercept";
-    static final String HOST = ".host";
-    static final String VERIFIED = ".verified";
-    static final String BIND = ".bind";
-    static final String DIAL = ".dial";
-    static final String ROUTERS = ".routers";
-    static final String REQUESTS = ".requests";
+    static final String INTERCEPT = ExposedParts.INTERCEPT;
+    static final String HOST = ExposedParts.HOST;
+    static final String VERIFIED = ExposedParts.VERIFIED;
+    static final String BIND = ExposedParts.BIND;
+    static final String DIAL = ExposedParts.DIAL;
+    static final String ROUTERS = ExposedParts.ROUTERS;
+    static final String REQUESTS = ExposedParts.REQUESTS;
 
     /** The most entities that one service has. */
     static final int PARTS = 9;

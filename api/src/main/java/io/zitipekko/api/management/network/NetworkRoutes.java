@@ -73,7 +73,7 @@ public final class NetworkRoutes {
     private Planner.Plan planned(RequestContext request, ObjectNode body) {
         return bounded(
                 body.has(PlanRequest.COMPRESSED) ? PLACES_OF_LONG : 1,
-                () -> new Planner(sections, context.reading(request), PlanRequest.of(body)).plan());
+                () -> new Renaming(sections, context.reading(request), PlanRequest.of(body)).plan());
     }
 
     /** The writer refuses the proposal if one of its entities has changed since the plan, so it never does more than the report says. */

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 
 /**
@@ -21,6 +22,7 @@ import java.util.zip.GZIPInputStream;
  * @param createOnly leaves existing entities alone, as {@code ziti ops import} does
  * @param merge a service in short form keeps the values of the keys that the file lacks
  * @param unexpose services in short form to delete
+ * @param rename the new name of the file's only service in short form; empty for none
  * @param all lists every change instead of the first ones
  */
 record PlanRequest(
@@ -30,6 +32,7 @@ record PlanRequest(
         boolean createOnly,
         boolean merge,
         List<String> unexpose,
+        Optional<String> rename,
         boolean all) {
     /** The field with a file that is too long for a request: its JSON, compressed with gzip, in Base64. */
     static final String COMPRESSED = "gzippedFile";
@@ -51,6 +54,9 @@ record PlanRequest(
                 flag(body, "createOnly"),
                 flag(body, "merge"),
                 body.hasNonNull("unexpose") ? Fields.texts("unexpose", body.path("unexpose")) : List.of(),
+                Optional.ofNullable(body.get("rename"))
+                        .filter(name -> !name.isNull())
+                        .map(name -> Fields.text("rename", name)),
                 flag(body, "all"));
     }
 

@@ -95,7 +95,7 @@ final class Planner {
 
         ObjectNode report = Json.object();
         if (findings.count() == 0) {
-            new Warnings(sections, draft.entities(), findings).check(file, exposed);
+            new Warnings(sections, draft.entities(), reading.fabric(), findings).check(file, exposed);
             describe(report, tests, exposed);
             kept.addTo(report, request);
         }

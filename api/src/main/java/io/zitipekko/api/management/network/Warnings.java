@@ -1,23 +1,36 @@
 package io.zitipekko.api.management.network;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.model.Entities;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.RoleExpression;
+import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.EdgeRouterPolicies;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.ServicePolicies;
+import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.GroupNames;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
+import io.zitipekko.transport.tls.TlsPorts;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** Finds what a valid file probably does not mean. */
 final class Warnings {
     private final Sections sections;
     private final Entities entities;
+    private final FabricDirectory fabric;
     private final Findings findings;
+    private final Map<String, Boolean> idleDevices = new HashMap<>();
 
     /** @param entities the state after the plan */
-    Warnings(Sections sections, Entities entities, Findings findings) {
+    Warnings(Sections sections, Entities entities, FabricDirectory fabric, Findings findings) {
+        this.fabric = fabric;
         this.sections = sections;
         this.entities = entities;
         this.findings = findings;
@@ -33,6 +46,7 @@ final class Warnings {
             });
         }
         file.entries(Sections.IDENTITIES).forEach(this::checkDisabled);
+        file.entries(Sections.SERVICE_POLICIES).forEach(this::checkHosts);
         checkPostureOfExport(file);
         new SharedAddresses(exposed).check(entities, findings);
         boolean restricted = entities.all(EdgeRouterPolicies.TYPE).stream()
@@ -52,6 +66,17 @@ final class Warnings {
             }
             if (exposure.list("on").isEmpty()) {
                 findings.warning(at.key("on"), "is empty, so it allows nobody to host '" + exposure.service() + "'");
+            }
+            if (exposure.list("name").isEmpty()
+                    && !exposure.target().hasManyAddresses()
+                    && exposure.target().protocols().contains("tcp")
+                    && Stream.concat(exposure.ports().stream(), exposure.target().ports().stream())
+                            .anyMatch(ports -> ports.low() == ports.high() && TlsPorts.isHttps(ports.low()))) {
+                findings.warning(
+                        at.key("name"),
+                        "is not set, so HTTPS clients need "
+                                + exposure.addresses().get(0)
+                                + " in the server's certificate: set it to a name that the certificate has");
             }
             if (restricted && !exposure.fields().has("via")) {
                 findings.warning(
@@ -76,6 +101,35 @@ final class Warnings {
                                 + role.substring(1) + "' yet");
             }
         }
+    }
+
+    /** Whether a device hosts is its owner's choice, which shows only once it does. */
+    private void checkHosts(Entry entry) {
+        entities.find(ServicePolicies.TYPE, ServicePolicies.BY_NAME, entry.name())
+                .filter(policy -> policy.type() == PolicyType.BIND)
+                .flatMap(policy -> policy.identityRoles().stream()
+                        .filter(this::selectsIdleDevices)
+                        .findFirst())
+                .ifPresent(
+                        role -> findings.warning(
+                                entry.placeOf("identityRoles"),
+                                "'" + sections.get(Sections.IDENTITIES).written(entities, role)
+                                        + "' selects a person's device, which hosts nothing until its owner runs 'up --allow-target HOST:PORT'"));
+    }
+
+    private boolean selectsIdleDevices(String role) {
+        return idleDevices.computeIfAbsent(role, first -> {
+            String name = role.substring(1);
+            List<IdentityId> devices = (role.startsWith("@")
+                            ? Stream.of(new IdentityId(name))
+                            : entities.findAll(Identities.TYPE, Identities.BY_ROLE_ATTRIBUTE, name).stream()
+                                    .map(Identity::id))
+                    .filter(id -> entities.get(Devices.TYPE, id).isPresent())
+                    .toList();
+            boolean ofPeople =
+                    role.startsWith("#") && ReservedAttributes.isReserved(name) && ReservedAttributes.inUse(entities);
+            return (ofPeople || !devices.isEmpty()) && devices.stream().noneMatch(fabric::hostsAnything);
+        });
     }
 
     private void checkGroup(String written, Place at) {

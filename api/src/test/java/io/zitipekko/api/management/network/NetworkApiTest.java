@@ -250,6 +250,17 @@ class NetworkApiTest {
     }
 
     @Test
+    void httpsUnderTheDefaultNameGetsAWarning() {
+        String file = "{'expose': {'k8s': {'on': 'db1', 'to': %s}}}";
+
+        assertThat(apply(file.formatted("6443"), "").toString()).contains("need k8s.ziti in the server's certificate");
+        for (String fine : List.of("6443, 'name': 'kubernetes.default'", "5432", "'10.0.0.0/24:443'")) {
+            assertThat(apply(file.formatted(fine), "").toString()).doesNotContain("certificate");
+        }
+        apply("{}", ", 'unexpose': ['k8s']");
+    }
+
+    @Test
     void anExportHasNoEphemeralIdentities() {
         apply("{'identities': {'runner': {'tags': {'ziti-pekko-ephemeral': '1h'}}}}", "");
 

@@ -161,4 +161,18 @@ class PeopleInFilesTest {
 
         assertThat(dialers()).singleElement().asString().startsWith("ann-");
     }
+
+    @Test
+    void aPersonsDeviceAsAHostGetsAWarning() {
+        invite("ann", "eng").id();
+        String device =
+                world.filtered("identities", "name contains \"ann-\"").names().get(0);
+        String file = "{'expose': {'web': {'on': '%s', 'to': 80, 'allow': 'person:ann'}}}";
+
+        for (String host : List.of("person:ann", "group:eng", device)) {
+            assertThat(apply(file.formatted(host), "").ok().text())
+                    .contains("'" + host + "' selects a person's device");
+        }
+        assertThat(apply(file.formatted("db1"), "").ok().text()).doesNotContain("person's device");
+    }
 }

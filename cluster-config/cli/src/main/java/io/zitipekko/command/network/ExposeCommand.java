@@ -136,13 +136,20 @@ public final class ExposeCommand extends ServiceCommand {
     RoleAttributes attributes = new RoleAttributes();
 
     @Option(
+            names = "--rename",
+            paramLabel = "NAME",
+            description = "Give the service a new name. It keeps its address, grants, history and open connections.")
+    @Nullable
+    String rename;
+
+    @Option(
             names = "--replace",
             description = "Reset the options that this call does not name, and undo changes by other commands.")
     boolean replace;
 
     @Override
     ObjectNode request() {
-        ObjectNode request = NetworkApi.request().put("merge", !replace);
+        ObjectNode request = NetworkApi.request().put("merge", !replace).put("rename", rename);
         ObjectNode fields = request.putObject("file").putObject("expose").putObject(service);
         put(fields, "on", on);
         put(fields, "allow", allow);
@@ -185,10 +192,19 @@ public final class ExposeCommand extends ServiceCommand {
 
     @Override
     void conclude(JsonNode report) {
+        if (rename != null && !report.has("renamed")) {
+            throw new CommandFailure(
+                    "the controller has not renamed '" + service + "': --rename needs ziti-pekko 0.4.0 or newer");
+        }
+        String current = report.path("renamed").asText(service);
         JsonNode exposed = report.path("exposed");
         String ports = joined(exposed.path("ports"), ",");
-        PlanOutput.println("Clients reach " + service + " at " + joined(exposed.path("addresses"), " and ")
+        PlanOutput.println("Clients reach " + current + " at " + joined(exposed.path("addresses"), " and ")
                 + (ports.matches("\\d+") ? ", port " : ", ports ") + ports + ".");
+        if (!current.equals(service) && joined(exposed.path("addresses"), ",").equalsIgnoreCase(service + ".ziti")) {
+            PlanOutput.println("To move it to " + current.toLowerCase(Locale.ROOT) + ".ziti: "
+                    + PlanOutput.command("expose", current, "--name", ""));
+        }
         if (exposed.path("autoVerified").asBoolean() && !new PlanOutput(report, true, false).isLifted()) {
             PlanOutput.println(
                     "Its connections must be verified, as long as all its clients and hosts join with 'up'.");
@@ -203,7 +219,7 @@ public final class ExposeCommand extends ServiceCommand {
                             "explain",
                             exposed.path("person")
                                     .asText(exposed.path("clients").path(0).asText()),
-                            service));
+                            current));
         }
     }
 

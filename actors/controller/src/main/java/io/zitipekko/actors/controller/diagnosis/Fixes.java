@@ -13,6 +13,7 @@ import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.EdgeRouterPolicies;
 import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.ExposedParts;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.PostureChecks;
 import io.zitipekko.actors.model.type.ServiceEdgeRouterPolicies;
@@ -130,7 +131,9 @@ record Fixes(ModelView view) {
 
     private static boolean isExposed(ServicePolicy policy, Service service) {
         return service.name().equals(policy.meta().tags().get(Services.EXPOSED_TAG))
-                && policy.name().equals(service.name() + (policy.type() == PolicyType.DIAL ? ".dial" : ".bind"));
+                && policy.name()
+                        .equals(service.name()
+                                + (policy.type() == PolicyType.DIAL ? ExposedParts.DIAL : ExposedParts.BIND));
     }
 
     /** The present list and the identity. Empty if a name would not arrive as it is. */

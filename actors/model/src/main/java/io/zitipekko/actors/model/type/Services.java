@@ -50,7 +50,11 @@ public final class Services {
 
         @Override
         public List<Change> onPut(Service service, @Nullable Service before, Entities entities) {
-            return GrantPolicies.inStep(List.of("@" + service.id()), null, entities);
+            List<Change> renamed = before == null || before.name().equals(service.name())
+                    ? List.of()
+                    : ExposedParts.following(service, entities);
+            // The renamed parts include the service, which then comes here again.
+            return renamed.isEmpty() ? GrantPolicies.inStep(List.of("@" + service.id()), null, entities) : renamed;
         }
     }
 

@@ -1,0 +1,118 @@
+package io.zitipekko.actors.model.type;
+
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.Entities;
+import io.zitipekko.actors.model.EntityType;
+import io.zitipekko.actors.model.entity.Config;
+import io.zitipekko.actors.model.entity.EdgeRouterPolicy;
+import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.ServiceEdgeRouterPolicy;
+import io.zitipekko.actors.model.entity.ServicePolicy;
+import io.zitipekko.actors.model.type.access.RequestPolicies;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The entities that {@code expose} makes for a service. They are named after it, so they follow when it is renamed. */
+public final class ExposedParts {
+    public static final String INTERCEPT = ".intercept";
+    public static final String HOST = ".host";
+    public static final String VERIFIED = ".verified";
+    public static final String BIND = ".bind";
+    public static final String DIAL = ".dial";
+    public static final String ROUTERS = ".routers";
+    public static final String REQUESTS = ".requests";
+
+    private final Service service;
+    private final String former;
+    private final Entities entities;
+    private final List<Change> changes = new ArrayList<>();
+
+    @FunctionalInterface
+    private interface Copy<E> {
+        E of(E part, Entity.Meta meta, String name);
+    }
+
+    private ExposedParts(Service service, String former, Entities entities) {
+        this.service = service;
+        this.former = former;
+        this.entities = entities;
+    }
+
+    /**
+     * The changes that give the parts the service's present name. None if they have it, or if the tag is a copy from another
+     * service.
+     *
+     * @param service as {@code entities} has it
+     */
+    public static List<Change> following(Service service, Entities entities) {
+        if (!(service.meta().tags().get(Services.EXPOSED_TAG) instanceof String former)
+                || former.equals(service.name())) {
+            return List.of();
+        }
+        List<String> itself = List.of("@" + service.id().value());
+        boolean own = Stream.of(BIND, DIAL)
+                        .flatMap(suffix ->
+                                entities.find(ServicePolicies.TYPE, ServicePolicies.BY_NAME, former + suffix).stream())
+                        .anyMatch(policy -> policy.serviceRoles().equals(itself))
+                && entities.find(Services.TYPE, Services.BY_NAME, former).isEmpty();
+        return own ? new ExposedParts(service, former, entities).all() : List.of();
+    }
+
+    private List<Change> all() {
+        changes.add(new Change.Put<>(Services.TYPE, service.withMeta(retagged(service)), service));
+        for (String suffix : List.of(INTERCEPT, HOST, VERIFIED)) {
+            rename(
+                    Configs.TYPE,
+                    Configs.BY_NAME,
+                    suffix,
+                    (part, meta, name) -> new Config(part.id(), meta, name, part.configTypeId(), part.data()));
+        }
+        for (String suffix : List.of(BIND, DIAL)) {
+            rename(
+                    ServicePolicies.TYPE,
+                    ServicePolicies.BY_NAME,
+                    suffix,
+                    (part, meta, name) -> new ServicePolicy(
+                            part.id(),
+                            meta,
+                            name,
+                            part.type(),
+                            part.semantic(),
+                            part.identityRoles(),
+                            part.serviceRoles(),
+                            part.postureCheckRoles()));
+        }
+        rename(
+                EdgeRouterPolicies.TYPE,
+                EdgeRouterPolicies.BY_NAME,
+                ROUTERS,
+                (part, meta, name) -> new EdgeRouterPolicy(
+                        part.id(), meta, name, part.semantic(), part.identityRoles(), part.edgeRouterRoles()));
+        rename(
+                ServiceEdgeRouterPolicies.TYPE,
+                ServiceEdgeRouterPolicies.BY_NAME,
+                ROUTERS,
+                (part, meta, name) -> new ServiceEdgeRouterPolicy(
+                        part.id(), meta, name, part.semantic(), part.serviceRoles(), part.edgeRouterRoles()));
+        rename(RequestPolicies.TYPE, RequestPolicies.BY_NAME, REQUESTS, (part, meta, name) -> part.withMeta(meta)
+                .withName(name));
+        return changes;
+    }
+
+    private <E extends Entity> void rename(EntityType<E> type, EntityType.Key<E> byName, String suffix, Copy<E> copy) {
+        entities.find(type, byName, former + suffix)
+                .filter(part -> former.equals(part.meta().tags().get(Services.EXPOSED_TAG)))
+                .ifPresent(part -> changes.add(
+                        new Change.Put<>(type, copy.of(part, retagged(part), service.name() + suffix), part)));
+    }
+
+    private Entity.Meta retagged(Entity part) {
+        Map<String, Object> tags = new LinkedHashMap<>(part.meta().tags());
+        tags.put(Services.EXPOSED_TAG, service.name());
+        return part.meta().updated(service.meta().updatedAt(), tags);
+    }
+}
