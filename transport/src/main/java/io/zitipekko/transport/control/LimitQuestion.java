@@ -5,9 +5,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * The name of an inspection: whether the limits of a tunneler's machine block a service. A router answers for its own
- * tunneler, and passes the name on to the SDKs of any other identity. The value is the reason, or empty. Older releases
- * and OpenZiti's programs give none.
+ * The name of an inspection: whether the limits of a tunneler's machine block a service, or else what its host knows
+ * against the server. A router answers for its own tunneler, and passes the name on to the SDKs of any other identity. The
+ * value is the reason, or empty. OpenZiti's programs give none, and 0.3.0 tells only of limits.
  *
  * @param identity its id
  * @param hosts whether the identity is the service's host, and not its client
@@ -18,6 +18,9 @@ public record LimitQuestion(String identity, boolean hosts, String service, Stri
     public static final String INSPECTION = "identity-limits:";
     /** Of a value, in characters. */
     public static final int LONGEST_REASON = 1_000;
+
+    /** A host's reason ends with this if its server has accepted a connection, and closed it without a byte. */
+    public static final String CLOSED_AT_ONCE = "the server closed the connection at once, without a response";
 
     private static final Pattern OPTION = Pattern.compile("--allow-(?:target|name|route)");
 

@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class Engine implements AutoCloseable {
     private static final AtomicInteger STARTED = new AtomicInteger();
 
+    private final ActorSystem<?> system;
     private final EngineState state;
     private final LimitAnswers limits;
     private final ActorRef<EngineActor.Command> actor;
@@ -43,8 +44,9 @@ public final class Engine implements AutoCloseable {
             EngineSettings settings,
             ActorSystem<?> system,
             Function<Behavior<EngineActor.Command>, ActorRef<EngineActor.Command>> spawn) {
+        this.system = system;
         this.state = new EngineState(settings);
-        this.limits = new LimitAnswers(state, new AllowedTargets(settings.allowed(), TcpDialer.get(system)));
+        this.limits = new LimitAnswers(system, state, new AllowedTargets(settings.allowed(), TcpDialer.get(system)));
         this.actor = spawn.apply(EngineActor.create(state));
     }
 
@@ -111,7 +113,7 @@ public final class Engine implements AutoCloseable {
         return new StatusReport(state, state.dials.table(), Map.of(), MachineProblems.NONE).status();
     }
 
-    /** The status after each identity has {@linkplain Overlay#check asked} the network. */
+    /** The status after each identity has {@linkplain Overlay#check asked} the network, and doubtful certificates were looked at. */
     public CompletionStage<TunnelStatus> checked(CompletionStage<MachineProblems> machine) {
         Map<String, String> cutOff = new ConcurrentHashMap<>();
         return CompletableFuture.allOf(state.identities().stream()
@@ -120,6 +122,11 @@ public final class Engine implements AutoCloseable {
                                 .thenAccept(problem -> problem.ifPresent(text -> cutOff.put(identity.key(), text)))
                                 .toCompletableFuture())
                         .toArray(CompletableFuture<?>[]::new))
+                .thenCombine(
+                        CompletableFuture.allOf(
+                                state.counts.outgoing().checkCertificates(system, any -> true),
+                                state.counts.incoming().checkCertificates(system, any -> true)),
+                        (asked, checked) -> asked)
                 .thenCombineAsync(
                         machine, (all, found) -> new StatusReport(state, state.dials.table(), cutOff, found).status());
     }
@@ -129,11 +136,9 @@ public final class Engine implements AutoCloseable {
         return state.settings.allowed();
     }
 
-    /** Why the limits block a service for the identity with this key; empty if they do not. Never fails. */
+    /** Answers a {@link LimitQuestion} about the identity with this key. Never fails. */
     public CompletionStage<String> blocked(String key, LimitQuestion question) {
-        return limits.to(key, question).thenApply(reason -> reason.filter(
-                        text -> LimitQuestion.option(text).isPresent())
-                .orElse(""));
+        return limits.to(key, question).thenApply(reason -> reason.orElse(""));
     }
 
     /** Takes the results of dials that did not come through {@link #dials}, such as a trial. */

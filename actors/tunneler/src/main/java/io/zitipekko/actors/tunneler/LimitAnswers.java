@@ -5,22 +5,49 @@ import io.zitipekko.actors.tunneler.config.AppData;
 import io.zitipekko.actors.tunneler.config.HostTerminator;
 import io.zitipekko.actors.tunneler.dial.DialedService;
 import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
+import io.zitipekko.actors.tunneler.status.LastDials;
 import io.zitipekko.transport.address.AddressPattern;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.LimitQuestion;
 import io.zitipekko.transport.control.RouteException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.util.ByteString;
 
-/** Tells a controller's {@code explain} why a service does not work on this machine. Connects to no server. */
-record LimitAnswers(EngineState state, AllowedTargets targets) {
+/** Tells a controller's {@code explain} why a service does not work on this machine. */
+record LimitAnswers(ActorSystem<?> system, EngineState state, AllowedTargets targets) {
+    /** A router waits 2 s for the answer. A later verdict serves the next question. */
+    private static final Duration CERTIFICATE_TIMEOUT = Duration.ofMillis(1500);
+
     private static final CompletionStage<Optional<String>> NOTHING = CompletableFuture.completedStage(Optional.empty());
 
+    /** Never fails. */
     CompletionStage<Optional<String>> to(String key, LimitQuestion question) {
+        return ofLimits(key, question)
+                .thenApply(reason ->
+                        reason.filter(text -> LimitQuestion.option(text).isPresent()))
+                .thenCompose(limit -> limit.isPresent() || !question.hosts()
+                        ? CompletableFuture.completedStage(limit)
+                        : ofServer(key, question.service()));
+    }
+
+    private CompletionStage<Optional<String>> ofServer(String key, String service) {
+        LastDials dials = state.counts.incoming();
+        return dials.checkCertificates(system, hosted -> hosted.id().equals(service))
+                .completeOnTimeout(null, CERTIFICATE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .thenApply(checked -> state.identities().stream()
+                        .filter(identity -> identity.key().equals(key))
+                        .findAny()
+                        .flatMap(identity -> state.terminators.serverProblem(identity.overlay(), service, dials)));
+    }
+
+    private CompletionStage<Optional<String>> ofLimits(String key, LimitQuestion question) {
         try {
             return state.identities().stream()
                     .filter(identity -> identity.key().equals(key))

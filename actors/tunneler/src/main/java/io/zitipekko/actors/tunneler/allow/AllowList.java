@@ -141,8 +141,8 @@ public record AllowList(boolean strict, Map<Kind, List<AllowRule>> given) {
     public Optional<String> noHost() {
         return rules(Kind.TARGET)
                 .filter(List::isEmpty)
-                .map(none -> "the machine's limits let it host nothing: it needs " + Kind.TARGET.option()
-                        + " in place of " + NO_HOST);
+                .map(none -> "the machine hosts nothing without " + Kind.TARGET.option()
+                        + " HOST:PORT, because it is a person's device or runs with " + NO_HOST);
     }
 
     /** Whether an option names these addresses as a route. */

@@ -13,6 +13,7 @@ import io.zitipekko.actors.tunneler.overlay.Overlay;
 import io.zitipekko.actors.tunneler.overlay.Protocol;
 import io.zitipekko.actors.tunneler.status.ChangeLog;
 import io.zitipekko.actors.tunneler.status.Counts;
+import io.zitipekko.actors.tunneler.status.LastDials;
 import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.control.RouteErrorCode;
 import io.zitipekko.transport.control.RouteException;
@@ -79,8 +80,8 @@ public final class Dials {
     /** Replaces the table. Only the engine calls it. */
     public synchronized void follow(DialTable next) {
         table = next;
-        counts.outgoing().forgetOld();
-        counts.incoming().forgetOld();
+        counts.outgoing().forgetOld(next.identities());
+        counts.incoming().forgetOld(next.identities());
         Map<String, String> problems = new LinkedHashMap<>();
         next.services().forEach(service -> service.problem()
                 .ifPresent(reason -> problems.put("service " + service.name() + " cannot be intercepted", reason)));
@@ -155,11 +156,17 @@ public final class Dials {
         } catch (RouteException full) {
             return refuse(name, client, full);
         }
-        return dialed(right.identity(), dial).mapMaterializedValue(circuit -> {
+        LastDials.Watch watch = counts.outgoing().watch(name);
+        Flow<ByteString, ByteString, Circuit> flow = dialed(right.identity(), dial);
+        if (client.protocol() == Protocol.TCP) {
+            flow = watch.around(flow, dial.service(), client.hostname(), () -> dialed(right.identity(), dial));
+        }
+        return flow.mapMaterializedValue(circuit -> {
             circuits.add(right, circuit);
             circuit.opened().whenComplete((opened, failure) -> {
                 if (failure == null) {
                     counts.dialed(name);
+                    watch.opened();
                 } else {
                     String reason = right.identity().reason(failure);
                     counts.outgoing().failed(name, reason);

@@ -56,7 +56,9 @@ public final class HostedTerminators {
     private static TunnelStatus.Hosted status(Hosted hosted, LastDials dials, boolean connected) {
         Binding binding = hosted.now().binding();
         String service = binding.service().name();
-        Optional<String> problem = hosted.terminator().problem().or(() -> dials.problem(service));
+        Optional<String> problem = hosted.terminator()
+                .problem()
+                .or(() -> dials.problem(hosted.now().key()));
         return new TunnelStatus.Hosted(
                 service,
                 binding.server(),
@@ -65,7 +67,10 @@ public final class HostedTerminators {
                 hosted.rank().precedence().text(),
                 problem.orElse(""),
                 hosted.failedCheck().orElse(""),
-                connected && problem.isEmpty() && hosted.failedCheck().isEmpty() && dials.confirm(service));
+                connected
+                        && problem.isEmpty()
+                        && hosted.failedCheck().isEmpty()
+                        && dials.confirm(hosted.now().key()));
     }
 
     /** Why this identity has no terminator for the service of this name, or lacks one of several. */
@@ -74,6 +79,19 @@ public final class HostedTerminators {
                 .filter(each ->
                         each.identity().equals(identity) && each.service().equals(service))
                 .map(Unhosted::reason)
+                .findFirst();
+    }
+
+    /** What the last dials or the health checks say against one of this identity's servers for the service with this id. */
+    public Optional<String> serverProblem(Overlay identity, String service, LastDials dials) {
+        return all.entrySet().stream()
+                .filter(each -> each.getKey().identity().equals(identity)
+                        && each.getKey().service().equals(service))
+                .map(Map.Entry::getValue)
+                .flatMap(hosted -> dials
+                        .problem(hosted.now().key())
+                        .or(() -> hosted.failedCheck().map(reason -> "its health check fails: " + reason))
+                        .stream())
                 .findFirst();
     }
 

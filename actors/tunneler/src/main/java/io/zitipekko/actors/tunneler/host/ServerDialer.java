@@ -14,6 +14,7 @@ import io.zitipekko.actors.tunneler.overlay.Overlay;
 import io.zitipekko.actors.tunneler.overlay.Service;
 import io.zitipekko.actors.tunneler.resolver.MachineNameServers;
 import io.zitipekko.actors.tunneler.status.Counts;
+import io.zitipekko.actors.tunneler.status.LastDials;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.RouteErrorCode;
 import io.zitipekko.transport.control.RouteException;
@@ -61,31 +62,39 @@ public final class ServerDialer {
 
     void serve(Overlay identity, Wanted terminator, IncomingDial dial) {
         Service service = terminator.binding().service();
+        AppData client;
         Server server;
         try {
-            server = server(terminator.config(), dial);
+            client = terminator.config().client(dial.appData());
+            server = server(terminator.config(), client, dial);
             circuits.reserve();
         } catch (RouteException e) {
             counts.refused(service.name(), "", e.getMessage());
             dial.refuse(e);
             return;
         }
-        Circuit circuit = dial.connect(server.address(), server.flow());
+        String key = terminator.key();
+        LastDials.Watch watch = counts.incoming().watch(key);
+        Circuit circuit = dial.connect(
+                server.address(),
+                server.address().type().equals("tcp")
+                        ? watch.around(server.flow(), service, client.host().orElse(""), server::flow)
+                        : server.flow());
         circuits.add(new OpenCircuits.Right(identity, service.id(), true), circuit);
         circuit.opened().whenComplete((opened, failure) -> {
             if (failure == null) {
-                counts.hosted(service.name());
+                counts.hosted(key);
+                watch.opened();
             } else {
                 DialException unreachable = DialException.in(failure);
                 String reason = Explanation.of(unreachable == null ? failure : unreachable);
-                counts.incoming().failed(service.name(), reason);
+                counts.incoming().failed(key, reason);
                 counts.refused(service.name(), "", reason);
             }
         });
     }
 
-    private Server server(HostTerminator config, IncomingDial dial) {
-        AppData client = config.client(dial.appData());
+    private Server server(HostTerminator config, AppData client, IncomingDial dial) {
         if (client.looksUpNames()) {
             return new Server(
                     RESOLVER,

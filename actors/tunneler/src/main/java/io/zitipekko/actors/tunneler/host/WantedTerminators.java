@@ -32,7 +32,12 @@ record WantedTerminators(
     record Place(Overlay identity, String service, int index) {}
 
     /** @param binding with the rank before health checks */
-    record Wanted(Binding binding, HostTerminator config) {}
+    record Wanted(Binding binding, HostTerminator config) {
+        /** Under this the results of its dials are kept. A service may have several servers. */
+        String key() {
+            return binding.index() + " " + binding.service().id();
+        }
+    }
 
     /** @param subject the sentence that the reason explains; empty if it passes by itself */
     record Unhosted(Overlay identity, String service, String subject, String reason) {}

@@ -34,7 +34,7 @@ public final class Counts {
         return outgoing;
     }
 
-    /** The connections to the servers of hosted services. */
+    /** The connections to the servers of hosted services, by terminator. */
     public LastDials incoming() {
         return incoming;
     }
@@ -44,9 +44,9 @@ public final class Counts {
         outgoing.succeeded(service);
     }
 
-    public void hosted(String service) {
+    public void hosted(String terminator) {
         hosted.increment();
-        incoming.succeeded(service);
+        incoming.succeeded(terminator);
     }
 
     public void droppedDatagram() {

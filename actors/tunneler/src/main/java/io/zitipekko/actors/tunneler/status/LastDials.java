@@ -1,16 +1,34 @@
 package io.zitipekko.actors.tunneler.status;
 
+import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
+import io.zitipekko.actors.tunneler.overlay.Service;
+import io.zitipekko.transport.control.LimitQuestion;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.apache.pekko.stream.javadsl.BidiFlow;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.stream.javadsl.Keep;
+import org.apache.pekko.util.ByteString;
 
 /** How the latest dials of each service ended, on one side of its circuits. Thread-safe. */
 public final class LastDials {
     /** An older result says nothing about the present. */
     private static final Duration RECENT = Duration.ofMinutes(15);
+
+    /** A server that closes a silent connection later than this may have found it idle. */
+    private static final Duration AT_ONCE = Duration.ofSeconds(3);
+
+    private static final int TLS_HANDSHAKE = 22;
 
     /** @param failures in a row; 0 after a success */
     private record Last(Instant time, long failures, String reason) {}
@@ -18,8 +36,81 @@ public final class LastDials {
     private final InstantSource clock;
     private final Map<String, Last> byService = new ConcurrentHashMap<>();
 
+    private final ServerCertificates certificates;
+
     LastDials(InstantSource clock) {
         this.clock = clock;
+        this.certificates = new ServerCertificates(clock);
+    }
+
+    /** Follows the beginning of one TCP connection, because a dial also succeeds at a server that does not work. */
+    public final class Watch {
+        private final String key;
+        private final CompletableFuture<Instant> unanswered = new CompletableFuture<>();
+
+        private Watch(String key) {
+            this.key = key;
+        }
+
+        /**
+         * @param hostname that the program has dialed; empty for none
+         * @param again opens another connection to the same server
+         */
+        public <M> Flow<ByteString, ByteString, M> around(
+                Flow<ByteString, ByteString, M> server,
+                Service service,
+                String hostname,
+                Supplier<Flow<ByteString, ByteString, ?>> again) {
+            return BidiFlow.fromGraph(new FirstBytes(new FirstBytes.Listener() {
+                        @Override
+                        public void onRequest(ByteString first) {
+                            if (isClientHello(first, hostname)) {
+                                certificates.used(key, service, hostname, again);
+                            }
+                        }
+
+                        @Override
+                        public void onNoResponse() {
+                            unanswered.complete(clock.instant());
+                        }
+                    }))
+                    .join(server, Keep.right());
+        }
+
+        /** Call it after the dial's success is recorded. */
+        public void opened() {
+            Instant limit = clock.instant().plus(AT_ONCE);
+            var unused = unanswered.thenAccept(closed -> {
+                if (closed.isBefore(limit)) {
+                    failed(key, LimitQuestion.CLOSED_AT_ONCE);
+                }
+            });
+        }
+    }
+
+    public Watch watch(String service) {
+        return new Watch(service);
+    }
+
+    /** A program that sends another name than it has dialed also expects that one. */
+    private static boolean isClientHello(ByteString first, String hostname) {
+        return first.size() > 5
+                && first.apply(0) == TLS_HANDSHAKE
+                && first.apply(1) == 3
+                && hostname.matches("[\\w.-]{1,253}")
+                && first.take(4096)
+                        .decodeString(StandardCharsets.ISO_8859_1)
+                        .contains((char) hostname.length() + hostname);
+    }
+
+    /** Whether a program has recently begun TLS with this service. */
+    public boolean usesTls(String service) {
+        return certificates.isUsed(service);
+    }
+
+    /** Looks at the certificates of these services, if programs have begun TLS with them. Never fails. */
+    public CompletableFuture<Void> checkCertificates(ClassicActorSystemProvider system, Predicate<Service> wanted) {
+        return certificates.check(system, wanted);
     }
 
     public void succeeded(String service) {
@@ -33,16 +124,17 @@ public final class LastDials {
                 (before, now) -> new Last(now.time(), before.failures() + 1, now.reason()));
     }
 
-    /** Whether the last dial was recent and succeeded. */
+    /** Whether the last dial was recent and succeeded, and no certificate is in doubt. */
     public boolean confirm(String service) {
-        return recent(service).filter(last -> last.failures() == 0).isPresent();
+        return recent(service).filter(last -> last.failures() == 0).isPresent() && !certificates.isInDoubt(service);
     }
 
     public Optional<String> problem(String service) {
         return recent(service)
                 .filter(last -> last.failures() > 0)
                 .map(last -> (last.failures() == 1 ? "its last dial" : "its last " + last.failures() + " dials")
-                        + " failed: " + last.reason());
+                        + " failed: " + last.reason())
+                .or(() -> certificates.problem(service));
     }
 
     private Optional<Last> recent(String service) {
@@ -54,7 +146,9 @@ public final class LastDials {
     }
 
     /** Call it when services change, so that those which are gone take no memory. */
-    public void forgetOld() {
+    public void forgetOld(List<ServedIdentity> identities) {
+        certificates.forgetExcept(service -> identities.stream()
+                .anyMatch(identity -> identity.catalog().services().contains(service)));
         byService.values().removeIf(last -> !isRecent(last));
     }
 }
