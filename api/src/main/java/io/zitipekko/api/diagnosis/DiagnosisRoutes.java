@@ -13,9 +13,11 @@ import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.type.access.RequestPolicies;
 import io.zitipekko.actors.model.type.people.DeviceNames;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.actors.model.type.people.Selection;
@@ -30,6 +32,7 @@ import io.zitipekko.api.http.caller.Access;
 import io.zitipekko.api.management.ManagementApi;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.refusal.PlainText;
+import io.zitipekko.transport.text.DayDuration;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,7 +70,7 @@ public final class DiagnosisRoutes {
                     .get("diagnosis/explain", READ_ALL, handlers::explain)
                     .get("public-url", Access.AUTHENTICATED, ApiHandler.direct(request -> handlers.publicUrl()))
                     .get("diagnosis/paths", READ_ALL, handlers::paths)
-                    .get("diagnosis/status", READ_ALL, ApiHandler.direct(handlers::status))
+                    .get("diagnosis/status", READ_ALL, handlers::status)
                     .get(
                             "diagnosis/refusals",
                             READ_ALL,
@@ -78,6 +81,7 @@ public final class DiagnosisRoutes {
         if (bindings.contains("edge-client")) {
             routes.add(ApiRoutes.under("/edge/client/v1")
                     .get("diagnosis/explain", Access.AUTHENTICATED, handlers::explainOwn)
+                    .get("diagnosis/requestable", Access.AUTHENTICATED, ApiHandler.direct(handlers::requestable))
                     .get("diagnosis/connections", Access.AUTHENTICATED, handlers::connections)
                     .build());
         }
@@ -104,6 +108,20 @@ public final class DiagnosisRoutes {
     private CompletionStage<ApiResponse> explainOwn(RequestContext request) {
         AuthenticatedSession session = context.session(request);
         return answer(request, session.identity(), Optional.of(session));
+    }
+
+    /** The services that the caller may ask for. It learns no more of them than {@code explain} tells. */
+    private ApiResponse requestable(RequestContext request) {
+        ModelView view = context.api().model().view();
+        Identity caller = context.session(request).identity();
+        ArrayNode out = Json.array();
+        for (Service service : view.all(Services.TYPE)) {
+            RequestPolicies.longest(view, caller, service).ifPresent(longest -> out.addObject()
+                    .put("id", service.id().value())
+                    .put("name", service.name())
+                    .put("mayAskFor", DayDuration.text(longest)));
+        }
+        return ApiResponse.ok(out);
     }
 
     private CompletionStage<ApiResponse> connections(RequestContext request) {
@@ -211,12 +229,17 @@ public final class DiagnosisRoutes {
         return ApiResponse.ok(answer);
     }
 
-    private ApiResponse status(RequestContext request) {
+    private CompletionStage<ApiResponse> status(RequestContext request) {
         String limit = optional(request, "limit").orElse(Integer.toString(DEFAULT_LIMIT));
         if (!limit.matches("\\d{1,3}") || Integer.parseInt(limit) > LARGEST_LIMIT) {
             throw ApiErrors.couldNotValidate("limit", "expected 0 to " + LARGEST_LIMIT, limit);
         }
-        Health health = diagnosis.health(Integer.parseInt(limit));
+        return diagnosis
+                .checkedHealth(request.requireCaller().identityId(), Integer.parseInt(limit))
+                .thenApply(this::status);
+    }
+
+    private ApiResponse status(Health health) {
         ObjectNode status = ((ObjectNode) Json.tree(health)).put("healthy", health.healthy());
         return ApiResponse.ok(status.set(
                 "security",

@@ -102,6 +102,9 @@ class RequestsIT {
         String id = ask("db", "incident 412 <!channel>\u001b[2J");
 
         assertThat(explain(phone)).contains("Your request " + id + " waits");
+        assertThat(cli.attempt("explain", "person:alice", "db").out())
+                .contains("approve " + id)
+                .doesNotContain("--allow");
         assertThat(run("requests -i " + bob))
                 .containsPattern(id + " .* alice +alice-laptop\\S* +db +2h +pending +incident 412")
                 .doesNotContain("\u001b");

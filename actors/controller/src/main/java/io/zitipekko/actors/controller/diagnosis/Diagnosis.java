@@ -97,6 +97,7 @@ public final class Diagnosis {
     private final Certificates certificates;
     private final RecentRefusals refusals;
     private final DialResults dials;
+    private final ServerHealth servers;
 
     /** A host that loses its right leaves no other trace, and the fix must name it. */
     private final Map<ServiceId, IdentityId> lastHosts = new ConcurrentHashMap<>();
@@ -126,7 +127,8 @@ public final class Diagnosis {
         this.certificates = new Certificates(settings);
         this.refusals = new RecentRefusals(model);
         events.subscribe(refusals::on);
-        this.dials = new DialResults(model, clock);
+        this.dials = new DialResults(clock);
+        this.servers = new ServerHealth(this.fabric, dials, clock);
         events.subscribe(CircuitEvent.class, dials::on);
         events.subscribe(TerminatorEvent.class, event -> remember(event.terminator()));
     }
@@ -159,13 +161,28 @@ public final class Diagnosis {
         webhooks = List.copyOf(all);
     }
 
+    /**
+     * Like {@link #health}, after spare servers were tried, and the hosts have said what they know.
+     *
+     * @param asker whose trials are limited
+     */
+    public CompletionStage<Health> checkedHealth(IdentityId asker, int limit) {
+        CompletionStage<Void> tried = quota.take(asker)
+                ? CompletableFuture.completedStage(new SpareServers(model.view(), fabric, trials, trialTokens, dials))
+                        .thenCompose(SpareServers::tryAll)
+                        .whenComplete((done, failure) -> quota.finished())
+                : CompletableFuture.completedStage(null);
+        return tried.thenComposeAsync(done -> servers.ask(model.view())).thenApplyAsync(asked -> health(limit));
+    }
+
     /** @param limit limit on the problems that each section lists */
     public Health health(int limit) {
         ModelView view = model.view();
+        servers.askNowAndThen(view);
         return new Health(
                 Health.controllers(cluster, fabric.lease(), history, limit),
                 Health.routers(view, fabric, limit),
-                Health.services(view, fabric, dials, limit),
+                Health.services(view, fabric, servers, limit),
                 certificates.look(view, clock.instant(), limit),
                 Health.webhooks(webhooks, limit));
     }

@@ -1,44 +1,68 @@
 package io.zitipekko.actors.controller.diagnosis;
 
 import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
-import io.zitipekko.actors.model.Model;
-import io.zitipekko.actors.model.ModelView;
-import io.zitipekko.actors.model.entity.Service;
-import io.zitipekko.actors.model.id.EntityId;
-import io.zitipekko.actors.model.id.ServiceId;
-import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.controller.fabric.circuit.TrialDials;
+import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitFailure;
+import io.zitipekko.actors.model.entity.Terminator;
+import io.zitipekko.transport.refusal.PlainText;
+import io.zitipekko.transport.text.RefusalText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** How the latest dials that this controller has routed to the hosts of each service have ended. Thread-safe. */
+/** How the latest dials that this controller has routed to each terminator have ended. Thread-safe. */
 final class DialResults {
     /** An older result says nothing about the present. */
     private static final Duration RECENT = Duration.ofMinutes(15);
 
-    /** @param failures since the last success */
-    private record Last(Instant succeeded, Instant failed, long failures, String reason) {}
+    /** A dial that is tried again after one of these says nothing about the host's server. */
+    private static final Set<String> NOT_OF_THE_SERVER = Stream.of(
+                    CircuitFailure.Cause.ROUTER_RESPONSE_TIMEOUT,
+                    CircuitFailure.Cause.ROUTER_ERR_INVALID_TERMINATOR,
+                    CircuitFailure.Cause.ROUTER_ERR_INVALID_LINK_DESTINATION,
+                    CircuitFailure.Cause.ROUTER_ERR_RESOURCES_NOT_AVAILABLE)
+            .map(Enum::name)
+            .collect(Collectors.toUnmodifiableSet());
+
+    private static final int SMALLEST_SWEEP = 1_000;
+
+    /**
+     * @param failures since the last success
+     * @param dial the one that failed last, because each of its attempts has an event
+     */
+    record Last(Instant succeeded, Instant failed, long failures, String reason, String dial) {
+        Instant time() {
+            return failures > 0 ? failed : succeeded;
+        }
+    }
 
     private final InstantSource clock;
-    private final Model model;
-    private final Map<String, Last> byService = new ConcurrentHashMap<>();
+    private final Map<String, Last> byTerminator = new ConcurrentHashMap<>();
+    private volatile int sweepAt = SMALLEST_SWEEP;
 
-    DialResults(Model model, InstantSource clock) {
-        this.model = model;
+    DialResults(InstantSource clock) {
         this.clock = clock;
     }
 
     void on(CircuitEvent event) {
-        String service = event.serviceId().substring(event.serviceId().lastIndexOf('@') + 1);
+        String terminator = event.terminatorId();
         String cause = event.failureCause();
+        if (terminator == null) {
+            return;
+        }
         if (event.eventType().equals("created")) {
-            succeeded(service);
-        } else if (cause != null && !event.triedAgain() && event.terminatorId() != null) {
-            failed(service, words(cause));
+            succeeded(terminator);
+        } else if (cause != null && !(event.triedAgain() && NOT_OF_THE_SERVER.contains(cause))) {
+            failed(terminator, words(cause), event.circuitId());
         }
     }
 
@@ -51,35 +75,54 @@ final class DialResults {
                 .toLowerCase(Locale.ROOT);
     }
 
-    void succeeded(String service) {
-        byService.put(service, new Last(clock.instant(), Instant.MIN, 0, ""));
-        forgetDeleted();
+    void tried(Terminator terminator, Optional<TrialDials.Failure> result) {
+        String id = terminator.id().value();
+        result.ifPresentOrElse(
+                failure -> failed(id, PlainText.of(RefusalText.reason(failure.reason())), ""), () -> succeeded(id));
     }
 
-    void failed(String service, String reason) {
-        byService.merge(
-                service,
-                new Last(Instant.MIN, clock.instant(), 1, reason),
-                (before, now) -> new Last(before.succeeded(), now.failed(), before.failures() + 1, reason));
-        forgetDeleted();
+    private void succeeded(String terminator) {
+        byTerminator.put(terminator, new Last(clock.instant(), Instant.MIN, 0, "", ""));
+        forgetOld();
     }
 
-    private void forgetDeleted() {
-        ModelView view = model.view();
-        if (byService.size() > 2 * view.count(Services.TYPE)) {
-            byService
-                    .keySet()
-                    .removeIf(id -> !EntityId.isPossible(id)
-                            || view.get(Services.TYPE, new ServiceId(id)).isEmpty());
+    /** @param dial empty for a trial */
+    private void failed(String terminator, String reason, String dial) {
+        byTerminator.merge(
+                terminator,
+                new Last(Instant.MIN, clock.instant(), 1, reason, dial),
+                (before, now) -> new Last(
+                        before.succeeded(),
+                        now.failed(),
+                        before.failures() + (!dial.isEmpty() && dial.equals(before.dial()) ? 0 : 1),
+                        reason,
+                        dial));
+        forgetOld();
+    }
+
+    private void forgetOld() {
+        if (byTerminator.size() > sweepAt) {
+            byTerminator.values().removeIf(last -> !isRecent(last.time()));
+            sweepAt = Math.max(SMALLEST_SWEEP, 2 * byTerminator.size());
         }
     }
 
-    Optional<String> problem(ModelView view, Service service) {
-        Instant since = clock.instant().minus(RECENT);
-        return Optional.ofNullable(byService.get(service.id().value()))
-                .filter(last -> last.failed().isAfter(since))
-                .filter(last -> last.succeeded().isBefore(since) || !DialTarget.isChosenByClients(view, service))
-                .map(last -> "has a host, but its last " + (last.failures() == 1 ? "dial" : last.failures() + " dials")
-                        + " failed: " + last.reason());
+    private boolean isRecent(Instant time) {
+        return time.isAfter(clock.instant().minus(RECENT));
+    }
+
+    private Stream<Last> recent(List<Terminator> terminators) {
+        return terminators.stream()
+                .flatMap(each -> Stream.ofNullable(byTerminator.get(each.id().value())))
+                .filter(last -> isRecent(last.time()));
+    }
+
+    /** @param server the terminators that lead to one server */
+    Optional<Last> last(List<Terminator> server) {
+        return recent(server).max(Comparator.comparing(Last::time));
+    }
+
+    boolean hasSucceeded(List<Terminator> terminators) {
+        return recent(terminators).anyMatch(last -> isRecent(last.succeeded()));
     }
 }

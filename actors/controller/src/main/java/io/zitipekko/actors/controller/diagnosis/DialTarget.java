@@ -82,6 +82,22 @@ record DialTarget(Map<String, String> appData, boolean undecided, boolean datagr
                 .isPresent();
     }
 
+    /** Whether each terminator leads to a TCP server that needs nothing from the client. */
+    static boolean hasFixedTcpServers(ModelView view, Service service) {
+        return !isChosenByClients(view, service)
+                && hostConfig(view, service, Optional.empty())
+                        .filter(config ->
+                                config.findValues("forwardProtocol").stream().noneMatch(JsonNode::asBoolean)
+                                        && !config.findValuesAsText("protocol").contains("udp"))
+                        .isPresent();
+    }
+
+    static boolean hasSeveralServers(ModelView view, Service service) {
+        return hostConfig(view, service, Optional.empty())
+                .filter(config -> config.path("terminators").size() > 1)
+                .isPresent();
+    }
+
     /** The config by which a tunneler hosts the service. */
     static Optional<JsonNode> hostConfig(ModelView view, Service service, Optional<Identity> host) {
         return HOST_TYPES.stream()

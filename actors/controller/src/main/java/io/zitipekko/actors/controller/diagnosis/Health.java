@@ -10,11 +10,14 @@ import io.zitipekko.actors.controller.status.TerminatorStatus;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.QuorumLease;
 import io.zitipekko.actors.model.entity.EdgeRouter;
+import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.Terminator;
+import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.type.people.Devices;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -128,7 +131,7 @@ public record Health(Section controllers, Section routers, Section services, Sec
                 limit);
     }
 
-    static Section services(ModelView view, FabricDirectory fabric, DialResults dials, int limit) {
+    static Section services(ModelView view, FabricDirectory fabric, ServerHealth servers, int limit) {
         HiddenServices hidden = new HiddenServices(view, Optional.empty());
         return Section.of(
                 view.all(Services.TYPE),
@@ -136,7 +139,7 @@ public record Health(Section controllers, Section routers, Section services, Sec
                 service -> Optional.of(problem(view, fabric, service))
                         .filter(text -> !text.isEmpty())
                         .or(() -> hidden.of(service).map(HiddenServices.Rival::text))
-                        .or(() -> dials.problem(view, service))
+                        .or(() -> servers.problem(view, service))
                         .orElse(""),
                 limit);
     }
@@ -154,11 +157,23 @@ public record Health(Section controllers, Section routers, Section services, Sec
                     + all.stream()
                             .findFirst()
                             .flatMap(fabric::refusal)
+                            .or(() -> onlyDevices(view, service))
                             .map(reason -> ": " + reason)
                             .orElse("");
         }
         return routers.stream().anyMatch(router -> fabric.router(router).isPresent())
                 ? ""
                 : "is hosted only at offline routers: " + Names.routers(view, routers);
+    }
+
+    private static Optional<String> onlyDevices(ModelView view, Service service) {
+        Collection<IdentityId> hosts = view.policies().identities(service.id(), PolicyType.BIND);
+        return hosts.stream()
+                .findFirst()
+                .filter(any ->
+                        hosts.stream().allMatch(id -> Devices.owner(view, id).isPresent()))
+                .map(first -> Names.quoted(Names.identity(view, first))
+                        + " is a person's device, which hosts only after its owner runs: "
+                        + LimitSteps.allowingTarget(view, service));
     }
 }

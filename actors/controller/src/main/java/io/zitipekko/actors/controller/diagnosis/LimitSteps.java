@@ -7,8 +7,11 @@ import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.people.Devices;
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.control.LimitQuestion;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.refusal.PlainText;
@@ -36,6 +39,18 @@ record LimitSteps(
                 .fix(advice("the host's", option)));
     }
 
+    /** The command by which a device's owner lets it reach the service's server. */
+    static String allowingTarget(ModelView view, Service service) {
+        String target = DialTarget.hostConfig(view, service, Optional.empty())
+                .filter(config -> config.has("address") && config.has("port"))
+                .map(config -> new HostPort(
+                                config.path("address").asText(),
+                                config.path("port").asInt())
+                        .toString())
+                .orElse("HOST:PORT");
+        return Fixes.line("up", "--allow-target", PlainText.of(target));
+    }
+
     private static String advice(String whose, String option) {
         return "Only the owner of " + whose + " machine can allow it, by restarting its tunneler or router with "
                 + option + ".";
@@ -52,6 +67,11 @@ record LimitSteps(
         }
         return suspect.map(host -> ask(host, true, appData())
                         .thenAccept(reason -> ofHost(last.kind(), "host " + Names.quoted(view, host), reason)
+                                .map(blocked -> Devices.owner(view, host.id()).isPresent()
+                                        ? blocked.fix(
+                                                "A person's device hosts only what its owner allows. Host it on a server, or let the owner run:",
+                                                allowingTarget(view, service))
+                                        : blocked)
                                 .ifPresent(blocked -> steps.set(steps.size() - 1, blocked))))
                 .orElse(CompletableFuture.completedStage(null));
     }
@@ -77,21 +97,50 @@ record LimitSteps(
     private CompletionStage<String> ask(Identity identity, boolean hosts, String appData) {
         String name =
                 new LimitQuestion(identity.id().value(), hosts, service.id().value(), appData).name();
-        return routers(identity).thenCompose(routers -> {
-            CompletionStage<String> first = CompletableFuture.completedStage("");
-            for (RouterId router : routers.stream()
-                    .filter(id -> fabric.router(id).filter(RouterStatus::isOurs).isPresent())
-                    .limit(MOST_ROUTERS)
-                    .toList()) {
-                first = first.thenCombine(
-                        fabric.inspect(router, List.of(name), TIMEOUT)
-                                .handle((answer, failure) ->
-                                        failure == null ? answer.values().getOrDefault(name, "") : ""),
-                        (earlier, next) -> earlier.isEmpty() ? next : earlier);
-            }
-            return first.thenApply(reason ->
-                    PlainText.of(reason.substring(0, Math.min(reason.length(), LimitQuestion.LONGEST_REASON))));
-        });
+        return routers(identity).thenCompose(routers -> ask(fabric, routers, name));
+    }
+
+    /** What the terminator's host knows against its server; empty if nothing, or if it cannot tell. Never fails. */
+    static CompletionStage<String> askHost(
+            ModelView view, FabricDirectory fabric, Terminator terminator, String appData) {
+        return answeringHost(view, terminator)
+                .map(host -> ask(
+                        fabric,
+                        List.of(terminator.routerId()),
+                        new LimitQuestion(
+                                        host.id().value(),
+                                        true,
+                                        terminator.serviceId().value(),
+                                        appData)
+                                .name()))
+                .orElse(CompletableFuture.completedStage(""));
+    }
+
+    static Optional<Identity> answeringHost(ModelView view, Terminator terminator) {
+        return Optional.ofNullable(terminator.hostId())
+                .flatMap(id -> view.get(Identities.TYPE, id))
+                .filter(host -> PolicySteps.isRouter(host) || hasOurSdk(host));
+    }
+
+    /** Some of OpenZiti's SDKs would let the question time out. */
+    private static boolean hasOurSdk(Identity identity) {
+        return "ziti-pekko-sdk".equals(identity.sdkInfo().get("type"));
+    }
+
+    private static CompletionStage<String> ask(FabricDirectory fabric, Collection<RouterId> routers, String name) {
+        CompletionStage<String> first = CompletableFuture.completedStage("");
+        for (RouterId router : routers.stream()
+                .filter(id -> fabric.router(id).filter(RouterStatus::isOurs).isPresent())
+                .limit(MOST_ROUTERS)
+                .toList()) {
+            first = first.thenCombine(
+                    fabric.inspect(router, List.of(name), TIMEOUT)
+                            .handle((answer, failure) ->
+                                    failure == null ? answer.values().getOrDefault(name, "") : ""),
+                    (earlier, next) -> earlier.isEmpty() ? next : earlier);
+        }
+        return first.thenApply(
+                reason -> PlainText.of(reason.substring(0, Math.min(reason.length(), LimitQuestion.LONGEST_REASON))));
     }
 
     private CompletionStage<Collection<RouterId>> routers(Identity identity) {
@@ -99,8 +148,7 @@ record LimitSteps(
             return CompletableFuture.completedStage(
                     List.of(new RouterId(identity.id().value())));
         }
-        // Some of OpenZiti's SDKs would let the question time out.
-        if (!"ziti-pekko-sdk".equals(identity.sdkInfo().get("type"))) {
+        if (!hasOurSdk(identity)) {
             return CompletableFuture.completedStage(List.of());
         }
         // Routers report connections some seconds late.

@@ -77,7 +77,8 @@ record PolicySteps(ModelView view, FabricDirectory fabric, Service service, Opti
         }
         Step fault = DIAL_POLICY.failed(
                 "no Dial policy " + (grants.isEmpty() ? "" : "without posture checks ") + "lets " + what);
-        return fixes().allow(fault, "Allow it:", PolicyType.DIAL, Optional.of(identity), service);
+        return RequestSteps.advise(fault, view, identity, service, now)
+                .orElseGet(() -> fixes().allow(fault, "Allow it:", PolicyType.DIAL, Optional.of(identity), service));
     }
 
     private String policies(Stream<ServicePolicyId> ids) {

@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/** What an identity that may not dial a service learns if it may ask for it. */
+/** The advice for an identity that may not dial a service, but may ask for it. */
 final class RequestSteps {
     private static final Duration SUGGESTED = Duration.ofHours(1);
 
@@ -26,20 +26,42 @@ final class RequestSteps {
                     .failed("no policy lets you dial the service, but you may ask for it")
                     .open()
                     .with(Map.of(Step.MAY_ASK, DayDuration.text(longest)));
-            return AccessRequests.madeBy(view, Decider.of(view, identity)).stream()
-                    .filter(request -> request.serviceId().equals(service.id())
-                            && request.status(now) == AccessRequest.Status.PENDING)
-                    .findAny()
+            return pending(view, identity, service, now)
                     .map(request -> refused.fix("Your request " + request.id() + " waits for an approver."))
                     .orElseGet(() -> refused.fix(
                             "Ask for access, for up to " + DayDuration.text(longest) + ":",
-                            Fixes.line(
-                                    "request",
-                                    new Fixes(view).ref(service).replaceFirst("^id:", ""),
-                                    "--for",
-                                    DayDuration.text(longest.compareTo(SUGGESTED) < 0 ? longest : SUGGESTED),
-                                    "--reason",
-                                    "REASON")));
+                            request(view, service, longest)));
         });
+    }
+
+    /** For an administrator, who would otherwise be told to make the access permanent. */
+    static Optional<Step> advise(Step fault, ModelView view, Identity identity, Service service, Instant now) {
+        return pending(view, identity, service, now)
+                .map(request -> fault.fix(
+                        "Its request " + request.id() + " for "
+                                + DayDuration.text(Duration.ofSeconds(request.durationSeconds()))
+                                + " waits for an approver. To approve it:",
+                        Fixes.line("approve", request.id().value())))
+                .or(() -> RequestPolicies.longest(view, identity, service)
+                        .map(longest -> fault.fix(
+                                "It may ask for up to " + DayDuration.text(longest) + " of access, on its own machine:",
+                                request(view, service, longest))));
+    }
+
+    private static Optional<AccessRequest> pending(ModelView view, Identity identity, Service service, Instant now) {
+        return AccessRequests.madeBy(view, Decider.of(view, identity)).stream()
+                .filter(request ->
+                        request.serviceId().equals(service.id()) && request.status(now) == AccessRequest.Status.PENDING)
+                .findAny();
+    }
+
+    private static String request(ModelView view, Service service, Duration longest) {
+        return Fixes.line(
+                "request",
+                new Fixes(view).ref(service).replaceFirst("^id:", ""),
+                "--for",
+                DayDuration.text(longest.compareTo(SUGGESTED) < 0 ? longest : SUGGESTED),
+                "--reason",
+                "REASON");
     }
 }

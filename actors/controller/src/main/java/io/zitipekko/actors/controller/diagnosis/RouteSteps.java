@@ -19,14 +19,20 @@ import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.actors.model.policy.VerifiedServices;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.transport.control.LimitQuestion;
 import io.zitipekko.transport.control.PeerData;
+import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.text.RefusalText;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +41,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The last two steps, which admit, select and route as a real dial does. */
 record RouteSteps(
@@ -46,6 +53,12 @@ record RouteSteps(
         DialResults dials,
         Question question,
         Service service) {
+
+    /** Limit on the hosts that get a trial connection for one question. */
+    private static final int MOST_HOSTS = 4;
+
+    /** A forwarder without a backend closes well within this. */
+    static final Duration HOLD = Duration.ofSeconds(1);
 
     /** @param chosen the path and host that a dial would take */
     record Found(List<Step> steps, Optional<TerminatorSelection.Chosen> chosen) {
@@ -176,37 +189,84 @@ record RouteSteps(
                     TARGET.unknown("too many trial connections: ask again in a few seconds")
                             .open());
         }
-        return attempt(dial, chosen)
-                .thenCompose(first -> {
-                    // A real dial goes on to another terminator, unless the failed one has a better precedence.
-                    Terminator failed = chosen.terminator();
-                    if (first.result() == Step.Result.FAILED
-                            && trials.select(chosen.path().ingress(), dial, Set.of(failed.id()))
-                                    instanceof TerminatorSelection.Chosen next
-                            && !next.terminator().id().equals(failed.id())
-                            && next.terminator().precedence() == failed.precedence()) {
-                        return attempt(dial, next)
-                                .thenApply(second -> second.result() == Step.Result.FAILED
-                                        ? first
-                                        : TARGET.unknown("some dials may fail: " + first.text() + "; " + second.text())
-                                                .own("some dials may fail: one host refuses, and another accepts")
-                                                .fix(first.advice()));
-                    }
-                    return CompletableFuture.completedStage(first);
-                })
+        List<CompletableFuture<Step>> attempts = Stream.concat(Stream.of(chosen), others(dial, chosen))
+                .map(each -> attempt(dial, each).toCompletableFuture())
+                .toList();
+        return CompletableFuture.allOf(attempts.toArray(CompletableFuture<?>[]::new))
+                .thenApply(all ->
+                        together(attempts.stream().map(CompletableFuture::join).toList()))
                 .whenComplete((step, failure) -> quota.finished());
     }
 
+    /** The other servers that a real dial may get: those whose precedence is as good. */
+    private Stream<TerminatorSelection.Chosen> others(CircuitDial dial, TerminatorSelection.Chosen first) {
+        List<List<Terminator>> servers = ServerHealth.servers(view, fabric, service);
+        Set<TerminatorId> tried = new HashSet<>();
+        List<TerminatorSelection.Chosen> others = new ArrayList<>();
+        Terminator last = first.terminator();
+        while (others.size() < MOST_HOSTS - 1) {
+            tried.add(last.id());
+            servers.stream()
+                    .filter(server -> server.stream().anyMatch(each -> tried.contains(each.id())))
+                    .forEach(server -> server.forEach(each -> tried.add(each.id())));
+            if (!(trials.select(first.path().ingress(), dial, tried) instanceof TerminatorSelection.Chosen next)
+                    || tried.contains(next.terminator().id())
+                    || next.terminator().precedence() != first.terminator().precedence()) {
+                break;
+            }
+            others.add(next);
+            last = next.terminator();
+        }
+        return others.stream();
+    }
+
+    private static Step together(List<Step> steps) {
+        Step worst = Collections.max(steps, Comparator.comparing(Step::result));
+        Step best = Collections.min(steps, Comparator.comparing(Step::result));
+        return worst.result() == Step.Result.FAILED && best.result() != Step.Result.FAILED
+                ? TARGET.unknown("some dials may fail: " + worst.text() + "; " + best.text())
+                        .own("some dials may fail: one host refuses, and another accepts")
+                        .fix(worst.advice())
+                : worst;
+    }
+
+    /** A host accepts as soon as its server does. Only the host sees whether the server keeps the connection. */
     private CompletionStage<Step> attempt(CircuitDial dial, TerminatorSelection.Chosen chosen) {
+        Terminator terminator = chosen.terminator();
+        DialTarget target = target(Optional.ofNullable(terminator.hostId()));
+        Optional<Identity> tunneler = LimitSteps.answeringHost(view, terminator)
+                .filter(host -> !target.datagrams()
+                        && DialTarget.hostConfig(view, service, Optional.of(host))
+                                .isPresent());
+        if (tunneler.isEmpty() || VerifiedServices.requires(view, service)) {
+            return connect(dial, chosen, Duration.ZERO);
+        }
+        String appData = target.peerData().string(EdgeHeader.APP_DATA).orElse("");
+        return connect(dial, chosen, HOLD)
+                .thenCompose(step -> step.result() == Step.Result.OK
+                        ? LimitSteps.askHost(view, fabric, terminator, appData)
+                                .thenApply(reason -> reason.isEmpty() ? step : doubted(step, reason))
+                        : CompletableFuture.completedStage(step));
+    }
+
+    private Step doubted(Step accepted, String reason) {
+        if (reason.endsWith(LimitQuestion.CLOSED_AT_ONCE) && !DialTarget.hasSeveralServers(view, service)) {
+            return TARGET.failed(accepted.text() + ", but " + LimitQuestion.CLOSED_AT_ONCE)
+                    .own(LimitQuestion.CLOSED_AT_ONCE)
+                    .fix(
+                            "If that server is a proxy or a port forwarder, start what is behind it. Otherwise read its log.");
+        }
+        return TARGET.unknown(accepted.text() + ", but " + reason)
+                .own("the host accepted a trial connection, but reports a problem with its server");
+    }
+
+    private CompletionStage<Step> connect(CircuitDial dial, TerminatorSelection.Chosen chosen, Duration hold) {
         Terminator terminator = chosen.terminator();
         String host = "host " + Names.host(view, terminator);
         boolean datagrams = terminator.address().startsWith("udp:")
                 || target(Optional.ofNullable(terminator.hostId())).datagrams();
-        return trials.attempt(dial, chosen, tokens::marker).thenApply(result -> {
-            result.map(failure -> PlainText.of(RefusalText.reason(failure.reason())))
-                    .ifPresentOrElse(
-                            reason -> dials.failed(service.id().value(), reason),
-                            () -> dials.succeeded(service.id().value()));
+        return trials.attempt(dial, chosen, tokens::marker, hold).thenApply(result -> {
+            dials.tried(terminator, result);
             if (result.isEmpty() && VerifiedServices.requires(view, service)) {
                 // The identity itself has dialed with a proof before it asks.
                 return question.ownSession().isPresent() && !datagrams

@@ -30,12 +30,13 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import org.apache.pekko.util.ByteString;
 
 /**
- * Finds out whether a dial would reach its host. A trial selects and routes like a real dial, and is unrouted as soon as
+ * Finds out whether a dial would reach its host. A trial selects and routes like a real dial, and is unrouted soon after
  * the routers have answered. It has no client end and no actor, publishes no event, and changes no terminator's cost.
  * If an answer comes too late, or this controller dies, the route is removed like any other that has no owner.
  * Thread-safe.
@@ -74,9 +75,13 @@ public final class TrialDials {
      * Completes with nothing if the host has accepted. Never fails.
      *
      * @param marker shows the host that a dial with these terms and this key is a trial
+     * @param hold how long an accepted trial stays open
      */
     public CompletionStage<Optional<Failure>> attempt(
-            CircuitDial dial, TerminatorSelection.Chosen chosen, BiFunction<DialTerms, byte[], String> marker) {
+            CircuitDial dial,
+            TerminatorSelection.Chosen chosen,
+            BiFunction<DialTerms, byte[], String> marker,
+            Duration hold) {
         Optional<String> stale = state.lease().refusal();
         if (stale.isPresent()) {
             return CompletableFuture.completedFuture(
@@ -116,8 +121,10 @@ public final class TrialDials {
                                             : Explanation.of(Cause.of(failure)))),
                     (earlier, reason) -> earlier.or(() -> reason.map(text -> new Failure(router, text))));
         }
-        return first.whenComplete((done, never) ->
-                routes.keySet().forEach(router -> state.unroutes().unroute(router, id, true)));
+        return first.thenCompose(failure -> new CompletableFuture<Optional<Failure>>()
+                        .completeOnTimeout(failure, failure.isEmpty() ? hold.toMillis() : 0, TimeUnit.MILLISECONDS))
+                .whenComplete((done, never) ->
+                        routes.keySet().forEach(router -> state.unroutes().unroute(router, id, true)));
     }
 
     private boolean asksForProof(CircuitDial dial, Terminator terminator) {
