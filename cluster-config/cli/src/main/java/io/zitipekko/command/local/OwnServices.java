@@ -3,22 +3,31 @@ package io.zitipekko.command.local;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.sdk.ZitiContext;
+import io.zitipekko.sdk.ZitiException;
+import io.zitipekko.sdk.auth.ApiException;
 import io.zitipekko.sdk.auth.ServiceDetail;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** {@code list services} for a user who is no administrator: what the identities of {@code up} may dial or host. */
+/** {@code list services} for a user who is no administrator: what the identities of {@code up} may dial, host or ask for. */
 public final class OwnServices {
+    private static final String MAY_ASK = "mayAskFor";
+
     private OwnServices() {}
 
     /** Asks the tunneler. If none runs, logs in itself. */
@@ -45,7 +54,33 @@ public final class OwnServices {
                     }
                     row.putObject("config").setAll(service.config());
                 });
+        Set<String> known = new HashSet<>(rows.findValuesAsText("id"));
+        identities.stream()
+                .flatMap(OwnServices::requestable)
+                .filter(service -> known.add(service.path("id").asText()))
+                .sorted(Comparator.comparing(service -> service.path("name").asText()))
+                .forEach(rows::add);
         return rows;
+    }
+
+    private static Stream<JsonNode> requestable(ZitiContext ziti) {
+        return Foreground.await(ziti.get("diagnosis/requestable")
+                        .exceptionallyCompose(failure ->
+                                // OpenZiti's controllers and those of 0.3.0 lack the operation.
+                                ZitiException.unwrapped(failure) instanceof ApiException refused
+                                                && refused.status() == 404
+                                        ? CompletableFuture.completedStage(MissingNode.getInstance())
+                                        : CompletableFuture.failedStage(failure)))
+                .valueStream();
+    }
+
+    /** Scripts expect only usable services in {@code data}. */
+    public static JsonNode json(JsonNode services) {
+        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        ArrayNode usable = json.putArray("data");
+        ArrayNode requestable = json.putArray("requestable");
+        services.forEach(service -> (service.has(MAY_ASK) ? requestable : usable).add(service));
+        return json;
     }
 
     public static Table table(JsonNode services) {
@@ -56,12 +91,15 @@ public final class OwnServices {
                     service.path("name").asText(),
                     joined(intercept.path("addresses"), JsonNode::asText),
                     joined(intercept.path("portRanges"), OwnServices::ports),
-                    joined(service.path("permissions"), JsonNode::asText));
+                    service.has(MAY_ASK)
+                            ? "on request, for up to " + service.path(MAY_ASK).asText()
+                            : joined(service.path("permissions"), JsonNode::asText));
         }
         return table;
     }
 
-    private static String ports(JsonNode range) {
+    /** One element of {@code portRanges}. */
+    public static String ports(JsonNode range) {
         String low = range.path("low").asText();
         String high = range.path("high").asText();
         return low.equals(high) ? low : low + "-" + high;

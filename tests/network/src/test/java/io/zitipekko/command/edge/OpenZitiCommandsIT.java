@@ -102,8 +102,8 @@ class OpenZitiCommandsIT {
         assertThat(list.out().lines().distinct()).hasSize(502);
         assertThat(list.err().lines().filter(line -> line.startsWith("GET ")))
                 .filteredOn(line -> !line.contains("/controllers") && !line.contains("/retirements"))
-                .as("two pages, and the terminators of a hundred services at a time")
-                .hasSize(8);
+                .as("two pages, and the terminators and policies of a hundred services at a time")
+                .hasSize(14);
     }
 
     @Test

@@ -50,7 +50,7 @@ final class EntityTables {
 
     static Table of(EntityKind kind, List<JsonNode> rows, Lookups lookups) {
         return Table.of(
-                fields(kind, rows).stream()
+                Stream.concat(fields(kind, rows).stream(), ServiceFields.permissions(kind).stream())
                         .map(field ->
                                 new Table.Column<>(field.head(), field.cells().of(rows, lookups)))
                         .toList(),
@@ -106,7 +106,10 @@ final class EntityTables {
                                 at("ENCRYPTED", "/encryptionRequired"),
                                 ATTRIBUTES,
                                 names("CONFIGS", "configs", "/configs"),
-                                Hosts.OF_SERVICE);
+                                Hosts.OF_SERVICE,
+                                ServiceFields.ADDRESS,
+                                ServiceFields.TARGET,
+                                ServiceFields.ALLOWED);
             case "terminators" ->
                 List.of(
                         ID,

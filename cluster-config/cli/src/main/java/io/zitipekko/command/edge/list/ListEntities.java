@@ -1,7 +1,6 @@
 package io.zitipekko.command.edge.list;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
@@ -133,9 +132,7 @@ public abstract class ListEntities implements Runnable {
             }
             JsonNode services = OwnServices.list();
             if (json.isRequested()) {
-                Invocation.out()
-                        .println(JsonOutput.text(
-                                JsonNodeFactory.instance.objectNode().set("data", services)));
+                Invocation.out().println(JsonOutput.text(OwnServices.json(services)));
             } else {
                 output.print(OwnServices.table(services));
             }

@@ -32,6 +32,7 @@ final class Lookups {
 
     private final Supplier<ManagementClient> login;
     private final Progress progress;
+    private final Map<String, Map<String, JsonNode>> read = new HashMap<>();
 
     Lookups(Supplier<ManagementClient> login, Progress progress) {
         this.login = login;
@@ -88,10 +89,10 @@ final class Lookups {
         }
     }
 
-    /** Finds each of these entities by its id. The result is a missing node for one that cannot be read. */
+    /** Finds each of these entities by its id, and reads none twice. The result is a missing node for one that cannot be read. */
     Function<String, JsonNode> byId(String kind, Stream<String> ids) {
-        Map<String, JsonNode> found = new HashMap<>();
-        having(EntityKind.of(kind), "id", ids)
+        Map<String, JsonNode> found = read.computeIfAbsent(kind, first -> new HashMap<>());
+        having(EntityKind.of(kind), "id", ids.filter(id -> !found.containsKey(id)))
                 .ifPresent(all -> all.forEach(one -> found.put(one.path("id").asText(), one)));
         return id -> found.getOrDefault(id, MissingNode.getInstance());
     }
