@@ -20,6 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import org.apache.pekko.NotUsed;
+import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.stream.javadsl.Source;
 
 /** What a tunneler needs from a context, and applications do not. Thread-safe. */
@@ -80,6 +81,10 @@ public final class TunnelerView {
     /** See {@link EdgeChannels#onLimitQuestion}. */
     public void onLimitQuestion(Function<LimitQuestion, CompletionStage<String>> answers) {
         channels.onLimitQuestion(answers);
+    }
+
+    public ClassicActorSystemProvider system() {
+        return context.system();
     }
 
     public WaitingConnections waiting() {

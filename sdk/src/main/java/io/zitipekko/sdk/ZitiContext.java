@@ -552,6 +552,10 @@ public final class ZitiContext {
         return watches.services(configTypes);
     }
 
+    ActorSystem system() {
+        return system;
+    }
+
     TunnelerView tunnelerView() {
         return new TunnelerView(
                 this, watches, channels, new Reachability(keeper, catalog, channels, options.probeTimeout()));

@@ -1,6 +1,8 @@
 package io.zitipekko.sdk.dial;
 
 import io.zitipekko.sdk.edge.EdgeChannel;
+import io.zitipekko.sdk.edge.EdgeConnectionFlow;
+import io.zitipekko.sdk.edge.Framing;
 import io.zitipekko.sdk.edge.OpenConnection;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
@@ -9,8 +11,11 @@ import io.zitipekko.transport.edge.EdgeHeader;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.util.ByteString;
 
-/** A connection that carries no data, and asks the hops of its circuit to answer (protocol/02 section 13). Close it after use. */
+/** A connection that asks the hops of its circuit to answer (protocol/02 section 13). Close it after use. */
 public final class RouteTrace implements AutoCloseable {
 
     /**
@@ -68,6 +73,16 @@ public final class RouteTrace implements AutoCloseable {
                                         .string(EdgeHeader.TRACE_ERROR)
                                         .orElse("")
                                 : "the connection is closed"));
+    }
+
+    /** The connection's data. Materialize it at most once. The connection then ends with the stream, and not by {@link #close}. */
+    public Flow<ByteString, ByteString, NotUsed> flow() {
+        return EdgeConnectionFlow.of(Framing.BYTES, () -> {
+            if (!closed.compareAndSet(false, true)) {
+                throw new IllegalStateException("the connection is closed, or has a stream already");
+            }
+            return open;
+        });
     }
 
     @Override

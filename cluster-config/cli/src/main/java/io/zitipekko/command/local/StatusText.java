@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -28,6 +30,15 @@ public record StatusText(JsonNode status, int limit, PrintStream out) {
 
     private static final int MAX_VALUES = 3;
 
+    private static final Pattern SILENCE = Pattern.compile("no (complete )?response within|handshake.*tim(ed |e)out");
+
+    /** A path that drops large packets passes ping and the TCP handshake, and then stalls in that of TLS. */
+    public static Optional<String> hint(String problem) {
+        return SILENCE.matcher(problem).find()
+                ? Optional.of("If ping reaches the server, the path may drop large packets: try an MTU of 1280.")
+                : Optional.empty();
+    }
+
     /** Whether the tunneler knows of no problem. */
     public static boolean isHealthy(JsonNode status) {
         return status.path("problems").isEmpty()
@@ -45,7 +56,7 @@ public record StatusText(JsonNode status, int limit, PrintStream out) {
         table(
                 List.of("IDENTITY", "FILE", "STATE"),
                 each(status.path("identities"))
-                        .map(identity -> List.of(shown(identity), text(identity, "key"), state(identity, true))));
+                        .map(identity -> List.of(shown(identity), text(identity, "key"), state(identity))));
         table(
                 List.of("SERVICE", "IDENTITY", "ADDRESSES", "PORTS", "STATE"),
                 rows(
@@ -65,6 +76,11 @@ public record StatusText(JsonNode status, int limit, PrintStream out) {
         each(status.path("logins")).forEach(login -> line("login", text(login, "text")));
         printCounters();
         texts(status.path("problems")).limit(limit).forEach(problem -> line("PROBLEM", problem));
+        each(status.path("identities"))
+                .flatMap(identity -> hint(problem(identity)).stream())
+                .findFirst()
+                .ifPresent(hint -> line("hint", hint));
+        texts(status.path("shell")).distinct().limit(MAX_VALUES).forEach(detour -> line("WARNING", detour));
         if (each(status.path("identities"))
                 .flatMap(identity -> each(identity.path("dialed")))
                 .anyMatch(service ->
@@ -205,6 +221,15 @@ public record StatusText(JsonNode status, int limit, PrintStream out) {
 
     private static String counts(JsonNode counters, String... names) {
         return Stream.of(names).map(name -> text(counters, name) + " " + name).collect(Collectors.joining(", "));
+    }
+
+    /** The controller's refusal of an expired login names no reason. */
+    private String state(JsonNode identity) {
+        return each(status.path("logins"))
+                        .anyMatch(login -> login.path("expired").asBoolean()
+                                && text(login, "file").equals(text(identity, "key")))
+                ? "its login has expired"
+                : state(identity, true);
     }
 
     private static String state(JsonNode row, boolean confirmed) {

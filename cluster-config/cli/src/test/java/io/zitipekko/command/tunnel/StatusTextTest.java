@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.tunneler.status.TunnelStatus;
 import io.zitipekko.command.local.StatusText;
+import io.zitipekko.sdk.json.JsonText;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -71,5 +72,34 @@ class StatusTextTest {
     void allRowsAndValuesCanBeShown() {
         assertThat(text(Integer.MAX_VALUE).lines().filter(line -> line.contains("d.ziti")))
                 .hasSize(2_000);
+    }
+
+    private static String text(String json) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        new StatusText(
+                        JsonText.orMissing(json.replace('\'', '"')),
+                        10,
+                        new PrintStream(out, true, StandardCharsets.UTF_8))
+                .print();
+        return out.toString(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void onlyASilentControllerGetsAHintAtTheMtu() {
+        String status = "{'identities': [{'problem': 'no controller is reachable: %s'}]}";
+
+        assertThat(text(status.formatted("no response within 4s"))).contains("MTU");
+        assertThat(text(status.formatted("nothing is listening there"))).doesNotContain("MTU");
+    }
+
+    @Test
+    void anExpiredLoginDoesNotSendItsUserToAnAdministrator() {
+        String status = "{'identities': [{'key': 'a.json', 'problem': 'login refused: ask an administrator'}],"
+                + " 'logins': [{'file': '%s', 'expired': true, 'text': 'run up'}]}";
+
+        assertThat(text(status.formatted("a.json")))
+                .contains("its login has expired", "run up")
+                .doesNotContain("administrator");
+        assertThat(text(status.formatted("b.json"))).contains("administrator");
     }
 }

@@ -159,6 +159,8 @@ final class LaptopIT {
         admin("expose prod --on router1 --to 7000 --requesters alice");
 
         until(user, "explain prod", 1, "request prod --for 1h --reason REASON");
+        until(user, "list services", 0, "prod +on request, for up to 8h");
+        until(server, "explain alice prod", 1, "It may ask for up to 8h");
 
         admin("unexpose prod");
     }

@@ -19,6 +19,7 @@ import io.zitipekko.sdk.dial.DialOptions;
 import io.zitipekko.sdk.dial.RouteTrace;
 import io.zitipekko.sdk.enroll.Enrollment;
 import io.zitipekko.sdk.host.BindOptions;
+import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.text.ProgramName;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.io.IOException;
@@ -574,6 +575,117 @@ final class ExplainIT {
             assertThat(down.text()).containsPattern("FAILED +target .*'router-b'.*(?i:refused)");
         } finally {
             run("unexpose", "lan");
+        }
+    }
+
+    @Test
+    void aServerThatClosesAtOnceIsNotCalledOk() throws IOException {
+        try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
+            new Thread(() -> closeEachClient(server)).start();
+            String port = "tcp:" + server.getLocalPort();
+            run("expose", "lan", "--on", "router-b", "--to", port, "--allow", ALICE, "--via", "router-b");
+            explainUntil("lan", ExplainIT::networkHolds);
+
+            for (Said said : List.of(say("explain", ALICE, "lan"), say("explain", "-i", aliceFile(), "lan"))) {
+                assertThat(said.code()).as(said.text()).isOne();
+                assertThat(said.text()).containsPattern("FAILED +target .*closed the connection at once");
+            }
+            assertThat(say("status", "--limit", "50").text()).containsPattern("lan has a host, but .*at once");
+        } finally {
+            run("unexpose", "lan");
+        }
+    }
+
+    private static void closeEachClient(ServerSocket server) {
+        try {
+            while (true) {
+                server.accept().close();
+            }
+        } catch (IOException e) {
+            assertThat(server.isClosed()).as("%s", e).isTrue();
+        }
+    }
+
+    @Test
+    void oneOfTwoHostsWithADeadServerIsNamedUntilItWorksAgain() throws IOException {
+        network.enrollIdentity("db2");
+        run("edge", "create", "erp", "db2", "--identity-roles", "@db2", "--edge-router-roles", "#b");
+        run("edge", "create", "sp", "bind2", "Bind", "--identity-roles", "@db2", "--service-roles", "@db");
+        ZitiContext second =
+                await(ZitiContext.connect(system, network.home().identityFile("db2"), ZitiOptions.DEFAULTS));
+        try {
+            second.bind("db", BindOptions.DEFAULTS.withKeepsTrying(true))
+                    .runForeach(client -> client.flow().join(Flow.create()).run(system), system);
+            explainUntil(answer -> answer.toString().contains("and 1 more"));
+            serverUp = false;
+
+            assertThat(say("explain", ALICE, "db").text())
+                    .containsPattern("UNKNOWN +target +some dials may fail: host 'db1'");
+            assertThat(say("status", "--limit", "50").text())
+                    .contains("db fails at 1 of 2 hosts. At 'db1', its last dial failed");
+
+            serverUp = true;
+            assertNetworkHolds();
+            assertThat(say("status", "--limit", "50").text()).doesNotContain("db fails");
+        } finally {
+            serverUp = true;
+            await(second.close());
+            run("edge", "delete", "sp", "bind2");
+            run("delete", "identity", "db2");
+        }
+    }
+
+    @Test
+    void statusTriesAServerThatNoDialHasNeeded() throws IOException {
+        try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
+            String one =
+                    "{\"protocol\":\"tcp\",\"address\":\"127.0.0.1\",\"port\":%d,\"listenOptions\":{\"precedence\":\"%s\"}}";
+            String both = one.formatted(server.getLocalPort(), "required") + ","
+                    + one.formatted(FreePorts.neighbors(1), "default");
+            run("edge", "create", "config", "pair", "host.v2", "{\"terminators\":[" + both + "]}");
+            run("edge", "create", "service", "pair", "--configs", "pair");
+            run("edge", "create", "serp", "pair", "--service-roles", "@pair", "--edge-router-roles", "#all");
+            run("edge", "create", "sp", "pair-b", "Bind", "--identity-roles", "@router-b", "--service-roles", "@pair");
+            run("edge", "create", "sp", "pair-d", "Dial", "--identity-roles", "@" + ALICE, "--service-roles", "@pair");
+            explainUntil(
+                    "pair", answer -> networkHolds(answer) && answer.toString().contains("and 1 more"));
+            assertThat(say("explain", ALICE, "pair").text()).containsPattern("ok +target");
+
+            assertThat(say("status", "--limit", "50").text()).containsPattern("pair fails at 1 of 2 hosts.*refused");
+        } finally {
+            run("edge", "delete", "sp", "pair-b", "pair-d");
+            run("edge", "delete", "serp", "pair");
+            run("edge", "delete", "service", "pair");
+        }
+    }
+
+    @Test
+    void aPersonsDeviceThatDoesNotHostIsNamedWithItsOwnersCommand() {
+        run("invite", "--person", "ida");
+        run("expose", "notes", "--on", "person:ida", "--to", "8000", "--via", "router-b");
+        try {
+            assertThat(say("status", "--limit", "50").text())
+                    .containsPattern(
+                            "notes has no host: 'ida.* is a person's device.*up --allow-target 127.0.0.1:8000");
+        } finally {
+            run("unexpose", "notes");
+            run("delete", "person", "ida");
+        }
+    }
+
+    @Test
+    void theListsShowWhereAServiceIsAndWhoMayUseIt() {
+        run("expose", "crm", "--on", "db1", "--to", "10.0.0.5:81", "--allow", "#sales", "--via", "router-b");
+        try {
+            assertThat(say("expose", "crm", "--rename", "sales").text())
+                    .contains("Clients reach sales at crm.ziti", "expose sales --name ''");
+            assertThat(say("list", "services", "--all").text())
+                    .containsPattern("sales .* crm.ziti:81 +10.0.0.5:81 +#sales\\R");
+            assertThat(say("list", "service", "identities", "db").text())
+                    .containsPattern("alice .* Dial\\R")
+                    .containsPattern("db1 .* Bind\\R");
+        } finally {
+            run("unexpose", "sales");
         }
     }
 

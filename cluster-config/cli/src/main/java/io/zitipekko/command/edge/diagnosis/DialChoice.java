@@ -47,18 +47,24 @@ final class DialChoice {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
-    /** Dials as a tunneler would. */
-    CompletionStage<RouteTrace> dial(ZitiContext ziti, String service) {
+    /** What a tunneler would send with this dial. */
+    CompletionStage<JsonNode> appData(ZitiContext ziti, String service) {
         return ziti.get(explain(service, false))
                 .thenApply(answer -> answer.path("appData"))
                 // OpenZiti's controllers lack the operation. Any other failure also fails the dial, with its own
                 // reason.
-                .exceptionally(failure -> MissingNode.getInstance())
-                .thenCompose(appData -> {
-                    DialOptions options = DialOptions.DEFAULTS.withAppData(
-                            ByteString.fromString(appData.isEmpty() ? "" : appData.toString()));
-                    return ziti.trace(service, instance.isEmpty() ? options : options.withInstance(instance));
-                });
+                .exceptionally(failure -> MissingNode.getInstance());
+    }
+
+    /** Dials as a tunneler would. */
+    CompletionStage<RouteTrace> dial(ZitiContext ziti, String service) {
+        return appData(ziti, service).thenCompose(appData -> dial(ziti, service, appData));
+    }
+
+    CompletionStage<RouteTrace> dial(ZitiContext ziti, String service, JsonNode appData) {
+        DialOptions options =
+                DialOptions.DEFAULTS.withAppData(ByteString.fromString(appData.isEmpty() ? "" : appData.toString()));
+        return ziti.trace(service, instance.isEmpty() ? options : options.withInstance(instance));
     }
 
     /** Empty if no tunneler runs. It makes only dials that a program could make, so none for a chosen instance. */

@@ -7,12 +7,18 @@ import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.credentials.CredentialOptions;
+import io.zitipekko.command.credentials.PersonLogin;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.command.local.LocalTunneler;
+import io.zitipekko.command.local.ShellProxy;
+import io.zitipekko.command.local.StatusText;
 import io.zitipekko.command.local.UpIdentity;
 import io.zitipekko.management.ManagementClient;
+import io.zitipekko.sdk.login.LoginException;
 import io.zitipekko.transport.text.ProgramName;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -35,7 +41,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Where 'up' has run, the service alone is enough, and this machine is checked, too. An administrator names any identity.",
-            "The host gets a trial connection without data. Exits with 0 if every step holds, 1 at a fault, and 3 if a step"
+            "The server gets a trial connection, with at most a TLS handshake. Exits with 0 if every step holds, 1 at a fault, and 3 if a step"
                     + " cannot be checked."
         })
 public final class ExplainCommand implements Callable<Integer> {
@@ -117,13 +123,13 @@ public final class ExplainCommand implements Callable<Integer> {
         return new Steps(ManagementClient.object(SavedLogin.load()
                         .client()
                         .get(choice.explain(service, true) + "&identity=" + DialChoice.encoded(identity))))
-                .unchecked("the resolver and firewall of its machine. There, '" + ProgramName.typed() + " explain "
-                        + Launcher.quoted(service) + "' checks them.");
+                .unchecked("the resolver and firewall of its machine, and the server's certificate. There, '"
+                        + ProgramName.typed() + " explain " + Launcher.quoted(service) + "' checks them.");
     }
 
     private Steps onThisMachine(String service) {
         return choice.atTunneler(LocalTunneler.Request.EXPLAIN, service)
-                .map(answer -> new Steps(ManagementClient.object(answer)))
+                .map(answer -> withShell(new Steps(ManagementClient.object(answer)), service))
                 .orElseGet(
                         () -> choice.instance.isEmpty() && UpIdentity.readable().isEmpty()
                                 ? Steps.none("", service).after(withoutTunneler(service))
@@ -138,15 +144,51 @@ public final class ExplainCommand implements Callable<Integer> {
 
     /** @param ofUp whether programs depend on the tunneler. Another identity may be that of an application with the SDK */
     private Steps asUser(Path identity, String service, boolean ofUp) {
-        Steps steps = Applications.once(
-                identity, credentials, ziti -> new TrialDial(ziti, service, choice).explain(outcome -> {}));
+        Steps steps;
+        try {
+            steps = Applications.once(
+                    identity, credentials, ziti -> new TrialDial(ziti, service, choice).explain(false, outcome -> {}));
+        } catch (CommandFailure failure) {
+            throw withAdvice(failure, identity);
+        }
         Optional<JsonNode> machine = LocalTunneler.ask(LocalTunneler.Request.MACHINE, service, choice.address)
                 .filter(found -> !found.path("steps").isEmpty());
         if (machine.isPresent()
                 || ofUp && LocalTunneler.ask(LocalTunneler.Request.ABOUT).isEmpty()) {
-            return steps.after(machine.orElseGet(() -> withoutTunneler(service)));
+            return withShell(steps.after(machine.orElseGet(() -> withoutTunneler(service))), service);
         }
         return steps.unchecked("whether other programs reach it. No tunneler intercepts it on this machine.");
+    }
+
+    /** A controller does not tell why it refuses a login, but a device may ask when its own has expired. */
+    private static CommandFailure withAdvice(CommandFailure failure, Path identity) {
+        String reason = String.valueOf(failure.getMessage());
+        if (!(failure.getCause() instanceof LoginException)) {
+            return StatusText.hint(reason)
+                    .map(hint -> new CommandFailure(reason + ". " + hint, failure))
+                    .orElse(failure);
+        }
+        try {
+            Instant now = Instant.now();
+            return PersonLogin.of(identity)
+                    .filter(login -> !login.expiresAt().isAfter(now))
+                    .map(login -> new CommandFailure(login.describe(now, ProgramName.typed() + " up"), failure))
+                    .orElse(failure);
+        } catch (IOException unanswered) {
+            failure.addSuppressed(unanswered);
+            return failure;
+        }
+    }
+
+    /** The tunneler cannot see the variables of the user's shell. */
+    private Steps withShell(Steps steps, String service) {
+        ShellProxy shell = new ShellProxy(System.getenv());
+        if (shell.isSet() && !steps.hasFailed()) {
+            LocalTunneler.ask(LocalTunneler.Request.STATUS)
+                    .flatMap(status -> shell.detour(status, service, choice.address))
+                    .ifPresent(detour -> steps.unknown("shell", detour.text(), detour.advice()));
+        }
+        return steps;
     }
 
     private void print(JsonNode answer) {
@@ -183,6 +225,9 @@ public final class ExplainCommand implements Callable<Integer> {
                 .println(((failed ? identity + " cannot dial " : "It is not certain that " + identity + " can dial ")
                                 + service + ". " + advice)
                         .strip());
+        if (worst.path("step").asText().equals("network")) {
+            StatusText.hint(worst.path("text").asText()).ifPresent(Invocation.out()::println);
+        }
         for (JsonNode command : worst.path("commands")) {
             Invocation.out().println("  " + ProgramName.typed() + " " + Terminal.text(command));
         }

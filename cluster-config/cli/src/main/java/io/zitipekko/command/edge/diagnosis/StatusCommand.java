@@ -8,6 +8,7 @@ import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.command.local.LocalTunneler;
+import io.zitipekko.command.local.ShellProxy;
 import io.zitipekko.command.local.StatusText;
 import io.zitipekko.command.local.UpIdentity;
 import io.zitipekko.management.ManagementClient;
@@ -38,7 +39,8 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Optional<JsonNode> tunneler = LocalTunneler.ask(LocalTunneler.Request.STATUS);
+        Optional<JsonNode> tunneler =
+                LocalTunneler.ask(LocalTunneler.Request.STATUS).map(new ShellProxy(System.getenv())::applyTo);
         boolean administrator = SavedLogin.isChosen() || !UpIdentity.exists();
         if (!administrator && tunneler.isEmpty()) {
             throw new CommandFailure(UpIdentity.notRunning());

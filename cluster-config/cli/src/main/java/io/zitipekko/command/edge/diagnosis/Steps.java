@@ -37,6 +37,10 @@ public record Steps(ObjectNode json) {
         return add(step, FAILED, text, advice);
     }
 
+    Steps unknown(String step, String text, String advice) {
+        return add(step, UNKNOWN, text, advice);
+    }
+
     private Steps add(String step, String result, String text, String advice) {
         json.withArray("steps")
                 .addObject()

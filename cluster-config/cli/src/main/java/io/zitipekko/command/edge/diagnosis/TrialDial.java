@@ -4,13 +4,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.tunneler.status.ServerTrial;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.management.ManagementClient;
+import io.zitipekko.sdk.TunnelerView;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.dial.RouteTrace;
 import io.zitipekko.transport.text.ProgramName;
+import io.zitipekko.transport.tls.TlsPorts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/** A dial without data as one identity, for {@code explain} and {@code ping}. A command makes it, or a tunneler for it. Blocks. */
+/** A trial dial as one identity, for {@code explain} and {@code ping}. A command makes it, or a tunneler for it. Blocks. */
 public final class TrialDial {
     private static final Duration HOP_TIMEOUT = Duration.ofSeconds(2);
 
@@ -40,11 +43,17 @@ public final class TrialDial {
     /**
      * Dials first: that reports this device's posture, and shows whether this machine reaches a router.
      *
-     * @param outcome gets the reason if the dial is refused, and nothing if it succeeds
+     * @param usesTls whether programs have begun TLS with the service. Otherwise its port decides
+     * @param outcome gets the reason if the dial fails, and nothing if it succeeds
      */
-    public Steps explain(Consumer<Optional<String>> outcome) {
-        CompletionStage<ArrayNode> dialed = choice.dial(ziti, service)
-                .thenCompose(trace -> ConnectionTable.of(ziti, trace).whenComplete((rows, failure) -> trace.close()));
+    public Steps explain(boolean usesTls, Consumer<Optional<String>> outcome) {
+        JsonNode appData = Foreground.await(choice.appData(ziti, service));
+        Optional<String> tlsName = tlsName(appData, usesTls);
+        CompletionStage<Dialed> dialed = choice.dial(ziti, service, appData).thenCompose(trace -> ConnectionTable.of(
+                        ziti, trace)
+                .thenApply(rows -> new Dialed(
+                        rows,
+                        ServerTrial.run(TunnelerView.of(ziti).system(), trace.flow(), ServerTrial.SILENCE, tlsName))));
         Optional<String> refusal = Foreground.await(dialed.handle(
                 (connection, failure) -> Optional.ofNullable(failure).map(ZitiException::reasonOf)));
         Steps steps = new Steps(ManagementClient.object(Foreground.await(ziti.get(choice.explain(service, true)))));
@@ -54,14 +63,54 @@ public final class TrialDial {
         if (refusal.isPresent() && last.path("details").has("needs")) {
             return steps;
         }
-        outcome.accept(refusal);
         if (refusal.isEmpty()) {
-            steps.json().set("connections", Foreground.await(dialed));
-        } else if (!steps.hasFailed() || last.path("step").asText().equals("target")) {
+            Dialed open = Foreground.await(dialed);
+            steps.json().set("connections", open.connections());
+            outcome.accept(judge(steps, Foreground.await(open.server()), tlsName.orElse("")));
+            return steps;
+        }
+        outcome.accept(refusal);
+        if (!steps.hasFailed() || last.path("step").asText().equals("target")) {
             // The controller keeps the host's reason from users, but their own dial gets it.
             steps.failed("dial", refusal.get(), "");
         }
         return steps;
+    }
+
+    private record Dialed(ArrayNode connections, CompletionStage<ServerTrial.Result> server) {}
+
+    /** Any other server could take a ClientHello for data: a printer would print it. */
+    private static Optional<String> tlsName(JsonNode appData, boolean usesTls) {
+        return Optional.of(appData.path("dst_hostname")
+                        .asText(appData.path("dst_ip").asText()))
+                .filter(name -> !name.isEmpty()
+                        && appData.path("dst_protocol").asText().equals("tcp")
+                        && (usesTls
+                                || TlsPorts.contains(appData.path("dst_port").asInt())));
+    }
+
+    /** Adds what the server has shown. Returns the reason if the connection was of no use. */
+    private static Optional<String> judge(Steps steps, ServerTrial.Result result, String name) {
+        switch (result.outcome()) {
+            case CLOSED -> {
+                if (!steps.hasFailed()) {
+                    steps.failed("server", result.text(), "");
+                }
+                return Optional.of(result.text());
+            }
+            case BAD_TLS -> {
+                steps.failed(
+                        "tls",
+                        result.text(),
+                        "An administrator can renew the certificate, or give the service a name that it has, with 'expose --name'.");
+                return Optional.of(result.text());
+            }
+            case GOOD_TLS ->
+                steps.ok("tls", "the server's certificate is for " + name)
+                        .unchecked("whether your programs trust its issuer, '" + result.text() + "'.");
+            case OPEN -> steps.unchecked("the server's own protocol, and its certificate if it has one.");
+        }
+        return Optional.empty();
     }
 
     /** Without a dial: the controller's steps, if they end with the offer to ask for the service. */
