@@ -45,9 +45,11 @@ final class LocalRequests {
     private final RunningTunnel tunnel;
     private final Optional<Path> home;
     private final Optional<ProxyClient> proxy;
+    private final Optional<LoginReminder> logins;
 
     private LocalRequests(RunningTunnel tunnel, Optional<Path> home, Optional<ProxyClient> proxy) {
         this.proxy = proxy;
+        this.logins = home.map(folder -> LoginReminder.start(tunnel, folder));
         this.tunnel = tunnel;
         this.home = home;
     }
@@ -57,7 +59,6 @@ final class LocalRequests {
      * @param proxy empty if the tunneler intercepts, and so serves every user
      */
     static void serve(RunningTunnel tunnel, Optional<Path> home, Optional<ProxyClient> proxy) {
-        home.ifPresent(folder -> LoginReminder.start(tunnel, folder));
         TunnelerSocket.open(proxy.isEmpty(), new LocalRequests(tunnel, home, proxy)::answer)
                 .ifPresent(
                         socket -> tunnel.system().getWhenTerminated().whenComplete((done, failure) -> socket.close()));
@@ -148,6 +149,10 @@ final class LocalRequests {
         return about;
     }
 
+    private Optional<String> expired(ServedIdentity identity) {
+        return logins.flatMap(reminder -> reminder.expired(identity.key()));
+    }
+
     private static Optional<String> problem(ServedIdentity identity) {
         return Foreground.await(identity.overlay().check()).or(identity.catalog()::problem);
     }
@@ -158,7 +163,8 @@ final class LocalRequests {
         return tunnel.logins()
                 .context(identity.key())
                 .filter(any -> problem.isEmpty())
-                .orElseThrow(() -> new CommandFailure(problem.orElse("not logged in")));
+                .orElseThrow(() ->
+                        new CommandFailure(expired(identity).or(() -> problem).orElse("not logged in")));
     }
 
     private Steps explain(String name, String address) {
@@ -169,8 +175,10 @@ final class LocalRequests {
         for (ServedIdentity identity : asked) {
             Optional<String> problem = problem(identity);
             if (problem.isPresent()) {
-                return Steps.none(identity.catalog(), name)
-                        .failed("network", problem.get(), "The tunneler's log has more.");
+                Steps none = Steps.none(identity.catalog(), name);
+                return expired(identity)
+                        .map(advice -> none.failed("login", "your login has expired", advice))
+                        .orElseGet(() -> none.failed("network", problem.get(), "The tunneler's log has more."));
             }
         }
         if (found.isEmpty()) {
@@ -194,8 +202,10 @@ final class LocalRequests {
         return !intercepted
                 ? way
                 : trial(service, address)
-                        .explain(refusal -> refusal.ifPresentOrElse(
-                                reason -> dials.failed(name, reason), () -> dials.succeeded(name)))
+                        .explain(
+                                dials.usesTls(name),
+                                refusal -> refusal.ifPresentOrElse(
+                                        reason -> dials.failed(name, reason), () -> dials.succeeded(name)))
                         .after(way.json());
     }
 

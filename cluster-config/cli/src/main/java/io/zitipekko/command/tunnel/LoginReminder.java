@@ -4,6 +4,7 @@ import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.credentials.PersonLogin;
 import io.zitipekko.command.local.UpFolder;
+import io.zitipekko.command.run.Foreground;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -31,28 +33,37 @@ public final class LoginReminder {
 
     private static final Duration RETRY = Duration.ofMinutes(1);
 
+    /** How long a user waits for the controller's word. */
+    private static final Duration PATIENCE = Duration.ofSeconds(3);
+
     /** A row of the status. */
-    record State(String person, Instant expiresAt, boolean expired, String text) {}
+    record State(String file, String person, Instant expiresAt, boolean expired, String text) {}
 
     private record Known(FileTime written, Instant askAgain, Optional<PersonLogin> login, LogOnce warning) {}
 
     private final UpFolder home;
     private volatile Map<Path, Known> known = Map.of();
 
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
+        Thread thread = new Thread(task, "login-reminder");
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    // Guarded by this.
+    private CompletableFuture<Void> asking = CompletableFuture.completedFuture(null);
+
     private LoginReminder(UpFolder home) {
         this.home = home;
     }
 
-    static void start(RunningTunnel tunnel, Path home) {
+    static LoginReminder start(RunningTunnel tunnel, Path home) {
         LoginReminder reminder = new LoginReminder(new UpFolder(home));
-        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
-            Thread thread = new Thread(task, "login-reminder");
-            thread.setDaemon(true);
-            return thread;
-        });
-        var unused = timer.scheduleWithFixedDelay(reminder::look, 0, 2, TimeUnit.SECONDS);
-        var unusedEnd = tunnel.system().getWhenTerminated().whenComplete((done, failure) -> timer.shutdownNow());
+        var unused = reminder.timer.scheduleWithFixedDelay(() -> reminder.look(false), 0, 2, TimeUnit.SECONDS);
+        var unusedEnd =
+                tunnel.system().getWhenTerminated().whenComplete((done, failure) -> reminder.timer.shutdownNow());
         tunnel.status().add("logins", reminder::states);
+        return reminder;
     }
 
     /** The command that logs in for the tunneler of this state directory. */
@@ -64,12 +75,13 @@ public final class LoginReminder {
                 + (home.equals(UpFolder.usual().path()) ? "" : " --home " + Launcher.quoted(home.toString()));
     }
 
-    private void look() {
+    /** @param anew asks about each person's login, however recent the last answer is */
+    private void look(boolean anew) {
         Map<Path, Known> next = new TreeMap<>();
         Instant now = Instant.now();
         try {
             for (Path file : home.identityFiles()) {
-                Known current = current(file, now);
+                Known current = current(file, now, anew);
                 next.put(file, current);
                 current.login().filter(login -> login.isDue(now)).ifPresent(login -> current.warning()
                         .log(LOG::warn, login.describe(now, command(home.path()))));
@@ -80,10 +92,12 @@ public final class LoginReminder {
         }
     }
 
-    private Known current(Path file, Instant now) throws IOException {
+    private Known current(Path file, Instant now, boolean anew) throws IOException {
         FileTime written = Files.getLastModifiedTime(file);
         Known last = known.getOrDefault(file, new Known(written, now, Optional.empty(), new LogOnce()));
-        if (last.written().equals(written) && now.isBefore(last.askAgain())) {
+        if (last.written().equals(written)
+                && now.isBefore(last.askAgain())
+                && !(anew && last.login().isPresent())) {
             return last;
         }
         try {
@@ -96,11 +110,29 @@ public final class LoginReminder {
         }
     }
 
+    /** What to do, if the login of this identity file has expired. Blocks. */
+    Optional<String> expired(String file) {
+        return states().stream()
+                .filter(state -> state.expired() && state.file().equals(file))
+                .map(State::text)
+                .findAny();
+    }
+
+    private synchronized CompletableFuture<Void> ask() {
+        if (asking.isDone()) {
+            asking = CompletableFuture.runAsync(() -> look(true), timer);
+        }
+        return asking.copy().completeOnTimeout(null, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Blocks. A shorter period also counts for the logins before it, so a remembered end may be wrong. */
     private List<State> states() {
+        Foreground.await(ask());
         Instant now = Instant.now();
         return known.values().stream()
                 .flatMap(each -> each.login().stream())
                 .map(login -> new State(
+                        login.file().toAbsolutePath().normalize().toString(),
                         login.person(),
                         login.expiresAt(),
                         !now.isBefore(login.expiresAt()),

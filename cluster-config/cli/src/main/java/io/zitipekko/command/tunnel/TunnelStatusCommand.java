@@ -7,6 +7,7 @@ import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.local.LocalTunneler;
+import io.zitipekko.command.local.ShellProxy;
 import io.zitipekko.command.local.StatusText;
 import io.zitipekko.node.agent.AgentProcess;
 import java.io.IOException;
@@ -60,7 +61,7 @@ final class TunnelStatusCommand implements Callable<Integer> {
         boolean healthy = true;
         String gap = "";
         for (JsonNode status : found) {
-            healthy &= StatusText.isHealthy(status);
+            healthy &= StatusText.isHealthy(new ShellProxy(System.getenv()).applyTo(status));
             if (!json) {
                 Invocation.out().print(gap);
                 new StatusText(status, all ? Integer.MAX_VALUE : StatusText.ROWS, Invocation.out()).print();

@@ -18,6 +18,8 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -78,6 +80,10 @@ final class SsoIT {
                     .isNotZero();
             await().pollInSameThread().untilAsserted(() -> assertThat(LineCommands.run(shell, "history --service db"))
                     .containsPattern("connection +ok +bob@example.com .* db "));
+            shell.send("& up --home " + folder.resolve("laptop")).awaitLine("Connected as");
+            Instant before = loginEnd(shell);
+            LineCommands.run(shell, "sso update company --login-period 1d");
+            assertThat(loginEnd(shell)).isEqualTo(before.minus(Duration.ofDays(6)));
             String device =
                     LineCommands.run(shell, "list identities").replaceFirst("(?s).* (bob@example.com-\\S+).*", "$1");
             assertThat(LineCommands.run(shell, "revoke " + device))
@@ -87,5 +93,11 @@ final class SsoIT {
                     .contains("Revoked person 'bob@example.com' at ")
                     .doesNotContain("this is not enough");
         }
+    }
+
+    private static Instant loginEnd(Running shell) {
+        return Instant.parse(LineCommands.attempt(shell, "status -j")
+                .output()
+                .replaceFirst("(?s).*\"expiresAt\" *: \"([^\"]+).*", "$1"));
     }
 }
