@@ -1,5 +1,6 @@
 package io.zitipekko.actors.router;
 
+import io.zitipekko.actors.router.revocation.GrantExpiry;
 import io.zitipekko.actors.fleet.FleetPort;
 import io.zitipekko.actors.fleet.FleetTls;
 import io.zitipekko.actors.model.QuorumLease;
@@ -345,6 +346,8 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
                     "data-model");
             DataModelSubscription.connect(subscription, connections, messages);
             new DataModelValidation(model, context.getSystem().executionContext()).connect(messages);
+            context.spawn(
+                    GrantExpiry.create(new GrantExpiry(model, forwarder, start.clock(), System::nanoTime)), "grants");
             guardRevocations(
                     context, Optional.of(model), ahead -> subscription.tell(new DataModelSubscription.Follow(ahead)));
         } else {

@@ -114,6 +114,8 @@ final class AffectedEntities {
                 && was.entity() != null
                 && is.entity() != null
                 && was.entity().getPolicyType() == is.entity().getPolicyType()
+                && before.policies().grants().expired().contains(was.number())
+                        == after.policies().grants().expired().contains(is.number())
                 && selectsTheSame(policy, Policies::identities)
                 && selectsTheSame(policy, Policies::services)
                 && selectsTheSame(policy, Policies::postureChecks);

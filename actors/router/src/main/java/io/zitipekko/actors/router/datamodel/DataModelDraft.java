@@ -96,6 +96,10 @@ final class DataModelDraft {
         }
     }
 
+    void expire(int policy) {
+        policies = policies.expire(policy);
+    }
+
     private static <T> HashMap<String, T> changed(HashMap<String, T> map, String key, T value, boolean delete) {
         return delete ? map.remove(key) : map.put(key, value);
     }

@@ -122,7 +122,7 @@ public final class ServiceCatalog {
         Roster.Entry<DataState.Identity> entry = state.identities().entry(identity.value());
         return entry == null || entry.entity() == null
                 ? PolicyNumbers.NONE
-                : state.policies().identities().policiesOf(entry.number());
+                : state.policies().of(entry.number());
     }
 
     private void add(

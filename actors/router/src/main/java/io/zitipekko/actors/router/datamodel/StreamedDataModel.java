@@ -1,5 +1,7 @@
 package io.zitipekko.actors.router.datamodel;
 
+import java.util.function.Predicate;
+import java.util.Objects;
 import com.google.protobuf.Timestamp;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Precedence;
@@ -154,6 +156,43 @@ public final class StreamedDataModel implements RouterDataModel {
         }
         tell(change);
         return Applied.YES;
+    }
+
+    /** Takes the policies of ended grants out of force, until a controller sends them again. */
+    public void expire(Predicate<DataState.ServicePolicy> hasEnded) {
+        Change change;
+        synchronized (this) {
+            DataModelState before = state;
+            DataModelDraft draft = null;
+            List<Event> ended = new ArrayList<>();
+            for (int number : before.policies().grants().running()) {
+                DataState.ServicePolicy policy = Objects.requireNonNull(
+                        Objects.requireNonNull(before.policies().all().at(number)).entity());
+                if (hasEnded.test(policy)) {
+                    draft = draft == null ? new DataModelDraft(before) : draft;
+                    draft.expire(number);
+                    ended.add(Event.newBuilder().setServicePolicy(policy).build());
+                }
+            }
+            if (draft == null) {
+                return;
+            }
+            publish(draft.state(), position);
+            change = AffectedEntities.by(ended, before, state);
+        }
+        tell(change);
+    }
+
+    /** Whether this model has any grant that is expired. */
+    public boolean hasExpiredGrants() {
+        return !state.policies().grants().expired().isEmpty();
+    }
+
+    public boolean hasExpiredGrant(IdentityId identity, ServiceId service) {
+        DataModelState s = state;
+        Roster.Entry<?> who = s.identities().entry(identity.value());
+        Roster.Entry<?> what = s.services().entry(service.value());
+        return who != null && what != null && s.policies().hasExpiredGrant(who.number(), what.number());
     }
 
     /** The whole model with the ids of all members of all policies. Use it for small models only. */

@@ -35,7 +35,7 @@ public record EgressDial(
     }
 
     /** Controllers name the service in a tag, as {@code ID} or {@code INSTANCE@ID}. */
-    static String service(Map<String, String> tags, String destination) {
+    public static String service(Map<String, String> tags, String destination) {
         String addressed = tags.getOrDefault("serviceId", "");
         return addressed.isEmpty() ? destination : addressed.substring(addressed.lastIndexOf('@') + 1);
     }

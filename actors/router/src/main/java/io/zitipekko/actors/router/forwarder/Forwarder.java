@@ -229,22 +229,28 @@ public final class Forwarder {
 
     /** Like {@link #abort}, and their connections do not resume. */
     public void revoke(Predicate<Map<String, String>> tagged) {
-        circuits.values().stream()
-                .filter(circuit -> tagged.test(circuit.tags()))
-                .forEach(circuit -> tell(circuit.id, PathNotice.ACCESS_LOST));
-        abort(tagged);
+        for (CircuitEntry circuit : circuits.values()) {
+            if (tagged.test(circuit.tags())) {
+                tell(circuit.id, PathNotice.ACCESS_LOST);
+                abort(circuit);
+            }
+        }
     }
 
     /** Removes the circuits with such tags at once. Their owners learn of those that end here, and close the other end. */
     public void abort(Predicate<Map<String, String>> tagged) {
         for (CircuitEntry circuit : circuits.values()) {
             if (tagged.test(circuit.tags())) {
-                if (!circuit.isClosing() && !localEnds(circuit).isEmpty()) {
-                    faults.ended(circuit.id, circuit.owner(), circuit.startsHere());
-                }
-                remove(circuit);
+                abort(circuit);
             }
         }
+    }
+
+    private void abort(CircuitEntry circuit) {
+        if (!circuit.isClosing() && !localEnds(circuit).isEmpty()) {
+            faults.ended(circuit.id, circuit.owner(), circuit.startsHere());
+        }
+        remove(circuit);
     }
 
     /**

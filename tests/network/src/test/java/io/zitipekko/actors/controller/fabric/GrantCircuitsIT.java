@@ -3,6 +3,7 @@ package io.zitipekko.actors.controller.fabric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.zitipekko.transport.control.proto.Route;
 import io.zitipekko.actors.controller.cluster.MemoryCluster;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.Entity;
@@ -93,6 +94,24 @@ class GrantCircuitsIT {
         dial("web");
         assertThat(one.owns(web)).isTrue();
         assertThat(unrouted(router)).doesNotContain(web);
+    }
+
+    @Test
+    void theRouteTellsTheEndIfOnlyAGrantAllowsTheDial() {
+        String end = Long.toString(
+                one.model.view().all(Grants.TYPE).stream()
+                        .filter(grant -> grant.id().value().equals("g-db"))
+                        .findAny()
+                        .orElseThrow()
+                        .expiresAt()
+                        .toEpochMilli());
+
+        dial("db");
+        dial("web");
+
+        assertThat(router.all(ControlContentType.ROUTE, Route.parser()))
+                .extracting(route -> route.getTagsOrDefault("grantEnd", "none"))
+                .containsExactly(end, "none");
     }
 
     @Test

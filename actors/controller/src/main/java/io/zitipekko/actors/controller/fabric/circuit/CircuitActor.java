@@ -300,7 +300,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
                                 dial,
                                 terminator,
                                 state.model().view())),
-                tags,
+                dial.routeTags(terminator, state.model().view()),
                 dial.logFields(id, attempt));
         awaited.addAll(routes.keySet());
         timers.startSingleTimer(TIMER, new TimedOut(attempt), timeout);

@@ -230,7 +230,11 @@ final class DataModelChange {
                 entityChanged(PostureChecks.TYPE, change, DataModelEvents::postureCheck, puts::add);
             } else if (change.type() == ServicePolicies.TYPE) {
                 changedPolicies.add((ServicePolicyId) change.id());
-                entityChanged(ServicePolicies.TYPE, change, DataModelEvents::servicePolicy, puts::add);
+                entityChanged(
+                        ServicePolicies.TYPE,
+                        change,
+                        (action, policy) -> DataModelEvents.servicePolicy(action, policy, after),
+                        puts::add);
             } else if (change.type() == ConfigTypes.TYPE) {
                 entityChanged(ConfigTypes.TYPE, change, DataModelEvents::configType, event -> puts.add(0, event));
             } else if (change.type() == Configs.TYPE) {

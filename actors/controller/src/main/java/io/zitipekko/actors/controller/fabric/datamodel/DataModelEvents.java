@@ -1,5 +1,7 @@
 package io.zitipekko.actors.controller.fabric.datamodel;
 
+import io.zitipekko.actors.model.type.access.Grants;
+import io.zitipekko.actors.model.Entities;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
@@ -95,10 +97,13 @@ final class DataModelEvents {
                 .build();
     }
 
-    static DataState.Event servicePolicy(Action action, ServicePolicy policy) {
+    static DataState.Event servicePolicy(Action action, ServicePolicy policy, Entities entities) {
+        DataState.ServicePolicy.Builder wire = DataState.ServicePolicy.newBuilder();
+        Grants.ofPolicy(entities, policy.id())
+                .ifPresent(grant -> wire.setExpiresAt(grant.expiresAt().toEpochMilli())
+                        .setChangedAt(grant.meta().updatedAt().toEpochMilli()));
         return event(action)
-                .setServicePolicy(DataState.ServicePolicy.newBuilder()
-                        .setId(policy.id().value())
+                .setServicePolicy(wire.setId(policy.id().value())
                         .setName(policy.name())
                         .setPolicyType(
                                 switch (policy.type()) {

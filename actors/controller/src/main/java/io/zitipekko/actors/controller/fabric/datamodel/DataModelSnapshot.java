@@ -101,7 +101,7 @@ final class DataModelSnapshot {
         view.all(EdgeRouters.TYPE).forEach(r -> out.add(DataModelEvents.router(Action.CREATE, r)));
         view.all(PostureChecks.TYPE).forEach(c -> out.add(DataModelEvents.postureCheck(Action.CREATE, c)));
         for (ServicePolicy policy : view.all(ServicePolicies.TYPE)) {
-            out.add(DataModelEvents.servicePolicy(Action.CREATE, policy));
+            out.add(DataModelEvents.servicePolicy(Action.CREATE, policy, view));
             if (form == Form.PARTS) {
                 out.add(DataModelParts.SELECTED_SERVICES, policy, numbers.services(policy.id()));
             } else {

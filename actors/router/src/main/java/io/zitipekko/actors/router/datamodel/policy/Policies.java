@@ -13,6 +13,7 @@ import java.util.Objects;
  * @param dialing numbers of the policies that allow dialing
  * @param binding numbers of the policies that allow binding
  * @param guarded numbers of the policies that require posture checks
+ * @param grants the policies that end at a set time
  */
 public record Policies(
         Roster<ServicePolicy> all,
@@ -21,7 +22,15 @@ public record Policies(
         Memberships postureChecks,
         PolicyNumbers dialing,
         PolicyNumbers binding,
-        PolicyNumbers guarded) {
+        PolicyNumbers guarded,
+        Grants grants) {
+
+    /** An expired one keeps its members, because an extension may still arrive. */
+    public record Grants(PolicyNumbers running, PolicyNumbers expired) {
+        Grants changed(int number, boolean runs, boolean hasExpired) {
+            return new Grants(running.changed(number, runs), expired.changed(number, hasExpired));
+        }
+    }
     public static final Policies NONE = new Policies(
             Roster.empty(),
             Memberships.NONE,
@@ -29,14 +38,33 @@ public record Policies(
             Memberships.NONE,
             PolicyNumbers.NONE,
             PolicyNumbers.NONE,
-            PolicyNumbers.NONE);
+            PolicyNumbers.NONE,
+            new Grants(PolicyNumbers.NONE, PolicyNumbers.NONE));
+
+    /** The policies in force that select the identity. */
+    public PolicyNumbers of(int identity) {
+        PolicyNumbers selecting = identities.policiesOf(identity);
+        // Identities share these objects, by which ServiceLists finds its cached lists.
+        return grants.expired.isEmpty() || selecting.and(grants.expired).isEmpty()
+                ? selecting
+                : selecting.andNot(grants.expired);
+    }
 
     /** The policies of this type that select both the identity and the service. */
     public PolicyNumbers joining(int identity, int service, PolicyType type) {
-        return identities
-                .policiesOf(identity)
+        return of(identity).and(services.policiesOf(service)).and(type == PolicyType.DIAL ? dialing : binding);
+    }
+
+    public boolean hasExpiredGrant(int identity, int service) {
+        return !grants.expired
+                .and(identities.policiesOf(identity))
                 .and(services.policiesOf(service))
-                .and(type == PolicyType.DIAL ? dialing : binding);
+                .isEmpty();
+    }
+
+    public Policies expire(int policy) {
+        return new Policies(
+                all, identities, services, postureChecks, dialing, binding, guarded, grants.changed(policy, false, true));
     }
 
     public Policies put(ServicePolicy policy) {
@@ -49,7 +77,8 @@ public record Policies(
                 postureChecks,
                 dialing.changed(number, policy.getPolicyType() == DataState.PolicyType.DIAL_POLICY),
                 binding.changed(number, policy.getPolicyType() == DataState.PolicyType.BIND_POLICY),
-                guarded);
+                guarded,
+                grants.changed(number, policy.getExpiresAt() != 0, false));
     }
 
     public Policies remove(String id) {
@@ -65,7 +94,8 @@ public record Policies(
                 postureChecks.withoutPolicy(number),
                 dialing.changed(number, false),
                 binding.changed(number, false),
-                guarded.changed(number, false));
+                guarded.changed(number, false),
+ grants.changed(number, false, false));
     }
 
     /** Assigns a number to a policy that has not arrived yet. */
@@ -80,15 +110,15 @@ public record Policies(
     private Policies withAll(Roster<ServicePolicy> roster) {
         return roster == all
                 ? this
-                : new Policies(roster, identities, services, postureChecks, dialing, binding, guarded);
+                : new Policies(roster, identities, services, postureChecks, dialing, binding, guarded, grants);
     }
 
     public Policies withIdentities(Memberships selected) {
-        return new Policies(all, selected, services, postureChecks, dialing, binding, guarded);
+        return new Policies(all, selected, services, postureChecks, dialing, binding, guarded, grants);
     }
 
     public Policies withServices(Memberships selected) {
-        return new Policies(all, identities, selected, postureChecks, dialing, binding, guarded);
+        return new Policies(all, identities, selected, postureChecks, dialing, binding, guarded, grants);
     }
 
     /** @param policy the policy whose members have changed */
@@ -100,6 +130,7 @@ public record Policies(
                 selected,
                 dialing,
                 binding,
-                guarded.changed(policy, !selected.of(policy).isEmpty()));
+                guarded.changed(policy, !selected.of(policy).isEmpty()),
+ grants);
     }
 }

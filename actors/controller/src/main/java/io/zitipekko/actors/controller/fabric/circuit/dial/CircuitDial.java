@@ -1,5 +1,8 @@
 package io.zitipekko.actors.controller.fabric.circuit.dial;
 
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.controller.session.Parties;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.entity.Service;
@@ -117,6 +120,20 @@ public record CircuitDial(
     public Map<String, String> tags(Terminator terminator) {
         Map<String, String> all = tags();
         all.put("hostId", terminator.hostId() == null ? "" : terminator.hostId().value());
+        return all;
+    }
+
+    /** The {@link #tags(Terminator)} of a route. If only grants allow the dial, one more tells the end of the last. */
+    public Map<String, String> routeTags(Terminator terminator, ModelView view) {
+        Map<String, String> all = tags(terminator);
+        identity.filter(dialer -> view.count(Grants.TYPE) > 0
+                        && !view.policies().withoutGrants().allows(dialer, service.id(), PolicyType.DIAL))
+                .stream()
+                .flatMap(dialer -> view.policies().grants(dialer, service.id(), PolicyType.DIAL).stream())
+                .flatMap(policy -> Grants.ofPolicy(view, policy).stream())
+                .mapToLong(grant -> grant.expiresAt().toEpochMilli())
+                .max()
+                .ifPresent(end -> all.put("grantEnd", Long.toString(end)));
         return all;
     }
 
