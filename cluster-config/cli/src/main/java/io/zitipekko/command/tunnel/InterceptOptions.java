@@ -62,6 +62,13 @@ public final class InterceptOptions {
     String ownLan = "";
 
     @Option(
+            names = "--clientAddress",
+            paramLabel = "MODE",
+            description = "Source address of intercepted connections: loopback, with which they survive a new network,"
+                    + " or machine (default: loopback).")
+    String clientAddress = "";
+
+    @Option(
             names = "--lanIf",
             paramLabel = "INTERFACE",
             description = "Also intercept what arrives on this interface, as the gateway of a LAN. May be repeated.")
@@ -101,6 +108,8 @@ public final class InterceptOptions {
                 List.of(systemResolver),
                 "ownLan",
                 List.of(ownLan),
+                "clientAddress",
+                List.of(clientAddress),
                 "lanIf",
                 lanInterfaces);
         try {

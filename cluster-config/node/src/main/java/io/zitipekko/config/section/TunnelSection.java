@@ -55,6 +55,7 @@ public final class TunnelSection {
                     "dnsUnanswerable",
                     "systemResolver",
                     "ownLan",
+                    "clientAddress",
                     "lanIf");
         }
         if (!mode.equals("proxy") && options.has("services")) {
