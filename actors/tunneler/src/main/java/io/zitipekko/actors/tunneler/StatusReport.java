@@ -42,9 +42,9 @@ final class StatusReport {
                 .toList());
     }
 
-    private static TunnelStatus.Resuming resuming(List<WaitingConnections> all) {
+    private TunnelStatus.Resuming resuming(List<WaitingConnections> all) {
         Map<String, Long> resumed = new TreeMap<>();
-        Map<String, Long> lost = new TreeMap<>();
+        Map<String, Long> lost = new TreeMap<>(state.counts.lost());
         all.stream().map(WaitingConnections::counts).forEach(counts -> {
             counts.resumed().forEach((reason, count) -> resumed.merge(reason.label(), count, Long::sum));
             counts.lost().forEach((reason, count) -> lost.merge(reason.label(), count, Long::sum));

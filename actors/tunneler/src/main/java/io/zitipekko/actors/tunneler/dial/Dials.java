@@ -196,6 +196,17 @@ public final class Dials {
                 .mapMaterializedValue(nothing -> Circuit.failed(reason));
     }
 
+    /** Counts a connection that has failed after the machine gave up its client's address. */
+    public void addressGone(Client client) {
+        counts.addressGone();
+        String address = AddressText.of(client.source().getAddress());
+        told.tell(address, "address_gone", more -> LOG.warn(
+                "a connection to {} was lost: its program used the address {}, which this machine no longer has{}",
+                client.target(),
+                address,
+                more));
+    }
+
     void tell(String service, Client client, String reason) {
         String from = AddressText.of(client.source());
         counts.refused(service, from + " to " + client.target(), reason);

@@ -98,7 +98,9 @@ public final class Interception {
         clients = new InterceptedClients(
                 system,
                 engine.dials(),
-                engine.dials()::intercepted,
+                settings.lanInterfaces().isEmpty()
+                        ? new GoneAddresses(engine.dials(), system.dispatchers().lookup(DispatcherSelector.blocking()))::watched
+                        : engine.dials()::intercepted,
                 pool,
                 this::nameServerAt,
                 probes,

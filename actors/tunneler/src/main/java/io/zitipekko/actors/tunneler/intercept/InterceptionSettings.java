@@ -34,6 +34,7 @@ public record InterceptionSettings(
         Optional<PoolRange> ipv6Pool,
         Registration registration,
         OwnLan ownLan,
+        ClientAddress clientAddress,
         List<String> lanInterfaces,
         Optional<Path> addressFile,
         Duration udpIdle) {
@@ -47,6 +48,14 @@ public record InterceptionSettings(
     public enum OwnLan {
         DIRECT,
         INTERCEPT
+    }
+
+    /** The source address of this machine's programs. */
+    public enum ClientAddress {
+        /** It outlives every network. */
+        LOOPBACK,
+        /** The one that the kernel would choose without us. */
+        MACHINE
     }
 
     /** How the system's resolver gets to know our name server. */
@@ -113,6 +122,7 @@ public record InterceptionSettings(
                 ipv6.stream().findFirst(),
                 choice(options, "systemResolver", Registration.values()).orElse(Registration.AUTO),
                 choice(options, "ownLan", OwnLan.values()).orElse(OwnLan.DIRECT),
+                choice(options, "clientAddress", ClientAddress.values()).orElse(ClientAddress.LOOPBACK),
                 lanInterfaces,
                 addressFile,
                 udpIdle);

@@ -56,6 +56,8 @@ final class ServiceFollower extends AbstractBehavior<ServiceFollower.Command> {
 
     private static final Duration AT_REST = Duration.ofSeconds(5);
 
+    private static final List<AddressRange> EVERYWHERE = List.of(AddressRange.parse("0.0.0.0/0"), AddressRange.parse("::/0"));
+
     sealed interface Command {}
 
     /** @param inForce completes when the rules match the state of this moment; fails if the kernel refuses them */
@@ -100,6 +102,7 @@ final class ServiceFollower extends AbstractBehavior<ServiceFollower.Command> {
     private DialTable table = DialTable.EMPTY;
     private List<Wanted.Entry> entries = List.of();
     private List<AddressRange> pool = List.of();
+    private List<AddressRange> fromMachine = List.of();
     private WantedNames names = WantedNames.NONE;
     private Wanted sent = Wanted.NOTHING;
     private boolean changed;
@@ -183,12 +186,20 @@ final class ServiceFollower extends AbstractBehavior<ServiceFollower.Command> {
         if (!names.isEmpty() || !pool.isEmpty()) {
             pool = parts.pool().ranges().stream().map(PoolRange::network).toList();
         }
+        fromMachine = parts.settings().clientAddress() == InterceptionSettings.ClientAddress.MACHINE
+                ? EVERYWHERE
+                : WantedRules.fromMachine(table, this::addressesOf, pool);
         if (names.plain().size() <= FEW_NAMES) {
             closePorts();
         } else {
             entries = WantedRules.withWholePool(table, pool);
             timers.startSingleTimer(Signal.CLOSE_PORTS, AT_REST);
         }
+    }
+
+    /** The name of a controller or router gets none. */
+    private Map<String, List<InetAddress>> addressesOf(Set<String> some) {
+        return parts.pool().reserve(some.stream().filter(names.plain()::contains).collect(Collectors.toSet()));
     }
 
     private Behavior<Command> onClosePorts() {
@@ -237,6 +248,7 @@ final class ServiceFollower extends AbstractBehavior<ServiceFollower.Command> {
                 nameServers,
                 parts.settings().lanInterfaces(),
                 WantedRules.hostSources(parts.engine().hosted()),
+                fromMachine,
                 parts.settings().ownLan() == InterceptionSettings.OwnLan.DIRECT);
     }
 

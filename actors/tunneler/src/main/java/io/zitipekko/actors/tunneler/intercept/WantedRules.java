@@ -1,5 +1,9 @@
 package io.zitipekko.actors.tunneler.intercept;
 
+import io.zitipekko.actors.tunneler.dial.DialedService;
+import java.util.function.Function;
+import java.util.HashSet;
+import java.util.Set;
 import io.zitipekko.actors.tunneler.config.HostTerminator;
 import io.zitipekko.actors.tunneler.config.Intercept;
 import io.zitipekko.actors.tunneler.config.PortRange;
@@ -87,6 +91,29 @@ final class WantedRules {
                 }
             }
         }
+    }
+
+    /**
+     * The addresses of the services that select their clients by address, or pass it on.
+     *
+     * @param addresses gives those of names
+     */
+    static List<AddressRange> fromMachine(
+            DialTable table, Function<Set<String>, Map<String, List<InetAddress>>> addresses, List<AddressRange> pool) {
+        List<AddressRange> networks = new ArrayList<>();
+        Set<String> names = new HashSet<>();
+        for (DialedService service : table.services()) {
+            service.intercept()
+                    .filter(intercept -> !intercept.sources().isEmpty()
+                            || (intercept.sourceIp() + service.options().instance()).contains("$src_ip"))
+                    .ifPresent(intercept -> {
+                        names.addAll(intercept.names());
+                        networks.addAll(intercept.networks());
+                        networks.addAll(intercept.domains().isEmpty() ? List.of() : pool);
+                    });
+        }
+        addresses.apply(names).values().forEach(own -> own.forEach(address -> networks.add(AddressRange.of(address))));
+        return networks.stream().distinct().toList();
     }
 
     /** The addresses that clients of these terminators may choose as their {@code sourceIp}, in a stable order. */

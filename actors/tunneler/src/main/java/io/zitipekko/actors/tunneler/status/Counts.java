@@ -1,5 +1,6 @@
 package io.zitipekko.actors.tunneler.status;
 
+import java.util.Map;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -18,6 +19,7 @@ public final class Counts {
     private final LongAdder refused = new LongAdder();
     private final LongAdder overLimit = new LongAdder();
     private final LongAdder dropped = new LongAdder();
+    private final LongAdder addressGone = new LongAdder();
     private final ArrayDeque<TunnelStatus.Refusal> refusals = new ArrayDeque<>();
 
     private final LastDials outgoing;
@@ -51,6 +53,16 @@ public final class Counts {
 
     public void droppedDatagram() {
         dropped.increment();
+    }
+
+    /** A connection has failed, and the machine no longer has its client's address. */
+    public void addressGone() {
+        addressGone.increment();
+    }
+
+    /** The connections that were lost on this side of the tunneler, by their reason. */
+    public Map<String, Long> lost() {
+        return addressGone.sum() == 0 ? Map.of() : Map.of("address_gone", addressGone.sum());
     }
 
     /** The next refusal is due to a limit. */

@@ -31,7 +31,7 @@ public record Firewalls(List<String> tables, boolean ufw) {
         return new Firewalls(tables, chains.contains("chain ufw-before-output "));
     }
 
-    /** A firewall sees an intercepted packet leave by its usual interface, and arrive on {@code lo}. */
+    /** A firewall sees an intercepted packet leave by {@code lo} or its usual interface, and arrive on {@code lo}. */
     public String advice(AddressRange range) {
         if (ufw) {
             return "a firewall drops it. For ufw, run 'ufw allow out to " + range + "'";

@@ -4,8 +4,13 @@ import static io.zitipekko.actors.tunneler.tproxy.FlowSets.update;
 import static io.zitipekko.actors.tunneler.tproxy.Marks.ARRIVED;
 import static io.zitipekko.actors.tunneler.tproxy.Marks.LOOPED;
 import static io.zitipekko.actors.tunneler.tproxy.Marks.OWN;
+import static io.zitipekko.actors.tunneler.tproxy.Marks.REPLY;
 import static io.zitipekko.actors.tunneler.tproxy.TableScript.TCP_OR_UDP;
 
+import io.zitipekko.transport.address.AddressRange;
+import java.util.HexFormat;
+import java.nio.ByteOrder;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -14,7 +19,7 @@ import java.util.Map;
 /**
  * A second nftables table, which rejects each packet of an intercepted flow that is not intercepted any more. The table of the
  * {@link Ruleset} survives {@code flush ruleset} but ends with the process; for this one it is the other way round. It names only
- * flows, so it disturbs nothing else, however long it stays.
+ * flows and the clients' address, so it disturbs nothing else, however long it stays.
  */
 final class Guard {
     static final String TABLE = "inet ziti_pekko_guard";
@@ -40,6 +45,9 @@ final class Guard {
                   case $senders in *[!0-9]$((0x${address#*:}))" timeout"*) return 1 ;; esac
                 done <$sockets
               done
+              # The clients' IPv4 address, in a socket that a program has open.
+              grep -Eqs '^ *[0-9]+: [0-9A-F]*%5$s:([^ ]+ +){8}[1-9]' /proc/net/tcp /proc/net/tcp6 /proc/net/udp /proc/net/udp6 &&
+                return 1
               "$2" delete table %1$s
               return 0
             } >/dev/null 2>&1
@@ -48,7 +56,12 @@ final class Guard {
                             TABLE,
                             Ruleset.TABLE,
                             FlowSets.nameOf(FlowSets.OPEN, IpFamily.V4),
-                            FlowSets.nameOf(FlowSets.OPEN, IpFamily.V6));
+                            FlowSets.nameOf(FlowSets.OPEN, IpFamily.V6),
+                            HexFormat.of()
+                                    .withUpperCase()
+                                    .toHexDigits(ByteBuffer.wrap(AddressRange.parse(IpFamily.V4.client).address().getAddress())
+                                            .order(ByteOrder.nativeOrder())
+                                            .getInt()));
 
     /** An address of the pool leads nowhere else, so nothing is lost by a long wait. */
     private static final String UDP_AT_NAME = "1d";
@@ -85,6 +98,10 @@ final class Guard {
         script.rule("learn", Marks.is(LOOPED) + " " + update("@senders", "udp sport", UDP_AT_NAME));
         script.rule("learn", Marks.is(ARRIVED) + " " + update("@neighbors", "udp sport", UDP_ELSEWHERE));
         script.rejecting("refuse");
+        if (wanted.lanInterfaces().isEmpty()) {
+            // The machine has given up the address of that client.
+            script.rule("postrouting", "oif != lo " + Marks.is(REPLY) + " fib saddr type != local drop");
+        }
         if (!wanted.lanInterfaces().isEmpty()) {
             // No packet gets here. The statement makes the kernel join fragments, of which only the first has ports.
             script.rule("reassemble", "meta l4proto udp " + IpFamily.V4.tproxy(1));
@@ -118,12 +135,20 @@ final class Guard {
 
     private void family(IpFamily family) {
         FlowSets flows = new FlowSets(script, family);
-        String udp = flows.define("udp");
-        String datagram = flows.flow("udp");
+        // Without the source address, which an unconnected socket gets anew for each datagram.
+        String name = FlowSets.nameOf("datagrams", family);
+        script.dynamicSet(name, "inet_service . " + family.protocol + "_addr . inet_service");
+        String udp = "@" + name;
+        String datagram = "udp sport . " + family.nft + " daddr . udp dport";
         List<String> known = new ArrayList<>(flows.known());
         known.add(datagram + " " + udp);
 
         flows.remember("remember");
+        String client = family.nft + " saddr " + family.client;
+        if (family == IpFamily.V4) {
+            // Without our routes these clients get no packet to us, so we would never see their connections end.
+            script.rule("learn", client + " meta l4proto tcp return");
+        }
         // Queries go on to the real name server when we are gone.
         script.rule(
                 "learn",
@@ -146,6 +171,8 @@ final class Guard {
         // The port has passed from a client to a socket of the tunneler.
         script.rule("output", "meta l4proto udp " + Marks.ofSocket(OWN) + " delete " + udp + " { " + datagram + " }");
         script.rule("output", "meta nfproto " + family.protocol + " " + Marks.is(LOOPED) + " goto learn");
+        // Our routes may outlive us, and would lead to this machine's servers.
+        script.rule("output", client + " " + TCP_OR_UDP + " fib daddr type != local goto refuse");
         for (String match : known) {
             script.rule("output", match + " goto refuse");
             script.rule("forward", match + " goto refuse");

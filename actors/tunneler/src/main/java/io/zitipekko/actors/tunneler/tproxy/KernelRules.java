@@ -162,7 +162,7 @@ final class KernelRules implements Kernel {
         for (IpFamily family : listeners.keySet()) {
             String routes = wanted.hostSources().isEmpty() ? "" : ip.run("", family.ipOption, "route", "show");
             int priority = Objects.requireNonNull(next.priorities().get(family));
-            route(family, RoutingPlan.of(family, wanted, routes, priority));
+            route(family, RoutingPlan.of(family, wanted, next.surroundings(), routes, priority));
         }
         routed = true;
     }

@@ -20,7 +20,10 @@ final class RoutingPlan {
     /** Without any route, {@code connect} would fail before nftables sees a packet. */
     private static final int LAST_RESORT = 31_282;
 
-    private static final List<Integer> TABLES = List.of(MARKED, SOURCES, LAST_RESORT);
+    /** Gives a socket the clients' source address, except in the {@link ClientRoutes#holes}. */
+    private static final int CLIENTS = 31_283;
+
+    private static final List<Integer> TABLES = List.of(MARKED, SOURCES, LAST_RESORT, CLIENTS);
 
     /**
      * Removes all that a tunneler may have left. Shell functions: {@code $1} is {@code ip}, and {@code $2} is
@@ -37,15 +40,15 @@ final class RoutingPlan {
                 for mark in %2$d %2$d/%6$d; do
                   while "$1" $family rule del fwmark $mark; do :; done
                 done
-                for table in %3$d %4$d %5$d; do
-                  while "$1" $family rule del table $table; do :; done
+                for table in %7$d %3$d %4$d %5$d; do
+                  while echo rule del table $table; do :; done | "$1" $family -batch -
                   "$1" $family route flush table $table
                 done
               done
               return 0
             } >/dev/null 2>&1
             """
-                    .formatted(Ruleset.TABLE, ARRIVED, MARKED, SOURCES, LAST_RESORT, Marks.MASK);
+                    .formatted(Ruleset.TABLE, ARRIVED, MARKED, SOURCES, LAST_RESORT, Marks.MASK, CLIENTS);
 
     /** Input for {@code ip -batch} that shows whether the plan is still in force. */
     static final String SHOW = "rule show\nroute show table " + MARKED + "\n";
@@ -60,9 +63,10 @@ final class RoutingPlan {
      * Commands with {@code %s} in place of {@code add} or {@code del}. systemd-networkd spares the protocol 'kernel'.
      *
      * @param routes the output of {@code ip route show}; needed only with host sources
-     * @param priority from {@link #priority}. Rules of equal priority apply in the order in which they were added
+     * @param priority from {@link #priority}. Rules of equal priority apply in the order in which they were added.
+     *     The rules that choose a source have the one before it
      */
-    static Set<String> of(IpFamily family, Wanted wanted, String routes, int priority) {
+    static Set<String> of(IpFamily family, Wanted wanted, Surroundings surroundings, String routes, int priority) {
         Set<String> plan = new LinkedHashSet<>();
         plan.add(route("default", MARKED));
         // With src_valid_mark, which WireGuard sets, rp_filter looks up the way back with the mark, and as if from lo.
@@ -70,7 +74,10 @@ final class RoutingPlan {
         plan.add(rule(priority, fwmark(ARRIVED) + " lookup " + MARKED));
         plan.add(rule(priority, fwmark(LOOPED) + " lookup " + MARKED));
         plan.add(rule(priority, "lookup " + SOURCES));
-        // The ports hide these routes from 'fib daddr type', and from ping.
+        // The ports hide routes from ping, and from IPv6's 'fib daddr type'. A packet that another program marks is routed again
+        // without its ports, which IPv4 would refuse.
+        String ports = family == IpFamily.V4 ? "" : " dport 1-65534";
+        plan.add(rule(priority, "iif lo from " + family.client + ports + " lookup " + MARKED));
         plan.add(rule(32_800, "iif lo dport 1-65534 lookup " + LAST_RESORT));
         // This machine must still reach its gateways, controllers, routers and name servers.
         Set<AddressRange> remote = new HashSet<>();
@@ -84,9 +91,27 @@ final class RoutingPlan {
         networks.addAll(wanted.hostSources());
         wanted.entries().forEach(entry -> networks.add(entry.network()));
         for (AddressRange network : family.outermost(networks)) {
-            plan.add(route(network + " src " + family.loopback, LAST_RESORT));
+            plan.add(route(network + " src " + family.client, LAST_RESORT));
         }
+        chooseSources(plan, family, new ClientRoutes(family, wanted, surroundings), priority);
         return plan;
+    }
+
+    private static void chooseSources(Set<String> plan, IpFamily family, ClientRoutes clients, int priority) {
+        // A socket that has a source, such as that of a server, skips the rest. The table only tells that a rule is ours.
+        List<String> withSource = family == IpFamily.V4
+                ? List.of("not from 0.0.0.0/32")
+                : family.halves().stream().map(half -> "from " + half).toList();
+        withSource.forEach(match -> plan.add(rule(priority - 1, match + " lookup " + CLIENTS + " goto " + priority)));
+        plan.add(route("default src " + family.client, CLIENTS));
+        clients.holes().forEach(hole -> plan.add("route %s throw " + hole + " table " + CLIENTS + " proto kernel"));
+        for (ClientRoutes.Selector selector : clients.selectors()) {
+            // Our own sockets have a mark, and so have those of other tunnels.
+            plan.add(rule(
+                    priority - 1,
+                    "iif lo fwmark 0/0xffffffff " + selector.match() + " lookup "
+                            + (selector.withHoles() ? CLIENTS : LAST_RESORT)));
+        }
     }
 
     /**

@@ -41,6 +41,12 @@ final class Ruleset {
     private static final String FIRST = "priority -310; }";
     private static final String LAST = "priority 110; }";
 
+    /**
+     * Takes the place of the mark while other programs' chains see a looped packet. It gets its socket only after them: with
+     * one, their reverse path filters would no longer let it pass as loopback traffic.
+     */
+    private static final String TO_DELIVER = "0x7a007a";
+
     /** Networks of one prefix length are equal or disjoint, so the elements of a group's set never overlap. */
     private record Group(IpFamily family, Wanted.Protocol protocol, int prefix, List<AddressRange> sources) {}
 
@@ -80,6 +86,7 @@ final class Ruleset {
     private void forgetRestoredMarks() {
         String forget = "meta mark & " + Marks.MASK + " " + REFUSED + "-" + ARRIVED + " " + Marks.set(0);
         script.rule("output", forget);
+        script.rule("prerouting", "iif lo meta priority " + TO_DELIVER + " goto deliver");
         script.rule("prerouting", "iif lo accept");
         script.rule("prerouting", forget);
     }
@@ -145,7 +152,7 @@ final class Ruleset {
     }
 
     private void prerouting() {
-        script.rule("looped", "iif lo " + Marks.is(LOOPED) + " goto deliver");
+        script.rule("looped", "iif lo " + Marks.is(LOOPED) + " meta priority set " + TO_DELIVER);
         // An answer to a borrowed address finds its own socket.
         script.rule("prerouting", Marks.is(LOOPED) + " " + Marks.set(ARRIVED) + " accept");
         for (String name : wanted.lanInterfaces()) {
@@ -245,11 +252,10 @@ final class Ruleset {
 
     private void guards() {
         // What our routes bring here must not lead to this machine's servers, such as the other ports of a network that
-        // only
-        // RoutingPlan's last resort reaches.
+        // only RoutingPlan's last resort reaches.
         script.rule("input", "iif != lo " + Marks.is(ARRIVED) + " goto delivered");
         for (IpFamily family : listeners.keySet()) {
-            String unrouted = "iif lo %1$s saddr %2$s %1$s daddr != %2$s ".formatted(family.nft, family.loopback);
+            String unrouted = "iif lo %1$s saddr %2$s %1$s daddr != %2$s ".formatted(family.nft, family.client);
             for (String first : List.of(SYN, "meta l4proto udp")) {
                 script.rule("input", unrouted + first + " fib daddr type != " + NOT_REMOTE + " goto delivered");
             }

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * @param nameServers addresses whose queries we answer. They go before {@code exempt}
  * @param lanInterfaces the interfaces whose neighbors may use this machine as their gateway to services
  * @param hostSources addresses that this process may use as the source of its connections to servers
+ * @param fromMachine networks whose clients keep an address of the machine as their source. See {@link ClientRoutes}
  * @param ownLanFirst whether a network on a link of this machine stays within direct reach
  */
 public record Wanted(
@@ -23,10 +24,11 @@ public record Wanted(
         Set<InetSocketAddress> nameServers,
         List<String> lanInterfaces,
         List<AddressRange> hostSources,
+        List<AddressRange> fromMachine,
         boolean ownLanFirst) {
 
     public static final Wanted NOTHING =
-            new Wanted(List.of(), List.of(), Set.of(), Set.of(), List.of(), List.of(), true);
+            new Wanted(List.of(), List.of(), Set.of(), Set.of(), List.of(), List.of(), List.of(), true);
 
     public Wanted {
         entries = List.copyOf(entries);
@@ -35,6 +37,7 @@ public record Wanted(
         nameServers = Set.copyOf(nameServers);
         lanInterfaces = List.copyOf(lanInterfaces);
         hostSources = List.copyOf(hostSources);
+        fromMachine = List.copyOf(fromMachine);
         lanInterfaces.forEach(Wanted::lanInterface);
         for (InetSocketAddress address : exempt) {
             if (address.isUnresolved()) {
@@ -55,7 +58,7 @@ public record Wanted(
         List<Entry> others = entries.stream()
                 .filter(entry -> pool.stream().noneMatch(range -> range.contains(entry.network())))
                 .toList();
-        return new Wanted(others, pool, exempt, nameServers, lanInterfaces, hostSources, ownLanFirst);
+        return new Wanted(others, pool, exempt, nameServers, lanInterfaces, hostSources, fromMachine, ownLanFirst);
     }
 
     /** Returns the name if it can be part of a rule. */

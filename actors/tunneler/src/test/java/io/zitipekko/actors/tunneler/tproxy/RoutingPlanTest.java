@@ -2,6 +2,7 @@ package io.zitipekko.actors.tunneler.tproxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.IntStream;
 import io.zitipekko.transport.address.AddressRange;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -21,25 +22,68 @@ final class RoutingPlanTest {
                 Stream.of("10.0.0.1", "10.0.0.2", "10.0.0.3")
                         .map(AddressRange::parse)
                         .toList(),
+                List.of(),
                 true);
 
-        assertThat(RoutingPlan.of(IpFamily.V4, wanted, "default via 10.0.0.1 dev eth0\n", 100))
-                .filteredOn(line -> line.contains("10.0.0.") && !line.contains(" src "))
+        assertThat(RoutingPlan.of(IpFamily.V4, wanted, Surroundings.NONE, "default via 10.0.0.1 dev eth0\n", 100))
+                .filteredOn(line -> line.contains("10.0.0.") && !line.matches(".* (src|throw) .*"))
                 .singleElement()
                 .asString()
                 .contains("10.0.0.3");
     }
 
+    private static List<ClientRoutes.Selector> selectors(List<String> fromMachine, Wanted.Entry... entries) {
+        Wanted wanted = new Wanted(
+                List.of(entries),
+                List.of(),
+                Set.of(new InetSocketAddress("10.0.0.2", 443), new InetSocketAddress("10.1.0.1", 53)),
+                Set.of(),
+                List.of(),
+                List.of(),
+                fromMachine.stream().map(AddressRange::parse).toList(),
+                true);
+        var lan = new Surroundings.OwnNetwork(AddressRange.parse("10.1.0.0/24"), "eth0");
+        return new ClientRoutes(IpFamily.V4, wanted, new Surroundings(List.of(lan), List.of())).selectors();
+    }
+
+    private static Wanted.Entry tcp(String network, int low, int high) {
+        return new Wanted.Entry(AddressRange.parse(network), Wanted.Protocol.TCP, low, high, List.of());
+    }
+
+    @Test
+    void clientsGetTheLoopbackAddressOnlyForWhatIsIntercepted() {
+        assertThat(selectors(
+                        List.of("172.16.0.0/12"),
+                        tcp("10.0.0.0/8", 0, 65_535),
+                        tcp("10.1.0.16/28", 22, 22),
+                        tcp("172.16.0.1", 22, 22)))
+                .containsExactly(
+                        new ClientRoutes.Selector("to 10.0.0.0/8 ipproto 6 dport 1-65534", true),
+                        new ClientRoutes.Selector("to 10.0.0.2 ipproto 6 dport 1-442", false),
+                        new ClientRoutes.Selector("to 10.0.0.2 ipproto 6 dport 444-65534", false),
+                        new ClientRoutes.Selector("to 10.1.0.16/28 ipproto 6 dport 22-22", false));
+    }
+
+    @Test
+    void theRulesThatChooseASourceAreLimited() {
+        assertThat(selectors(
+                        List.of(),
+                        IntStream.range(1, 5_000).mapToObj(port -> tcp("192.0.2.1", port, port)).toArray(Wanted.Entry[]::new)))
+                .hasSize(ClientRoutes.MAX_SELECTORS);
+    }
+
     @Test
     void aPlanIsInForceOnlyWithEachOfItsRules() {
-        Set<String> plan = RoutingPlan.of(IpFamily.V4, Wanted.NOTHING, "", 100);
+        Set<String> plan = RoutingPlan.of(IpFamily.V4, Wanted.NOTHING, Surroundings.NONE, "", 100);
         String shown =
                 """
                 0:\tfrom all lookup local
+                99:\tnot from 0.0.0.0 lookup 31283 goto 100 proto kernel
                 100:\tfrom all fwmark 0x7b/0x7f iif lo lookup main proto kernel
                 100:\tfrom all fwmark 0x7a/0x7f lookup 31280 proto kernel
                 100:\tfrom all fwmark 0x7b/0x7f lookup 31280 proto kernel
                 100:\tfrom all lookup 31281 proto kernel
+                100:\tfrom 127.0.0.154 iif lo lookup 31280 proto kernel
                 32766:\tfrom all lookup main
                 32800:\tfrom all iif lo dport 1-65534 lookup 31282 proto kernel
                 local default dev lo proto kernel scope host

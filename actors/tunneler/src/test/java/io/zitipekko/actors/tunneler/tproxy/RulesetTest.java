@@ -28,6 +28,7 @@ final class RulesetTest {
                 Set.of(new InetSocketAddress("127.0.0.11", 53)),
                 List.of("eth1"),
                 List.of(AddressRange.parse("10.7.0.0/24")),
+                List.of(),
                 true);
     }
 

@@ -26,7 +26,7 @@ import org.apache.pekko.util.ByteString;
 
 /**
  * A whole {@link Interception}, whose services echo until they read {@code bye}. Its arguments are options such as
- * {@code lanIf=eth1}. Each line of standard input is {@code NAME ADDRESS LOW HIGH} for a service, whose address may be a list of names under .ziti, or {@code test}.
+ * {@code lanIf=eth1}. Each line of standard input is {@code NAME ADDRESS LOW HIGH [SOURCE_IP]} for a service, whose address may be a list of names under .ziti, {@code lost} or {@code test}.
  */
 public final class EchoTunneler {
     private static final InetSocketAddress ANYWHERE = new InetSocketAddress("192.0.2.7", 7);
@@ -63,19 +63,21 @@ public final class EchoTunneler {
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in, UTF_8));
         for (String line = in.readLine(); line != null; line = in.readLine()) {
             List<String> words = List.of(line.split(" "));
-            if (words.size() == 4) {
+            if (words.size() >= 4) {
                 String name = words.get(0);
                 host.bind(name, "{\"protocol\":\"tcp\",\"address\":\"server\",\"port\":7}");
                 client.intercept(
                         name,
-                        "{'protocols':['tcp','udp'],'addresses':['%2$s'],'portRanges':[{'low':%3$s,'high':%4$s}]}"
-                                .formatted(words.toArray())
+                        "{'protocols':['tcp','udp'],'addresses':['%2$s'],'portRanges':[{'low':%3$s,'high':%4$s}],'sourceIp':'%5$s'}"
+                                .formatted(Stream.concat(words.stream(), Stream.of("")).toArray())
                                 .replace(".ziti,", ".ziti','")
                                 .replace('\'', '"'));
                 await().pollDelay(Duration.ZERO)
                         .atMost(Duration.ofMinutes(1))
                         .until(() -> engine.dials().table().named(name).isPresent()
                                 && !host.terminators(name).isEmpty());
+            } else if (line.equals("lost")) {
+                System.out.println("lost " + engine.status().resuming().lost());
             } else {
                 var found = interception.selfTest("").toCompletableFuture().join();
                 var services = new TreeMap<>(found.byService());

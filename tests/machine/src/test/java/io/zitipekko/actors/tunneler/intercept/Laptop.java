@@ -18,12 +18,16 @@ final class Laptop implements AutoCloseable {
     private static final String CLIENT =
             """
             import socket, sys
-            s = socket.socket(type=socket.SOCK_DGRAM if sys.argv[2] == "udp" else socket.SOCK_STREAM)
+            family = socket.AF_INET6 if ":" in sys.argv[1] else socket.AF_INET
+            s = socket.socket(family, socket.SOCK_STREAM if sys.argv[2] == "tcp" else socket.SOCK_DGRAM)
             s.settimeout(40)
-            s.connect((sys.argv[1], 7))
+            to = (sys.argv[1], 7)
+            if sys.argv[2] != "unconnected":
+                s.connect(to)
             for line in sys.stdin:
                 try:
-                    s.send(line.strip().encode())
+                    data = line.strip().encode()
+                    s.sendto(data, to) if sys.argv[2] == "unconnected" else s.send(data)
                     print("got", s.recv(99).decode() or "the end", flush=True)
                 except OSError as e:
                     print("got", type(e).__name__, flush=True)
@@ -76,7 +80,8 @@ final class Laptop implements AutoCloseable {
                 client("web.ziti", "tcp"),
                 client("10.9.0.5", "tcp"),
                 client("web.ziti", "udp"),
-                client("10.9.0.5", "udp"));
+                client("10.9.0.5", "udp"),
+                client("10.9.0.5", "unconnected"));
     }
 
     static String ask(Running client, String text) {

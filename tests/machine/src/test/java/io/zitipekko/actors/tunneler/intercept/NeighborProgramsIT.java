@@ -120,7 +120,10 @@ final class NeighborProgramsIT {
                 () -> {});
 
         host.run("ufw default deny outgoing; ufw allow out 53");
-        assertThat(laptop.test()).contains("'ufw allow out to 100.64.0.0/10'", "'ufw allow out to 10.9.0.0/24'");
+        laptop.assertAllWell();
+        laptop.tunneler.finish();
+        assertThat(laptop.up("clientAddress=machine"))
+                .contains("'ufw allow out to 100.64.0.0/10'", "'ufw allow out to 10.9.0.0/24'");
         host.run("ufw allow out to 100.64.0.0/10; ufw allow out to 10.9.0.0/24");
         laptop.assertAllWell();
         laptop.assertNothingLeft();

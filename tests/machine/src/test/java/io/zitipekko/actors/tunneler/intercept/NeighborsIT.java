@@ -66,6 +66,13 @@ final class NeighborsIT {
                 + " ip saddr != 127.0.0.0/8 ip daddr 127.0.0.0/8 ct state new drop; };");
         laptop.assertAllWell();
 
+        // The reverse path filters of NixOS and of the manual of nftables. The names come through port 53 of the gateway.
+        for (String lookup : List.of("fib saddr . mark . iif oif", "fib saddr . iif oif")) {
+            other("chain pre { type filter hook prerouting priority -140; " + lookup + " missing drop; };");
+            laptop.assertAllWell();
+            assertThat(laptop.test()).endsWith("by interception of port 53");
+        }
+
         // Those of wg-quick, which come before ours.
         Running open = laptop.client("10.9.0.5", "tcp");
         laptop.host.run("ip route add default via 192.0.2.1 table 51820; ip rule add not fwmark 51820 table 51820;"

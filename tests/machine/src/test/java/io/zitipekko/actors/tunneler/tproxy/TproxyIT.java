@@ -71,7 +71,7 @@ final class TproxyIT {
         want("pool 100.64.0.0/10; TCP 10.1.0.0/24 80 81; TCP fd01::/64 80 80; TCP fd09::5 80 80; UDP fd09::/64 53 53");
 
         assertThat(laptop.run(CURL + "100.64.3.4:8080")).endsWith(" to 100.64.3.4:8080");
-        assertThat(laptop.run(CURL + "10.1.0.2:81")).isEqualTo("10.1.0.1 to 10.1.0.2:81");
+        assertThat(laptop.run(CURL + "10.1.0.2:81")).isEqualTo("127.0.0.154 to 10.1.0.2:81");
         assertThat(laptop.run(CURL + "[fd01::2]")).endsWith(" to [fd01::2]:80");
         assertThat(laptop.run(CURL + "[fd09::5]")).endsWith(" to [fd09::5]:80");
         assertThat(laptop.run(DIG + "100.64.0.2")).isEqualTo("100.64.0.9");
