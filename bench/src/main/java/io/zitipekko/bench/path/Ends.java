@@ -19,10 +19,27 @@ public final class Ends implements AutoCloseable {
 
     private final LocalNetwork setup;
     private final Launcher launcher;
+    private final boolean intercepts;
     private final List<String> offers = new ArrayList<>();
     private final Map<String, RunningProcess> tunnelers = new LinkedHashMap<>();
 
+    /** With clients that offer each service on a local port. */
     public Ends(LocalNetwork setup, Launcher launcher) {
+        this(setup, launcher, false);
+    }
+
+    /** With clients that also intercept each service, at its {@link #intercepted} address. */
+    public static Ends intercepting(LocalNetwork setup, Launcher launcher) {
+        return new Ends(setup, launcher, true);
+    }
+
+    /** @param offered from {@link #expose} */
+    public static InetSocketAddress intercepted(InetSocketAddress offered) {
+        return new InetSocketAddress(Machine.INTERCEPTED, offered.getPort());
+    }
+
+    private Ends(LocalNetwork setup, Launcher launcher, boolean intercepts) {
+        this.intercepts = intercepts;
         this.setup = setup;
         this.launcher = launcher;
         setup.createPolicy("service-edge-router-policies", "ends", "", List.of("#all"), List.of("#all"));
@@ -41,8 +58,17 @@ public final class Ends implements AutoCloseable {
         if (verified) {
             configs.add(config(service, "verified.v1", Agent.arguments()));
         }
-        setup.management().create("services", body);
         int offered = PROXY_PORTS + offers.size();
+        ObjectNode proxy = Agent.arguments().put("port", offered);
+        proxy.putArray("protocols").add(protocol);
+        ObjectNode intercept = Agent.arguments();
+        intercept.putArray("protocols").add(protocol);
+        intercept.putArray("addresses").add(Machine.INTERCEPTED);
+        intercept.putArray("portRanges").addObject().put("low", offered).put("high", offered);
+        if (intercepts) {
+            configs.add(config(service, "proxy.v1", proxy)).add(config(service, "intercept.v1", intercept));
+        }
+        setup.management().create("services", body);
         offers.add(service + ":" + offered + (protocol.equals("udp") ? ":udp" : ""));
         return new InetSocketAddress("127.0.0.1", offered);
     }
@@ -79,13 +105,19 @@ public final class Ends implements AutoCloseable {
         start(name, where, "host", List.of());
     }
 
-    /** Starts {@code tunnel proxy} for all services. Its identity has the attribute {@code dialers}. */
+    /** Starts {@code tunnel proxy} or {@code tunnel run} for all services. Its identity has the attribute {@code dialers}. */
     public void startClient(Machine machine, String... routers) {
         String name = machine.name();
         setup.enrollIdentity(name, "dialers");
         setup.createPolicy("service-policies", name, "Dial", role(name), List.of("#all"));
         mayUse(name, routers);
-        start(name, machine.within(), "proxy", offers);
+        if (intercepts) {
+            // The machines share their files, and so their resolver.
+            String state = setup.home().identityFile(name) + ".state";
+            start(name, machine.within(), "run", List.of("--systemResolver", "none", "--state-dir", state));
+        } else {
+            start(name, machine.within(), "proxy", offers);
+        }
     }
 
     private void start(String name, List<String> where, String command, List<String> arguments) {

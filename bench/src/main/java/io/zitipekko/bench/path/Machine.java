@@ -28,6 +28,9 @@ public final class Machine {
     /** The address of the nodes. */
     public static final String HUB = "10.213.0.1";
 
+    /** An address for services. The hub has it too, so that a connection that is not intercepted is refused. */
+    static final String INTERCEPTED = "10.213.0.2";
+
     public static final Duration ROUND_TRIP = Duration.ofMillis(50);
     private static final double BYTES_PER_SECOND = 12.5e6;
     private static final int LAST_HOST = 250;
@@ -68,6 +71,7 @@ public final class Machine {
         ip(List.of(), "netns add " + name);
         ip(List.of(), "link set dev " + name + " netns " + name);
         ip(List.of(), "address replace " + HUB + "/32 dev lo");
+        ip(List.of(), "address replace " + INTERCEPTED + "/32 dev lo");
         ip(List.of(), "link set dev " + near.name() + " up txqueuelen 5000 " + mtu);
         ip(List.of(), "route add " + subnet + "0/24 dev " + near.name() + " src " + HUB + congestion);
         ip(within(), "link set dev lo up");

@@ -1,5 +1,6 @@
 package io.zitipekko.bench.path;
 
+import java.util.Locale;
 import io.zitipekko.bench.process.Launcher;
 import io.zitipekko.bench.process.RunningProcess;
 import io.zitipekko.local.LocalNetwork;
@@ -13,7 +14,8 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
-/** OpenSSH and PostgreSQL on a host, with one session of each from a laptop. Neither client ever reconnects. */
+/** OpenSSH and PostgreSQL on a host, with sessions from a laptop: through interception, and through local ports. No client
+ * ever reconnects. */
 final class Sessions implements AutoCloseable {
     private static final int SSH_PORT = 2222;
     private static final int POSTGRES_PORT = 5432;
@@ -37,8 +39,8 @@ final class Sessions implements AutoCloseable {
             + " -o ListenAddress=127.0.0.1 -o StrictModes=no -o PidFile=none"
             + " -o AuthorizedKeysFile=/run/sessions/key.pub";
     private static final String SSH = "exec ssh -F /dev/null -i /run/sessions/key -o BatchMode=yes"
-            + " -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null 127.0.0.1 -p ";
-    private static final String PSQL = "exec psql -XAtq -v ON_ERROR_STOP=1 -h 127.0.0.1 -U bench -d postgres -p ";
+            + " -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null %s -p %d cat";
+    private static final String PSQL = "exec psql -XAtq -v ON_ERROR_STOP=1 -h %s -U bench -d postgres -p %d";
 
     private final Launcher shell;
     private final List<RunningProcess> servers = new ArrayList<>();
@@ -52,18 +54,21 @@ final class Sessions implements AutoCloseable {
         servers.add(shell.start("sshd", "-c", SSHD));
     }
 
-    /** Ends the earlier sessions, and opens both through these tunnelers. */
+    /** Ends the earlier sessions, and opens new ones through these tunnelers. */
     void open(Ends ends, Machine laptop, String laptopRouters, Machine host, String hostRouters) {
         closeClients();
         InetSocketAddress ssh = ends.expose("ssh", host.name(), "tcp", SSH_PORT, true);
         InetSocketAddress psql = ends.expose("psql", host.name(), "tcp", POSTGRES_PORT, false);
         ends.startHost(host.name(), host.within(), hostRouters);
         ends.startClient(laptop, laptopRouters);
-        open(laptop, "ssh", SSH + ssh.getPort() + " cat");
-        open(laptop, "psql", PSQL + psql.getPort());
+        open(laptop, "ssh", SSH, Ends.intercepted(ssh));
+        open(laptop, "psql", PSQL, Ends.intercepted(psql));
+        open(laptop, "ssh-local", SSH, ssh);
+        open(laptop, "psql-local", PSQL, psql);
     }
 
-    private void open(Machine laptop, String role, String command) {
+    private void open(Machine laptop, String role, String template, InetSocketAddress to) {
+        String command = String.format(Locale.ROOT, template, to.getHostString(), to.getPort());
         LocalNetwork.awaitUntil(role + " has a session", () -> {
             servers.forEach(RunningProcess::requireAlive);
             RunningProcess client = shell.within(laptop.within(), role).startPiped(role, "-c", command);
@@ -80,7 +85,7 @@ final class Sessions implements AutoCloseable {
 
     private void ask(RunningProcess client) throws IOException {
         String number = Integer.toString(questions.incrementAndGet());
-        String question = client.role().equals("psql") ? "select " + number + ";" : number;
+        String question = client.role().startsWith("psql") ? "select " + number + ";" : number;
         client.process().getOutputStream().write((question + "\n").getBytes(StandardCharsets.UTF_8));
         client.process().getOutputStream().flush();
         String answer = client.process().inputReader(StandardCharsets.UTF_8).readLine();

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * the event's own duration. Starts itself again in {@link Namespaces}.
  *
  * <pre>
- *   laptop: ssh, psql -- tunnel proxy == router-a ==== router-b == tunnel host -- sshd, postgres :host
+ *   laptop: ssh, psql -- tunnel run == router-a ==== router-b == tunnel host -- sshd, postgres :host
  * </pre>
  */
 public final class SessionsBench implements Bench {
@@ -38,7 +38,7 @@ public final class SessionsBench implements Bench {
 
     @Override
     public String description() {
-        return "ssh and psql sessions outlive their paths; needs root, OpenSSH and PostgreSQL";
+        return "ssh and psql sessions outlive their paths; needs root, nft, OpenSSH and PostgreSQL";
     }
 
     @Override
@@ -60,12 +60,12 @@ public final class SessionsBench implements Bench {
         Machine host = new Machine(ENDS.get(1), 2);
         try (Sessions sessions = new Sessions(setting.launcher().logs(), host)) {
             try (Nodes nodes = Nodes.start(setting.launcher(), setting.folder().resolve("network"), Machine.HUB);
-                    Ends ends = new Ends(nodes.setup(), setting.launcher())) {
+                    Ends ends = Ends.intercepting(nodes.setup(), setting.launcher())) {
                 sessions.open(ends, laptop, "#a", host, "#b");
                 paths(setting, sessions, nodes, ends, List.of(laptop, host));
             }
             try (Server server = new Server(setting.launcher(), setting.folder().resolve("server"));
-                    Ends ends = new Ends(server.setup(), setting.launcher())) {
+                    Ends ends = Ends.intercepting(server.setup(), setting.launcher())) {
                 sessions.open(ends, laptop, "#all", host, "#all");
                 survive(setting, sessions, "server-restart", () -> {
                     server.close();

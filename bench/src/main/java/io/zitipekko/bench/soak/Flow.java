@@ -1,5 +1,6 @@
 package io.zitipekko.bench.soak;
 
+import java.net.SocketException;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -45,9 +46,17 @@ final class Flow {
                 socket.receive(packet);
                 check(Arrays.copyOf(packet.getData(), packet.getLength()));
             } catch (SocketTimeoutException pause) {
-                byte[] next = next();
-                socket.send(new DatagramPacket(next, next.length, to));
+                send(socket, to);
             }
+        }
+    }
+
+    private void send(DatagramSocket socket, InetSocketAddress to) throws IOException {
+        byte[] next = next();
+        try {
+            socket.send(new DatagramPacket(next, next.length, to));
+        } catch (SocketException refused) {
+            // The tunneler's guard does so while access is revoked. If it lasts, the flow fails by not going on.
         }
     }
 

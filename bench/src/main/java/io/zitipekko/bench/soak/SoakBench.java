@@ -32,7 +32,7 @@ public final class SoakBench implements Bench {
 
     @Override
     public String description() {
-        return "checksummed traffic under kills, outages and policy changes; needs namespaces and TUN devices";
+        return "checksummed traffic under kills, outages and policy changes; needs namespaces, TUN devices and nft";
     }
 
     @Override

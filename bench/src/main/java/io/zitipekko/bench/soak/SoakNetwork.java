@@ -1,5 +1,6 @@
 package io.zitipekko.bench.soak;
 
+import java.net.Socket;
 import io.zitipekko.bench.cluster.ClusterNetwork;
 import io.zitipekko.bench.path.Ends;
 import io.zitipekko.bench.path.Machine;
@@ -38,6 +39,9 @@ final class SoakNetwork implements AutoCloseable {
     private static final Duration START = Duration.ofMinutes(4);
     private static final int WATCHED_SECONDS = 5;
 
+    /** A connection that began before its service was intercepted would have the machine's address. */
+    private static final Duration ONE_SYN = Duration.ofMillis(900);
+
     private final List<Machine> clients = List.of(new Machine("client-1", 1), new Machine("client-2", 2));
     private final List<Machine> hosts = List.of(new Machine("host-1", 3), new Machine("host-2", 4));
     private final List<RunningProcess> routers = new ArrayList<>();
@@ -57,7 +61,7 @@ final class SoakNetwork implements AutoCloseable {
                 new NetworkHome(folder, PORT_BASE, ROUTERS, PORT_BASE, ClusterNetwork.CONTROLLERS, Machine.HUB);
         cluster = new ClusterNetwork(launcher, home, "", false);
         setup = cluster.setup();
-        ends = new Ends(setup, launcher);
+        ends = Ends.intercepting(setup, launcher);
     }
 
     /** Starts the routers, the tunnelers and the traffic. */
@@ -93,9 +97,21 @@ final class SoakNetwork implements AutoCloseable {
         InetSocketAddress tcp = ends.expose(service, host, "tcp", SERVER_PORT, verified);
         InetSocketAddress udp = ends.expose(service + "-udp", host, "udp", SERVER_PORT, verified);
         for (Machine client : clients) {
-            traffic.dial(new Route(client.name(), service, host), () -> client.connect(tcp, Duration.ZERO));
-            traffic.send(new Route(client.name(), service + "-udp", host), client.open(DatagramSocket::new), udp);
+            // Each client has one service on a local port, and the others through interception.
+            boolean local = service.equals(clients.indexOf(client) == 0 ? "plain" : "verified");
+            traffic.dial(
+                    new Route(client.name(), service, host), () -> connect(client, local ? tcp : Ends.intercepted(tcp)));
+            traffic.send(
+                    new Route(client.name(), service + "-udp", host),
+                    client.open(DatagramSocket::new),
+                    local ? udp : Ends.intercepted(udp));
         }
+    }
+
+    private static Socket connect(Machine client, InetSocketAddress address) throws IOException {
+        Socket socket = client.connect(address, ONE_SYN);
+        socket.setSoTimeout(0);
+        return socket;
     }
 
     private RunningProcess startRouter(int i) {
