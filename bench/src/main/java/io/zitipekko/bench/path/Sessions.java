@@ -1,6 +1,5 @@
 package io.zitipekko.bench.path;
 
-import java.util.Locale;
 import io.zitipekko.bench.process.Launcher;
 import io.zitipekko.bench.process.RunningProcess;
 import io.zitipekko.local.LocalNetwork;
@@ -10,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;

@@ -1,6 +1,5 @@
 package io.zitipekko.bench.soak;
 
-import java.net.Socket;
 import io.zitipekko.bench.cluster.ClusterNetwork;
 import io.zitipekko.bench.path.Ends;
 import io.zitipekko.bench.path.Machine;
@@ -12,6 +11,7 @@ import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -100,7 +100,8 @@ final class SoakNetwork implements AutoCloseable {
             // Each client has one service on a local port, and the others through interception.
             boolean local = service.equals(clients.indexOf(client) == 0 ? "plain" : "verified");
             traffic.dial(
-                    new Route(client.name(), service, host), () -> connect(client, local ? tcp : Ends.intercepted(tcp)));
+                    new Route(client.name(), service, host),
+                    () -> connect(client, local ? tcp : Ends.intercepted(tcp)));
             traffic.send(
                     new Route(client.name(), service + "-udp", host),
                     client.open(DatagramSocket::new),

@@ -6,33 +6,27 @@ import static io.zitipekko.overlay.MiniOverlay.HOST_ROUTER;
 import static io.zitipekko.overlay.MiniOverlay.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import io.zitipekko.sdk.login.LoginKind;
-import io.zitipekko.sdk.login.LoginOptions;
-import io.zitipekko.sdk.ZitiIdentityFile;
-import org.junit.jupiter.api.AfterEach;
-import java.net.SocketException;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.local.NetworkHome;
 import io.zitipekko.sdk.TunnelerView;
 import io.zitipekko.sdk.ZitiContext;
+import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.ZitiOptions;
+import io.zitipekko.sdk.login.LoginKind;
+import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.resume.Lost;
-import io.zitipekko.transport.resume.WaitingConnections;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.apache.pekko.util.ByteString;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -104,12 +98,18 @@ final class GrantsAtRoutersIT {
         ZitiContext host = overlay.connect(overlay.network().enrollIdentity("host", "hosts"), RESUMING);
         overlay.hostEcho(host, ECHO);
         OverlayCircuit resumable = echoing(early, RESUMING);
-        OverlayCircuit legacy = echoing(holder("legacy"), ZitiOptions.DEFAULTS.withLogin(LoginOptions.DEFAULTS.withKind(LoginKind.LEGACY)));
+        OverlayCircuit legacy = echoing(
+                holder("legacy"), ZitiOptions.DEFAULTS.withLogin(LoginOptions.DEFAULTS.withKind(LoginKind.LEGACY)));
         OverlayCircuit allowed = echoing(holder("allowed", "clients"), RESUMING);
         ZitiIdentityFile extending = overlay.network().enrollIdentity("extended");
-        String extension = grant(overlay.identityId("extended"), ECHO).path("id").asText();
+        String extension =
+                grant(overlay.identityId("extended"), ECHO).path("id").asText();
         OverlayCircuit extended = echoing(extending, RESUMING);
-        overlay.management().call("POST", "/grants/" + extension + "/extend", JSON.createObjectNode().put("durationSeconds", 3600));
+        overlay.management()
+                .call(
+                        "POST",
+                        "/grants/" + extension + "/extend",
+                        JSON.createObjectNode().put("durationSeconds", 3600));
 
         try (ServerSocket server = new ServerSocket(0, 50, LOOPBACK)) {
             server.setSoTimeout((int) PATIENCE.toMillis());
@@ -122,7 +122,10 @@ final class GrantsAtRoutersIT {
                                     .put("binding", "transport")
                                     .put("address", "tcp:127.0.0.1:" + server.getLocalPort()));
             overlay.management()
-                    .patch("edge-routers", routerId(CLIENT_ROUTER), JSON.createObjectNode().put("isTunnelerEnabled", true));
+                    .patch(
+                            "edge-routers",
+                            routerId(CLIENT_ROUTER),
+                            JSON.createObjectNode().put("isTunnelerEnabled", true));
             grant(routerId(CLIENT_ROUTER), "plain");
             try (Socket proxied = await().atMost(PATIENCE)
                             .ignoreExceptions()

@@ -1,6 +1,5 @@
 package io.zitipekko.actors.router;
 
-import io.zitipekko.actors.router.revocation.GrantExpiry;
 import io.zitipekko.actors.fleet.FleetPort;
 import io.zitipekko.actors.fleet.FleetTls;
 import io.zitipekko.actors.model.QuorumLease;
@@ -43,6 +42,7 @@ import io.zitipekko.actors.router.link.LinkTable;
 import io.zitipekko.actors.router.link.RouterVerifier;
 import io.zitipekko.actors.router.metrics.MetricsReports;
 import io.zitipekko.actors.router.metrics.RouterMetrics;
+import io.zitipekko.actors.router.revocation.GrantExpiry;
 import io.zitipekko.actors.router.revocation.LeaseRenewal;
 import io.zitipekko.actors.router.revocation.RevocationConfirmer;
 import io.zitipekko.actors.router.tunnel.TunnelParts;

@@ -5,8 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.zitipekko.actors.tunneler.namespace.Host;
 import io.zitipekko.actors.tunneler.namespace.Lab;
+import io.zitipekko.command.Main;
 import io.zitipekko.overlay.Jvm;
 import io.zitipekko.overlay.Running;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,12 +52,12 @@ final class RoamingIT {
     @TempDir
     Path folder;
 
-    private Running commands(Host host, String name) {
+    private Running java(Host host, String name, Class<?> main, String... arguments) {
         Path own = folder.resolve(name);
-        assertThat(own.toFile().mkdir()).isTrue();
+        assertThat(own.toFile().mkdir() || Files.isDirectory(own)).isTrue();
         List<String> command =
                 new ArrayList<>(List.of("env", "ZITI_CONFIG_DIR=" + own, "TMPDIR=" + own, "STATE_DIRECTORY=" + own));
-        command.addAll(Jvm.of(LineCommands.class));
+        command.addAll(Jvm.of(main, arguments));
         return host.start(command);
     }
 
@@ -73,8 +75,8 @@ final class RoamingIT {
             machine.run(HOSTS + " for own in 203.0.113.1 2001:db8::1; do ip address add $own dev lo; done");
             laptop.run(HOSTS + " ip route add default via 192.0.2.1");
             machine.start(ECHOES).awaitLine("listening");
-            Running server = commands(machine, "server");
-            Running user = commands(laptop, "laptop");
+            Running server = java(machine, "server", LineCommands.class);
+            Running user = java(laptop, "laptop", LineCommands.class);
             server.send("& server --address net.test --home " + folder + "/net").awaitLine("is running");
             String token = LineCommands.run(server, "invite alice").replaceFirst("(?s).*ziti-pekko up (\\S+).*", "$1");
             LineCommands.run(server, "expose echo --on router1 --to tcp+udp:127.0.0.1:7 --allow alice");
@@ -84,6 +86,15 @@ final class RoamingIT {
                     .until(() -> LineCommands.attempt(user, "explain echo").exitCode() == 0);
             Running client = laptop.start(List.of("python3", "-Sc", CLIENT));
             assertEchoes(client, "hello");
+            Running job = java(
+                    laptop,
+                    "laptop",
+                    Main.class,
+                    "exec",
+                    "bash",
+                    "-c",
+                    "exec 3<>/dev/tcp/echo.ziti/7; cat <&3 & cat >&3");
+            job.send("before the moves").awaitLine("before the moves");
 
             laptop.run("ip -4 address flush dev wifi; ip address add 198.51.100.10/24 dev wifi;"
                     + " ip route add default via 198.51.100.1");
@@ -93,9 +104,13 @@ final class RoamingIT {
             assertEchoes(client, "ipv6");
             laptop.run("ip link set wifi down");
             await().atMost(Duration.ofMinutes(1))
-                    .until(() -> LineCommands.attempt(user, "tunnel status").output().contains("reconnecting"));
+                    .until(() ->
+                            LineCommands.attempt(user, "tunnel status").output().contains("reconnecting"));
             laptop.run("ip address add 10.0.0.2/24 dev cable; ip route add default via 10.0.0.1");
             assertEchoes(client, "cable");
+            job.send("after the moves").awaitLine("after the moves");
+            // The status would be that of both tunnelers.
+            job.close();
 
             assertThat(LineCommands.attempt(user, "tunnel status -j").output().replaceAll("\\s", ""))
                     .contains("\"open\":4,", "\"lost\":{}")

@@ -1,7 +1,5 @@
 package io.zitipekko.actors.router.datamodel;
 
-import java.util.function.Predicate;
-import java.util.Objects;
 import com.google.protobuf.Timestamp;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Precedence;
@@ -30,10 +28,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -167,7 +167,8 @@ public final class StreamedDataModel implements RouterDataModel {
             List<Event> ended = new ArrayList<>();
             for (int number : before.policies().grants().running()) {
                 DataState.ServicePolicy policy = Objects.requireNonNull(
-                        Objects.requireNonNull(before.policies().all().at(number)).entity());
+                        Objects.requireNonNull(before.policies().all().at(number))
+                                .entity());
                 if (hasEnded.test(policy)) {
                     draft = draft == null ? new DataModelDraft(before) : draft;
                     draft.expire(number);

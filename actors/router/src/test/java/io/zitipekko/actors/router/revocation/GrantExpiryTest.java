@@ -62,10 +62,14 @@ final class GrantExpiryTest {
     private void snapshot(Map<String, Long> ends) {
         DataState.Builder state = DataState.newBuilder()
                 .setEndIndex(1)
-                .addEvents(Event.newBuilder().setIdentity(DataState.Identity.newBuilder().setId("alice")))
-                .addEvents(Event.newBuilder().setIdentity(DataState.Identity.newBuilder().setId("bob")))
-                .addEvents(Event.newBuilder().setService(DataState.Service.newBuilder().setId("db")))
-                .addEvents(Event.newBuilder().setService(DataState.Service.newBuilder().setId("web")));
+                .addEvents(Event.newBuilder()
+                        .setIdentity(DataState.Identity.newBuilder().setId("alice")))
+                .addEvents(Event.newBuilder()
+                        .setIdentity(DataState.Identity.newBuilder().setId("bob")))
+                .addEvents(Event.newBuilder()
+                        .setService(DataState.Service.newBuilder().setId("db")))
+                .addEvents(Event.newBuilder()
+                        .setService(DataState.Service.newBuilder().setId("web")));
         ends.forEach((id, end) -> state.addEvents(policy(id, end))
                 .addEvents(member(id, ServicePolicyRelatedEntityType.RELATED_IDENTITY, "alice"))
                 .addEvents(member(id, ServicePolicyRelatedEntityType.RELATED_SERVICE, "db")));

@@ -200,11 +200,14 @@ public final class Dials {
     public void addressGone(Client client) {
         counts.addressGone();
         String address = AddressText.of(client.source().getAddress());
-        told.tell(address, "address_gone", more -> LOG.warn(
-                "a connection to {} was lost: its program used the address {}, which this machine no longer has{}",
-                client.target(),
+        told.tell(
                 address,
-                more));
+                "address_gone",
+                more -> LOG.warn(
+                        "a connection to {} was lost: its program used the address {}, which this machine no longer has{}",
+                        client.target(),
+                        address,
+                        more));
     }
 
     void tell(String service, Client client, String reason) {

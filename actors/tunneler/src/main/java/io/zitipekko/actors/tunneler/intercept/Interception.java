@@ -99,7 +99,8 @@ public final class Interception {
                 system,
                 engine.dials(),
                 settings.lanInterfaces().isEmpty()
-                        ? new GoneAddresses(engine.dials(), system.dispatchers().lookup(DispatcherSelector.blocking()))::watched
+                        ? new GoneAddresses(engine.dials(), system.dispatchers().lookup(DispatcherSelector.blocking()))
+                                ::watched
                         : engine.dials()::intercepted,
                 pool,
                 this::nameServerAt,

@@ -56,7 +56,8 @@ final class ServiceFollower extends AbstractBehavior<ServiceFollower.Command> {
 
     private static final Duration AT_REST = Duration.ofSeconds(5);
 
-    private static final List<AddressRange> EVERYWHERE = List.of(AddressRange.parse("0.0.0.0/0"), AddressRange.parse("::/0"));
+    private static final List<AddressRange> EVERYWHERE =
+            List.of(AddressRange.parse("0.0.0.0/0"), AddressRange.parse("::/0"));
 
     sealed interface Command {}
 
@@ -199,7 +200,8 @@ final class ServiceFollower extends AbstractBehavior<ServiceFollower.Command> {
 
     /** The name of a controller or router gets none. */
     private Map<String, List<InetAddress>> addressesOf(Set<String> some) {
-        return parts.pool().reserve(some.stream().filter(names.plain()::contains).collect(Collectors.toSet()));
+        return parts.pool()
+                .reserve(some.stream().filter(names.plain()::contains).collect(Collectors.toSet()));
     }
 
     private Behavior<Command> onClosePorts() {

@@ -1,13 +1,10 @@
 package io.zitipekko.actors.tunneler.intercept;
 
-import io.zitipekko.actors.tunneler.dial.DialedService;
-import java.util.function.Function;
-import java.util.HashSet;
-import java.util.Set;
 import io.zitipekko.actors.tunneler.config.HostTerminator;
 import io.zitipekko.actors.tunneler.config.Intercept;
 import io.zitipekko.actors.tunneler.config.PortRange;
 import io.zitipekko.actors.tunneler.dial.DialTable;
+import io.zitipekko.actors.tunneler.dial.DialedService;
 import io.zitipekko.actors.tunneler.overlay.Protocol;
 import io.zitipekko.actors.tunneler.tproxy.Wanted;
 import io.zitipekko.transport.address.AddressRange;
@@ -15,8 +12,11 @@ import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 
 /** Translates configs into what the kernel should do. */
 final class WantedRules {

@@ -1,9 +1,9 @@
 package io.zitipekko.actors.tunneler.status;
 
-import java.util.Map;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 

@@ -8,11 +8,11 @@ import static io.zitipekko.actors.tunneler.tproxy.Marks.REPLY;
 import static io.zitipekko.actors.tunneler.tproxy.TableScript.TCP_OR_UDP;
 
 import io.zitipekko.transport.address.AddressRange;
-import java.util.HexFormat;
-import java.nio.ByteOrder;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
@@ -59,7 +59,9 @@ final class Guard {
                             FlowSets.nameOf(FlowSets.OPEN, IpFamily.V6),
                             HexFormat.of()
                                     .withUpperCase()
-                                    .toHexDigits(ByteBuffer.wrap(AddressRange.parse(IpFamily.V4.client).address().getAddress())
+                                    .toHexDigits(ByteBuffer.wrap(AddressRange.parse(IpFamily.V4.client)
+                                                    .address()
+                                                    .getAddress())
                                             .order(ByteOrder.nativeOrder())
                                             .getInt()));
 

@@ -74,7 +74,8 @@ final class RoutingPlan {
         plan.add(rule(priority, fwmark(ARRIVED) + " lookup " + MARKED));
         plan.add(rule(priority, fwmark(LOOPED) + " lookup " + MARKED));
         plan.add(rule(priority, "lookup " + SOURCES));
-        // The ports hide routes from ping, and from IPv6's 'fib daddr type'. A packet that another program marks is routed again
+        // The ports hide routes from ping, and from IPv6's 'fib daddr type'. A packet that another program marks is
+        // routed again
         // without its ports, which IPv4 would refuse.
         String ports = family == IpFamily.V4 ? "" : " dport 1-65534";
         plan.add(rule(priority, "iif lo from " + family.client + ports + " lookup " + MARKED));
@@ -98,7 +99,8 @@ final class RoutingPlan {
     }
 
     private static void chooseSources(Set<String> plan, IpFamily family, ClientRoutes clients, int priority) {
-        // A socket that has a source, such as that of a server, skips the rest. The table only tells that a rule is ours.
+        // A socket that has a source, such as that of a server, skips the rest. The table only tells that a rule is
+        // ours.
         List<String> withSource = family == IpFamily.V4
                 ? List.of("not from 0.0.0.0/32")
                 : family.halves().stream().map(half -> "from " + half).toList();

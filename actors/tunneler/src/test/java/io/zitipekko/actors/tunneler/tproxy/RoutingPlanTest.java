@@ -2,11 +2,11 @@ package io.zitipekko.actors.tunneler.tproxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.IntStream;
 import io.zitipekko.transport.address.AddressRange;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -68,7 +68,9 @@ final class RoutingPlanTest {
     void theRulesThatChooseASourceAreLimited() {
         assertThat(selectors(
                         List.of(),
-                        IntStream.range(1, 5_000).mapToObj(port -> tcp("192.0.2.1", port, port)).toArray(Wanted.Entry[]::new)))
+                        IntStream.range(1, 5_000)
+                                .mapToObj(port -> tcp("192.0.2.1", port, port))
+                                .toArray(Wanted.Entry[]::new)))
                 .hasSize(ClientRoutes.MAX_SELECTORS);
     }
 

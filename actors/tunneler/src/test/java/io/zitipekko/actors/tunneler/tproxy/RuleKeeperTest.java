@@ -39,7 +39,8 @@ final class RuleKeeperTest implements Kernel {
     public void close() {}
 
     private static Wanted state(int number) {
-        return new Wanted(List.of(), List.of(), Set.of(), Set.of(), List.of("eth" + number), List.of(), List.of(), true);
+        return new Wanted(
+                List.of(), List.of(), Set.of(), Set.of(), List.of("eth" + number), List.of(), List.of(), true);
     }
 
     private CompletableFuture<Surroundings> apply(int number) {

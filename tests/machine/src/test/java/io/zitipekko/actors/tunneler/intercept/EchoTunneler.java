@@ -69,7 +69,8 @@ public final class EchoTunneler {
                 client.intercept(
                         name,
                         "{'protocols':['tcp','udp'],'addresses':['%2$s'],'portRanges':[{'low':%3$s,'high':%4$s}],'sourceIp':'%5$s'}"
-                                .formatted(Stream.concat(words.stream(), Stream.of("")).toArray())
+                                .formatted(Stream.concat(words.stream(), Stream.of(""))
+                                        .toArray())
                                 .replace(".ziti,", ".ziti','")
                                 .replace('\'', '"'));
                 await().pollDelay(Duration.ZERO)

@@ -66,7 +66,8 @@ final class NeighborsIT {
                 + " ip saddr != 127.0.0.0/8 ip daddr 127.0.0.0/8 ct state new drop; };");
         laptop.assertAllWell();
 
-        // The reverse path filters of NixOS and of the manual of nftables. The names come through port 53 of the gateway.
+        // The reverse path filters of NixOS and of the manual of nftables. The names come through port 53 of the
+        // gateway.
         for (String lookup : List.of("fib saddr . mark . iif oif", "fib saddr . iif oif")) {
             other("chain pre { type filter hook prerouting priority -140; " + lookup + " missing drop; };");
             laptop.assertAllWell();

@@ -3,13 +3,13 @@ package io.zitipekko.actors.tunneler.intercept;
 import static io.zitipekko.actors.tunneler.intercept.Laptop.ask;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.zitipekko.actors.tunneler.namespace.Lab;
 import io.zitipekko.overlay.Running;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The way between programs and the tunneler, while the machine's addresses change. {@code RoamingIT} has the whole way. */

@@ -3,7 +3,6 @@ package io.zitipekko.actors.controller.fabric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.zitipekko.transport.control.proto.Route;
 import io.zitipekko.actors.controller.cluster.MemoryCluster;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.Entity;
@@ -15,6 +14,7 @@ import io.zitipekko.actors.model.writer.InMemoryModel;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.EdgeError;
+import io.zitipekko.transport.control.proto.Route;
 import io.zitipekko.transport.control.proto.Unroute;
 import io.zitipekko.transport.control.proto.edge.CreateTunnelCircuitV2Request;
 import io.zitipekko.transport.control.proto.edge.CreateTunnelCircuitV2Response;
@@ -98,13 +98,12 @@ class GrantCircuitsIT {
 
     @Test
     void theRouteTellsTheEndIfOnlyAGrantAllowsTheDial() {
-        String end = Long.toString(
-                one.model.view().all(Grants.TYPE).stream()
-                        .filter(grant -> grant.id().value().equals("g-db"))
-                        .findAny()
-                        .orElseThrow()
-                        .expiresAt()
-                        .toEpochMilli());
+        String end = Long.toString(one.model.view().all(Grants.TYPE).stream()
+                .filter(grant -> grant.id().value().equals("g-db"))
+                .findAny()
+                .orElseThrow()
+                .expiresAt()
+                .toEpochMilli());
 
         dial("db");
         dial("web");

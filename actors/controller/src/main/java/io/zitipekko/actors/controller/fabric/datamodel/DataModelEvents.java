@@ -1,11 +1,10 @@
 package io.zitipekko.actors.controller.fabric.datamodel;
 
-import io.zitipekko.actors.model.type.access.Grants;
-import io.zitipekko.actors.model.Entities;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
+import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.entity.Config;
 import io.zitipekko.actors.model.entity.ConfigType;
 import io.zitipekko.actors.model.entity.EdgeRouter;
@@ -19,6 +18,7 @@ import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.ServicePolicyId;
 import io.zitipekko.actors.model.posture.VersionRange;
+import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.transport.control.proto.edge.DataState;
 import io.zitipekko.transport.control.proto.edge.DataState.Action;
 import io.zitipekko.transport.control.proto.edge.DataState.ServicePolicyRelatedEntityType;

@@ -31,6 +31,7 @@ public record Policies(
             return new Grants(running.changed(number, runs), expired.changed(number, hasExpired));
         }
     }
+
     public static final Policies NONE = new Policies(
             Roster.empty(),
             Memberships.NONE,
@@ -64,7 +65,14 @@ public record Policies(
 
     public Policies expire(int policy) {
         return new Policies(
-                all, identities, services, postureChecks, dialing, binding, guarded, grants.changed(policy, false, true));
+                all,
+                identities,
+                services,
+                postureChecks,
+                dialing,
+                binding,
+                guarded,
+                grants.changed(policy, false, true));
     }
 
     public Policies put(ServicePolicy policy) {
@@ -95,7 +103,7 @@ public record Policies(
                 dialing.changed(number, false),
                 binding.changed(number, false),
                 guarded.changed(number, false),
- grants.changed(number, false, false));
+                grants.changed(number, false, false));
     }
 
     /** Assigns a number to a policy that has not arrived yet. */
@@ -131,6 +139,6 @@ public record Policies(
                 dialing,
                 binding,
                 guarded.changed(policy, !selected.of(policy).isEmpty()),
- grants);
+                grants);
     }
 }
