@@ -155,8 +155,20 @@ final class KernelRules implements Kernel {
         applied = next;
     }
 
+    /** The routes go first, or a connection in between would be intercepted with the machine's address. */
     private void change(State next) throws IOException {
-        changeTables(next);
+        changeRoutes(next);
+        try {
+            changeTables(next);
+        } catch (IOException refused) {
+            if (applied != null) {
+                changeRoutes(applied);
+            }
+            throw refused;
+        }
+    }
+
+    private void changeRoutes(State next) throws IOException {
         Wanted wanted = next.wanted();
         routed = false;
         for (IpFamily family : listeners.keySet()) {
