@@ -124,7 +124,8 @@ final class OwnDevices {
                         view -> DeviceInvitations.create(
                                 view,
                                 visit.person(),
-                                enrollment, "",
+                                enrollment,
+                                "",
                                 visit.session().loginAt(),
                                 visit.now()))
                 .thenApply(done -> new Invitation(

@@ -111,6 +111,7 @@ record ServerService(ServerHome home) {
         ServerUnit.UNIT.disable(true);
         Invocation.out()
                 .println(ServerUnit.UNIT.name() + " has stopped, and is removed. The network stays in " + folder
-                        + ". To start it again: " + Launcher.typed() + " server --service --home " + Launcher.quoted(folder.toString()));
+                        + ". To start it again: " + Launcher.typed() + " server --service --home "
+                        + Launcher.quoted(folder.toString()));
     }
 }

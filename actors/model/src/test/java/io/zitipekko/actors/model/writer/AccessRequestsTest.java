@@ -1,9 +1,5 @@
 package io.zitipekko.actors.model.writer;
 
-import io.zitipekko.transport.channel.message.CapabilityLevel;
-import io.zitipekko.actors.model.type.Controllers;
-import io.zitipekko.actors.model.entity.Controller;
-import io.zitipekko.actors.model.entity.Service;
 import static io.zitipekko.actors.model.Samples.THEN;
 import static io.zitipekko.actors.model.Samples.delete;
 import static io.zitipekko.actors.model.Samples.put;
@@ -15,15 +11,18 @@ import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.AccessRequest;
 import io.zitipekko.actors.model.entity.AccessRequest.Status;
+import io.zitipekko.actors.model.entity.Controller;
 import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.RequestPolicy;
+import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.AccessRequestId;
 import io.zitipekko.actors.model.id.GrantId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.AuthPolicies;
+import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.AccessRequests;
@@ -32,6 +31,7 @@ import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.access.RequestPolicies;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -127,7 +127,12 @@ class AccessRequestsTest {
         commit(replace(Controllers.TYPE, old, old.withVersion(CapabilityLevel.PORTAL.appendTo("0.4.0"))));
         commit(request);
 
-        assertThat(AccessRequests.identityName(model.view(), model.view().get(AccessRequests.TYPE, new AccessRequestId("r2")).orElseThrow())).isEmpty();
+        assertThat(AccessRequests.identityName(
+                        model.view(),
+                        model.view()
+                                .get(AccessRequests.TYPE, new AccessRequestId("r2"))
+                                .orElseThrow()))
+                .isEmpty();
         commit(approval("r2", as("eve")));
         assertThat(model.view().policies().services(new IdentityId("phone"))).containsExactly(new ServiceId("web"));
     }
@@ -135,10 +140,16 @@ class AccessRequestsTest {
     @Test
     void withoutADeviceOnlyThePersonsOwnRightsCountAndTheirRequestGoesWithThem() {
         Person carol = Samples.person("carol", "staff");
-        commit(put(People.TYPE, carol), put(RequestPolicies.TYPE, Samples.requestPolicy("p2", "@web", "@laptop", "@eve")));
+        commit(
+                put(People.TYPE, carol),
+                put(RequestPolicies.TYPE, Samples.requestPolicy("p2", "@web", "@laptop", "@eve")));
 
-        assertThat(RequestPolicies.askable(model.view(), as("laptop"))).extracting(Service::name).containsExactlyInAnyOrder("db", "web");
-        assertThat(RequestPolicies.askable(model.view(), Decider.of(ALICE))).extracting(Service::name).containsExactly("db");
+        assertThat(RequestPolicies.askable(model.view(), as("laptop")))
+                .extracting(Service::name)
+                .containsExactlyInAnyOrder("db", "web");
+        assertThat(RequestPolicies.askable(model.view(), Decider.of(ALICE)))
+                .extracting(Service::name)
+                .containsExactly("db");
         assertThat(RequestPolicies.askable(model.view(), Decider.of(BOB))).isEmpty();
         assertThatThrownBy(() -> askInThePortal(ALICE, "web")).hasMessageContaining("'alice' may not ask");
 
@@ -148,7 +159,8 @@ class AccessRequestsTest {
     }
 
     private Change askInThePortal(Person person, String service) {
-        return AccessRequests.ask(model.view(), new AccessRequestId("r2"), Decider.of(person), service, HOUR, "incident", now);
+        return AccessRequests.ask(
+                model.view(), new AccessRequestId("r2"), Decider.of(person), service, HOUR, "incident", now);
     }
 
     @Test
