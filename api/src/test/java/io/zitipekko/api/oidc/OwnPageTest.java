@@ -33,7 +33,6 @@ import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.api.oidc.LoginClient.Answer;
-import io.zitipekko.sdk.auth.TokenClaims;
 import io.zitipekko.transport.identity.LoginNonce.Purpose;
 import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.CertificateSubject;
@@ -42,6 +41,7 @@ import io.zitipekko.transport.pki.KeyPairs;
 import java.security.KeyPair;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -146,9 +146,10 @@ final class OwnPageTest {
     }
 
     private Answer enroll(JsonNode invitation, KeyPair keys) {
-        String secret = TokenClaims.of(invitation.path("jwt").asText())
-                .flatMap(claims -> claims.text("jti"))
-                .orElseThrow();
+        String secret = Json.read(Base64.getUrlDecoder()
+                        .decode(invitation.path("jwt").asText().split("\\.", -1)[1]))
+                .path("jti")
+                .asText();
         String csr = Csr.create(CertificateSubject.commonName("app"), AlternativeNames.NONE, keys)
                 .pem();
         return net.nobody.call(
