@@ -228,10 +228,11 @@ class HostileConnectionsIT {
 
     @Test
     @DisplayName("CVE-2023-39533: certificate chains of any length were followed")
-    void aChainOfMoreThanTenCertificatesIsRefusedInsideTheHandshake() throws Exception {
+    void aChainOfMoreThanTenDifferentCertificatesIsRefusedInsideTheHandshake() throws Exception {
         X509Certificate[] chain = new X509Certificate[11];
-        Arrays.fill(chain, PKI.intermediate.certificate());
+        Arrays.setAll(chain, each -> PKI.node("filler" + each).clientChain().get(0));
         chain[0] = CLIENT.clientChain().get(0);
+        chain[1] = PKI.intermediate.certificate();
 
         assertRefused(presenting(CLIENT.clientKey(), chain), ATTACKER);
 
