@@ -2,6 +2,8 @@ package io.zitipekko.api.portal;
 
 import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.type.access.RequestPolicies;
+import io.zitipekko.actors.model.type.people.DeviceInvitations;
+import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.api.client.ClientContext;
 import io.zitipekko.api.http.ApiSettings;
@@ -10,17 +12,19 @@ import io.zitipekko.transport.identity.RootPins;
 /**
  * What each page of the portal needs to know.
  *
+ * @param joined whether they have a device that is more than an invitation
  * @param url what {@code up} takes
  * @param signer the provider that {@code up} must name; empty if the network has only one
  * @param apps whether their provider lets OpenZiti's apps join
  */
-record Me(String name, boolean approver, int devices, String url, String signer, boolean apps) {
+record Me(String name, boolean approver, boolean joined, String url, String signer, boolean apps) {
     static Me of(Visit visit, ClientContext context) {
         SsoProvider provider = visit.session().provider();
         return new Me(
                 visit.person().name(),
                 RequestPolicies.hasApprover(visit.view(), visit.decider()),
-                visit.devices().size(),
+                Devices.ends(visit.view(), visit.person().id()).stream()
+                        .anyMatch(device -> !DeviceInvitations.isInvited(visit.view(), device)),
                 url(context),
                 visit.view().count(SsoProviders.TYPE) > 1 ? provider.name() : "",
                 provider.allowsApps());

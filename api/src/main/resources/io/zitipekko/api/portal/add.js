@@ -59,33 +59,42 @@ function qrCode(rows) {
   return svg;
 }
 
+/**
+ * The invitation that waits for its device. It outlives its page, so that coming back does not create another one.
+ * @type {Invitation & {file: string} | undefined}
+ */
+let open;
+
+export function forgetInvitation() {
+  if (open) URL.revokeObjectURL(open.file);
+  open = undefined;
+}
+
 /** @type {(key: string) => Part} */
 function withApp(key) {
   const { app, phone } = SYSTEMS[key];
   const outcome = changes();
   const [shown, progress] = [el('div', { class: 'invitation' }), el('p', { role: 'status' })];
-  /** @type {{id: string, file: string} | undefined} */
-  let open;
-
-  function close() {
-    if (open) URL.revokeObjectURL(open.file);
-    open = undefined;
-    shown.replaceChildren(create);
-  }
 
   const create = primary(outcome.button('Create an invitation', async () => {
     /** @type {Invitation} */
     const invitation = await send('POST', 'devices', {});
-    open = { id: invitation.id, file: URL.createObjectURL(new Blob([invitation.jwt], { type: 'application/octet-stream' })) };
-    const save = primary(action('Save the file', open.file));
-    save.download = `${location.hostname}.jwt`;
-    shown.replaceChildren(save, qrCode(invitation.qr),
-      el('p', { class: 'muted' }, 'It works once, until ', time(invitation.expiresAt), '. Whoever uses it joins as you, so share it with nobody.'));
+    open = { ...invitation, file: URL.createObjectURL(new Blob([invitation.jwt], { type: 'application/octet-stream' })) };
     update(progress);
-    save.focus();
+    show();
+    shown.querySelector('a')?.focus();
     return '';
   }));
-  shown.append(create);
+
+  function show() {
+    if (!open) return shown.replaceChildren(create);
+    const save = primary(action('Save the file', open.file));
+    // The app for Windows names the identity after the file, and refuses a name that it has.
+    save.download = `${location.hostname}-${open.id.slice(-6)}.jwt`;
+    shown.replaceChildren(save, qrCode(open.qr),
+      el('p', { class: 'muted' }, 'It works once, until ', time(open.expiresAt), '. Whoever uses it joins as you, so share it with nobody.'));
+  }
+  show();
 
   async function refresh() {
     const waiting = open;
@@ -94,8 +103,9 @@ function withApp(key) {
       if (!hasStatus(error, 404)) throw error;
     });
     if (waiting !== open || row?.state === 'invited') return;
-    close();
-    update(progress, ...(row ? ['The device has joined. ', el('a', { href: address('services') }, 'See your services')] : ['The invitation has expired. Create another one.']));
+    forgetInvitation();
+    show();
+    update(progress, ...(row ? ['The device has joined. ', el('a', { href: address('services') }, 'See your services')] : ['The invitation has expired or was removed. Create another one.']));
   }
 
   const element = card('With OpenZiti’s app', steps(
@@ -103,7 +113,7 @@ function withApp(key) {
     ['Get your invitation.', shown, outcome.element],
     [phone ? 'In the app, add an identity, and scan the code. If you are reading this on that phone, save the file and open it with the app.'
       : 'Save the file. In the app, add an identity from that JWT file, and enroll it.']), progress);
-  return { element, refresh, close };
+  return { element, refresh };
 }
 
 /** @type {(me: Me, wanted: string) => import('./parts.js').Page} */

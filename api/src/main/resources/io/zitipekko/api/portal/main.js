@@ -2,7 +2,7 @@
 import { hasStatus } from '../dashboard/api.js';
 import { address, button, el, update } from '../dashboard/dom.js';
 import * as sso from '../dashboard/sso.js';
-import { add } from './add.js';
+import { add, forgetInvitation } from './add.js';
 import { device, devices } from './devices.js';
 import { approvals, request } from './requests.js';
 import { ask, services } from './services.js';
@@ -34,6 +34,7 @@ function replace(next) {
 function logIn(why) {
   replace([]);
   forget();
+  forgetInvitation();
   nav.hidden = account.hidden = true;
   document.title = 'Portal · ziti-pekko';
   const offers = el('div', { class: 'reasons' });

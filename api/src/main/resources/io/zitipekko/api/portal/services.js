@@ -23,6 +23,7 @@ const CLIENTS = {
 };
 /** @type {Record<string, string>} */
 const SCHEMES = { 80: 'http', 8080: 'http', 443: 'https', 8443: 'https' };
+const USUAL_SECONDS = 3600;
 /** @type {[number, string][]} */
 const DURATIONS = [[900, '15m'], [3600, '1h'], [7200, '2h'], [14_400, '4h'], [28_800, '8h'], [86_400, '1d'], [604_800, '7d'], [2_592_000, '30d']];
 
@@ -63,7 +64,7 @@ export const services = (me) => ({
   title: 'Your services',
   tab: 'services',
   parts: [
-    me.devices > 0 ? endingLogins() : { element: el('div', { class: 'card bar' }, el('p', {}, 'You reach services from a device that has joined.'), primary(action('Add a device', address('add')))) },
+    me.joined ? endingLogins() : { element: el('div', { class: 'card bar' }, el('p', {}, 'You reach services from a device that has joined.'), primary(action('Add a device', address('add')))) },
     table({ title: 'You can reach', source: 'services', load, hint: 'Search', empty: 'No service is open to you yet.', columns: SERVICES }),
     table({ title: 'Your grants', source: 'grants', load, limit: 10, columns: GRANTS }),
     table({ title: 'You can ask for', source: 'askable', load, limit: 10, hint: 'Search', columns: ASKABLE }),
@@ -92,8 +93,9 @@ export function ask(id) {
     const { service, warning: why } = await send('GET', `askable/${id}`);
     update(name, whole(service.name));
     update(warning, ...(why ? [why] : []));
-    update(duration, ...[...DURATIONS.filter(([seconds]) => seconds < service.longestSeconds), [service.longestSeconds, service.longest]]
-      .map(([seconds, text]) => el('option', { value: `${seconds}` }, `${text}`)));
+    const offered = [...DURATIONS.filter(([seconds]) => seconds < service.longestSeconds), [service.longestSeconds, service.longest]];
+    update(duration, ...offered.map(([seconds, text]) => el('option', { value: `${seconds}` }, `${text}`)));
+    if (form.hidden) duration.value = `${Math.min(USUAL_SECONDS, service.longestSeconds)}`;
     form.hidden = false;
   }
   return { title: 'Ask for access', tab: 'services', parts: [{ element: form, refresh }, outcome] };

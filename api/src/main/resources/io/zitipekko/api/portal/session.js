@@ -1,7 +1,7 @@
 // The person's session, and all requests. The token is in sessionStorage: it survives a reload, but not the tab.
 import { Refused, call, describe } from '../dashboard/api.js';
 
-/** @typedef {{name: string, approver: boolean, devices: number, url: string, signer: string, apps: boolean}} Me */
+/** @typedef {{name: string, approver: boolean, joined: boolean, url: string, signer: string, apps: boolean}} Me */
 
 const KEY = 'ziti-pekko-portal';
 

@@ -357,6 +357,7 @@ final class PortalIT {
                 "For up to 8h");
         browser.tabTo("Ask for db " + HOSTILE, Browser.ENTER);
         fine("For how long");
+        assertThat(browser.value("[name=duration]")).isEqualTo("3600");
         browser.tabTo("For how long", "2");
         browser.tabTo("Reason", "outage" + Browser.ENTER);
         fine("For 2h", "Reason outage", "Status Pending", "someone else must approve it");
@@ -390,16 +391,22 @@ final class PortalIT {
 
         browser.tabTo("Create an invitation", Browser.ENTER);
         fine("It works once");
+        browser.tabTo("Services", Browser.ENTER);
+        browser.sees("You reach services from a device that has joined");
+        browser.tabTo("Add a device", Browser.ENTER);
+        browser.sees("It works once");
         browser.tabTo("Save the file", Browser.ENTER);
         browser.run("document.querySelector('.qr').scrollIntoView({block: 'center'})");
         String token = decoded(browser.screenshot());
-        Path file = folder.path().resolve(URI.create(portal).getHost() + ".jwt");
+        IdentityId id = new IdentityId(
+                TokenClaims.of(token).flatMap(claims -> claims.text("sub")).orElseThrow());
+        Path file = folder.path()
+                .resolve(URI.create(portal).getHost() + "-"
+                        + id.value().substring(id.value().length() - 6) + ".jwt");
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(file).hasContent(token));
 
         Enrollment.withOneTimeToken(token);
-        IdentityId id = new IdentityId(
-                TokenClaims.of(token).flatMap(claims -> claims.text("sub")).orElseThrow());
         Identity identity = model.view().get(Identities.TYPE, id).orElseThrow();
         commit(new Change.Put<>(
                 Identities.TYPE,
