@@ -47,6 +47,14 @@ record Machine(Path root) {
         }
     }
 
+    /** Whether it has no default route, as between two networks. */
+    boolean isOffline() {
+        String routes = text("proc/net/route");
+        return !routes.isEmpty()
+                && routes.lines().noneMatch(line -> line.matches("\\S+\\s+0{8}\\s.*"))
+                && text("proc/net/ipv6_route").lines().noneMatch(line -> line.matches("0{32} 00 .*(?<! lo)"));
+    }
+
     /** Zero for a file that does not exist. */
     long modified(String file) {
         return root.resolve(file).toFile().lastModified();

@@ -143,10 +143,15 @@ public final class SystemResolver implements AutoCloseable {
             nextAttempt = Instant.MIN;
         }
         if (changed || now || !clock.instant().isBefore(nextCheck)) {
-            publish(passes(names) || register(names));
+            publish(passes(names) || (!waitsForANetwork() && register(names)));
             nextCheck = clock.instant().plus(BETWEEN_CHECKS);
         }
         return changed || !before.equals(status);
+    }
+
+    /** Without a route to the machine's name servers, no program sends a query that could be intercepted. */
+    private synchronized boolean waitsForANetwork() {
+        return method == Method.INTERCEPTION && machine.isOffline();
     }
 
     private boolean passes(WantedNames names) {

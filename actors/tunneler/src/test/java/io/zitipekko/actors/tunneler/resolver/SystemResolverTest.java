@@ -87,6 +87,26 @@ class SystemResolverTest {
     }
 
     @Test
+    void anOutageOfTheNetworkIsNoReasonToEditTheFile() throws IOException {
+        String routes = "proc/net/route";
+        String online = "Iface\tDestination\neth0\t00000000\t010200C0\n";
+        write(routes, online);
+        try (SystemResolver resolver = started(name -> machine.text(FILE).startsWith(OURS)
+                        || (isIntercepting() && machine.text(routes).equals(online))
+                ? List.of(POOL.own())
+                : List.of())) {
+            write(routes, "Iface\tDestination\ndocker0\t000011AC\t00000000\n");
+            write("proc/net/ipv6_route", "0".repeat(32) + " 00 " + "0".repeat(32) + " 00 ffffffff 00200200       lo\n");
+            resolver.maintain(NAMES, true);
+            write(routes, online);
+            resolver.maintain(NAMES, true);
+
+            assertThat(resolver.status())
+                    .isEqualTo(new SystemResolver.Status(Optional.of(Method.INTERCEPTION), Check.PASSED, List.of()));
+        }
+    }
+
+    @Test
     void aMethodThatBreaksTheControllersNameIsUndone() {
         try (SystemResolver resolver =
                 started(name -> name.equals("ctrl.example") && isIntercepting() ? List.of() : List.of(POOL.own()))) {
