@@ -146,7 +146,7 @@ public final class DialingEnd {
         private CompletionStage<Agreement> classic(byte[] hostKey) {
             classic = true;
             if (mode == Verification.REQUIRED) {
-                throw new VerificationException("a verified connection is required, but " + NO_PROOF);
+                throw new VerificationException(VerificationException.REQUIRED + ", but " + NO_PROOF);
             }
             CompletionStage<Void> excused = mode == Verification.AUTO
                     ? checks.excuse(query(List.of()), own == null ? local.unable("dialer") : NO_PROOF)

@@ -111,7 +111,7 @@ public final class HostingEnd {
                         .thenApply(excused -> CLASSIC);
             case REQUIRED ->
                 CompletableFuture.failedStage(
-                        new VerificationException("a verified connection is required, but " + why));
+                        new VerificationException(VerificationException.REQUIRED + ", but " + why));
         };
     }
 

@@ -75,7 +75,7 @@ final class PeerChecks {
             }
             if (anyone.isEmpty()) {
                 throw new VerificationException(
-                        "a verified connection is required between ends that 'up' has enrolled, but " + why);
+                        VerificationException.REQUIRED + " between ends that 'up' has enrolled, but " + why);
             }
             return null;
         });

@@ -6,6 +6,7 @@ import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitFailure;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.text.RefusalText;
+import io.zitipekko.transport.verified.VerificationException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -61,7 +62,10 @@ final class DialResults {
         }
         if (event.eventType().equals("created")) {
             succeeded(terminator);
-        } else if (cause != null && !(event.triedAgain() && NOT_OF_THE_SERVER.contains(cause))) {
+        } else if (cause != null
+                && !(event.triedAgain() && NOT_OF_THE_SERVER.contains(cause))
+                // A host that refuses a client without proof works as it should.
+                && !event.failureText().contains(VerificationException.REQUIRED)) {
             failed(terminator, words(cause), event.circuitId());
         }
     }

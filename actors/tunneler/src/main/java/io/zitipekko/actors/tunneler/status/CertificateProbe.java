@@ -68,7 +68,10 @@ final class CertificateProbe {
         // Without alternative names, curl and OpenSSL still accept the common name.
         List<String> alternatives = CertificateNames.hosts(leaf);
         List<String> names = alternatives.isEmpty() ? List.of(CertificateNames.commonName(leaf)) : alternatives;
-        if (!CertificateNames.covers(leaf, name) && names.stream().noneMatch(name::equalsIgnoreCase)) {
+        // curl and browsers refuse a wildcard for a whole top-level domain, such as *.ziti.
+        boolean mayUseWildcard = name.indexOf('.') != name.lastIndexOf('.') || name.contains(":");
+        if (!(mayUseWildcard && CertificateNames.covers(leaf, name))
+                && names.stream().noneMatch(name::equalsIgnoreCase)) {
             return bad("the server's certificate is not for " + name + ", but for "
                     + names.stream().limit(MOST_NAMES).collect(Collectors.joining(", ")));
         }

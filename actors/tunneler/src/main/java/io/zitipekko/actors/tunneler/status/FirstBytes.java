@@ -27,6 +27,8 @@ final class FirstBytes extends GraphStage<BidiShape<ByteString, ByteString, Byte
     interface Listener {
         void onRequest(ByteString first);
 
+        void onResponse();
+
         /** The server's side has ended without a byte, before the client's. */
         void onNoResponse();
     }
@@ -81,6 +83,8 @@ final class FirstBytes extends GraphStage<BidiShape<ByteString, ByteString, Byte
                     begun = true;
                     if (in.equals(fromClient)) {
                         listener.onRequest(data);
+                    } else {
+                        listener.onResponse();
                     }
                 }
                 push(out, data);

@@ -30,8 +30,11 @@ public final class LastDials {
 
     private static final int TLS_HANDSHAKE = 22;
 
-    /** @param failures in a row; 0 after a success */
-    private record Last(Instant time, long failures, String reason) {}
+    /**
+     * @param failures in a row; 0 after a success
+     * @param ofRequest whether the server has closed upon a request. A trial sends none, so only a response disproves that
+     */
+    private record Last(Instant time, long failures, String reason, boolean ofRequest) {}
 
     private final InstantSource clock;
     private final Map<String, Last> byService = new ConcurrentHashMap<>();
@@ -47,6 +50,8 @@ public final class LastDials {
     public final class Watch {
         private final String key;
         private final CompletableFuture<Instant> unanswered = new CompletableFuture<>();
+
+        private volatile boolean requested;
 
         private Watch(String key) {
             this.key = key;
@@ -64,9 +69,15 @@ public final class LastDials {
             return BidiFlow.fromGraph(new FirstBytes(new FirstBytes.Listener() {
                         @Override
                         public void onRequest(ByteString first) {
+                            requested = true;
                             if (isClientHello(first, hostname)) {
                                 certificates.used(key, service, hostname, again);
                             }
+                        }
+
+                        @Override
+                        public void onResponse() {
+                            byService.computeIfPresent(key, (same, last) -> last.ofRequest() ? success() : last);
                         }
 
                         @Override
@@ -82,7 +93,7 @@ public final class LastDials {
             Instant limit = clock.instant().plus(AT_ONCE);
             var unused = unanswered.thenAccept(closed -> {
                 if (closed.isBefore(limit)) {
-                    failed(key, LimitQuestion.CLOSED_AT_ONCE);
+                    failed(key, LimitQuestion.CLOSED_AT_ONCE, requested);
                 }
             });
         }
@@ -114,14 +125,22 @@ public final class LastDials {
     }
 
     public void succeeded(String service) {
-        byService.put(service, new Last(clock.instant(), 0, ""));
+        byService.merge(service, success(), (last, now) -> last.ofRequest() && isRecent(last) ? last : now);
+    }
+
+    private Last success() {
+        return new Last(clock.instant(), 0, "", false);
     }
 
     public void failed(String service, String reason) {
+        failed(service, reason, false);
+    }
+
+    private void failed(String service, String reason, boolean ofRequest) {
         byService.merge(
                 service,
-                new Last(clock.instant(), 1, Counts.shortened(reason)),
-                (before, now) -> new Last(now.time(), before.failures() + 1, now.reason()));
+                new Last(clock.instant(), 1, Counts.shortened(reason), ofRequest),
+                (before, now) -> new Last(now.time(), before.failures() + 1, now.reason(), ofRequest));
     }
 
     /** Whether the last dial was recent and succeeded, and no certificate is in doubt. */

@@ -40,6 +40,9 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.stream.javadsl.Keep;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -173,6 +176,39 @@ final class ServerFaultsTest {
     }
 
     @Test
+    void aServerThatClosesUponARequestIsClearedByAResponseAndNotByASilentTrial() {
+        serve(client -> {
+            if (client.getInputStream().read() == '?') {
+                client.getOutputStream().write('!');
+            }
+        });
+        send("x");
+        await().untilAsserted(
+                        () -> assertThat(checked()).allMatch(state -> state.endsWith(LimitQuestion.CLOSED_AT_ONCE)));
+
+        assertThat(trial(Duration.ofMillis(100), Optional.empty()).outcome()).isEqualTo(Outcome.OPEN);
+        await().until(() -> engine.status().counters().dialed() == 2
+                && engine.status().counters().open() == 0);
+        assertThat(checked()).allMatch(state -> state.endsWith(LimitQuestion.CLOSED_AT_ONCE));
+
+        send("?");
+        await().untilAsserted(() -> assertThat(checked()).containsOnly("ok"));
+    }
+
+    /** Waits until the server closes, and then closes too. */
+    private void send(String request) {
+        Source.single(ByteString.fromString(request))
+                .concatMat(Source.<ByteString>maybe(), Keep.right())
+                .via(connection())
+                .watchTermination(
+                        (open, ended) -> ended.whenComplete((done, failure) -> open.complete(Optional.empty())))
+                .to(Sink.ignore())
+                .run(KIT.system())
+                .toCompletableFuture()
+                .join();
+    }
+
+    @Test
     void aSilentServerGetsNoByteAndStaysOk() throws InterruptedException {
         serve(client -> received.add(client.getInputStream().read()));
 
@@ -201,7 +237,7 @@ final class ServerFaultsTest {
             textBlock =
                     """
             TLSv1.3 | wiki.ziti        | 0 | GOOD_TLS | ok
-            TLSv1.2 | *.ziti           | 0 | GOOD_TLS | ok
+            TLSv1.2 | *.ziti           | 0 | BAD_TLS  | the server's certificate is not for wiki.ziti, but for *.ziti
             TLSv1.3 | wiki.example.com | 0 | BAD_TLS  | the server's certificate is not for wiki.ziti, but for wiki.example.com
             TLSv1.2 | wiki.example.com | 0 | BAD_TLS  | the server's certificate is not for wiki.ziti, but for wiki.example.com
             TLSv1.3 | wiki.ziti        | 9 | BAD_TLS  | the server's certificate is only valid from
