@@ -189,7 +189,7 @@ public final class Login {
 
     private String likelyReason() {
         return credentials instanceof Credentials.Certificate
-                ? "ask an administrator: the identity may be disabled, its certificate may have expired or been replaced,"
+                ? "if it joined by SSO, its login may have expired. Otherwise ask an administrator: the identity may be disabled, its certificate may have expired or been replaced,"
                         + " or its authentication policy may not allow certificates. The controller's log has the reason"
                 : "wrong username or password, or the identity is disabled or locked out: the"
                         + " controller's log has the reason";

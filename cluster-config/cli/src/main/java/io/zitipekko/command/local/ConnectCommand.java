@@ -60,7 +60,10 @@ public final class ConnectCommand implements Callable<Integer> {
             StreamCopy.run(socket, Invocation.in(), Invocation.out(), Invocation.console() != null);
             return 0;
         } catch (IOException e) {
-            throw new CommandFailure("the connection to " + target + " failed: " + Explanation.of(e), e);
+            throw new CommandFailure(
+                    "the connection to " + target + " failed: " + Explanation.of(e)
+                            + (proxy.isEmpty() ? ". 'ziti-pekko status' has the reason" : ""),
+                    e);
         }
     }
 

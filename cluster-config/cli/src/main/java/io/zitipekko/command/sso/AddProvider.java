@@ -96,7 +96,13 @@ final class AddProvider implements Runnable {
             Invocation.out()
                     .println("For the portal and the dashboard, also register this redirect URI at the provider:\n  "
                             + URI.create(address).resolve("/dashboard/"));
-            Invocation.out().println("People join with:\n  " + ProgramName.typed() + " up " + Launcher.quoted(address));
+            boolean several = client.list(SsoCommand.PROVIDERS, "limit 2").size() > 1;
+            Invocation.out()
+                    .println("People join with:\n  " + ProgramName.typed() + " up " + Launcher.quoted(address)
+                            + (several
+                                    ? " --signer " + Launcher.quoted(name)
+                                            + "\nThe people of the other providers must name theirs too."
+                                    : ""));
         });
     }
 }

@@ -67,8 +67,9 @@ final class SsoOptions {
     @Option(
             names = "--bound-only",
             negatable = true,
-            description = "Refuse logins that are not bound to this network: device codes, OpenZiti's apps, and"
-                    + " 'up' before 0.4.0 (default: no).")
+            description =
+                    "Refuse logins that are not bound to this network: device codes, OpenZiti's apps that join by URL, and"
+                            + " 'up' before 0.4.0 (default: no).")
     @Nullable
     Boolean boundOnly;
 

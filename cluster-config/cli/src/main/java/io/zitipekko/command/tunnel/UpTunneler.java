@@ -99,7 +99,7 @@ public final class UpTunneler {
             LocalRequests.serve(tunnel, options.home, Optional.of(proxy.client()));
             ServiceSummary.print(tunnel.engine());
             Invocation.out()
-                    .println("Hosting works, but programs reach services only through a proxy, because "
+                    .println("Programs reach services only through a proxy, because "
                             + reason(unavailable, identities, limits));
             Invocation.out().println(proxy.guide());
             return tunnel.untilStopped();
