@@ -13,6 +13,7 @@ import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.access.RequestPolicies;
+import io.zitipekko.actors.model.type.people.Apps;
 import io.zitipekko.actors.model.type.people.DeviceNames;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.api.dashboard.Names;
@@ -33,7 +34,7 @@ final class OwnAccess {
     /**
      * @param only the devices that may dial it; empty if all may
      * @param checked whether a device must pass posture checks
-     * @param refused the devices that may dial it, but cannot give the proof that its hosts demand
+     * @param refused the devices that may dial it, but cannot give the proof that its hosts or the provider demand
      */
     record ServiceRow(String name, Names addresses, List<String> only, boolean checked, List<String> refused) {}
 
@@ -75,6 +76,7 @@ final class OwnAccess {
         List<Identity> allowed = devices.stream()
                 .filter(device -> view.policies().allows(device.id(), service.id(), PolicyType.DIAL))
                 .toList();
+        List<Identity> refused = unproven.of(visit.person().id(), service);
         return new ServiceRow(
                 service.name(),
                 Names.of(addresses(view, service), Names.FEW),
@@ -83,8 +85,9 @@ final class OwnAccess {
                         .allowsUnchecked(device.id(), service.id(), PolicyType.DIAL)),
                 hosts(
                         visit,
-                        unproven.of(visit.person().id(), service).stream()
-                                .filter(allowed::contains)
+                        allowed.stream()
+                                .filter(device -> refused.contains(device)
+                                        || Apps.forbiddenBy(view, device.id()).isPresent())
                                 .toList()));
     }
 

@@ -10,7 +10,8 @@ import { load, send } from './session.js';
 /** @typedef {import('./parts.js').Page} Page */
 
 /** @type {(row: Device) => HTMLElement} */
-const presence = (row) => state(row.state === 'online' ? 'good' : ['expired', 'revoked', 'not allowed'].includes(row.state) ? 'bad' : 'idle', label(row.state));
+const presence = (row) => state(row.state === 'online' ? 'good' : ['expired', 'revoked', 'not allowed'].includes(row.state) ? 'bad' : 'idle',
+  row.state === 'not allowed' ? 'Not allowed: your administrator forbids OpenZiti’s apps. Use ziti-pekko.' : label(row.state));
 
 /** @type {(row: Device) => HTMLElement | string} */
 const end = ({ endsAt, state: now }) => (endsAt ? el('span', {}, now === 'expired' ? 'Login expired: ' : 'Login lasts until ', time(endsAt)) : '');

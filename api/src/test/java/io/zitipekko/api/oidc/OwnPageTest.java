@@ -298,15 +298,19 @@ final class OwnPageTest {
     }
 
     @Test
-    void aProviderThatForbidsAppsGivesNoInvitation() {
+    void aProviderThatForbidsAppsGivesNoInvitationAndTheServicesSaySo() {
         SsoNetwork.Provider strict = net.add(net.settings().put("anyone", true));
         SsoProvider stored =
                 view().get(SsoProviders.TYPE, new SsoProviderId(strict.id)).orElseThrow();
-        net.world.change(new Change.Put<>(SsoProviders.TYPE, stored.withAppsForbidden(true), stored));
         Tab tab = new Tab(strict, "nora");
+        App app = tab.addApp();
+        allow("notes", PolicyType.DIAL, Semantic.ANY_OF, "@" + app.id());
+        net.world.change(new Change.Put<>(SsoProviders.TYPE, stored.withAppsForbidden(true), stored));
 
         assertThat(tab.get("me").path("apps").asBoolean(true)).isFalse();
         assertThat(refusal(tab.send("POST", "devices", "{}"))).contains("does not allow OpenZiti's apps");
+        assertThat(tab.get(app.path()).path("state").asText()).isEqualTo("not allowed");
+        assertThat(tab.get("services").at("/rows/0/refused")).hasSize(1);
     }
 
     @Test

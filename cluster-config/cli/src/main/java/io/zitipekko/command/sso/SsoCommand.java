@@ -167,7 +167,8 @@ public final class SsoCommand {
             if (body.isEmpty()) {
                 throw new CommandFailure("nothing to update: see --help for the options");
             }
-            client.patch(PROVIDERS, find(client, name).path("id").asText(), body);
+            JsonNode before = find(client, name);
+            client.patch(PROVIDERS, before.path("id").asText(), body);
             JsonNode changed = find(client, name);
             options.checkKnown(changed);
             Invocation.out()
@@ -175,6 +176,12 @@ public final class SsoCommand {
                             + (options.hasRule()
                                     ? " Who may join, from each next login: " + TerminalText.line(rule(changed)) + "."
                                     : ""));
+            if (body.path("loginPeriodSeconds").asLong()
+                    > before.path("loginPeriodSeconds").asLong()) {
+                Invocation.out()
+                        .println(
+                                "The longer period counts from each device's last login, so expired devices may work again.");
+            }
             if (options.apps != null) {
                 printApps(changed);
             }

@@ -107,7 +107,10 @@ public final class Devices {
     /** The changes that bring a device in step with its person. */
     static List<Change> inStep(Device device, Person person, Entities entities) {
         Identity before = identity(device, entities);
-        if (SsoAdministrators.hasLeft(before, person, entities)) {
+        // A thief's invitation must not outlast the revocation, which may be undone within minutes.
+        boolean lapses =
+                person.blocked() && device.invitation() != null && DeviceInvitations.isInvited(entities, device);
+        if (lapses || SsoAdministrators.hasLeft(before, person, entities)) {
             return List.of(new Change.Delete(Identities.TYPE, device.id()));
         }
         Identity after = following(before, person);

@@ -105,6 +105,28 @@ final class DeviceInvitationsTest {
     }
 
     @Test
+    void revokingAPersonEndsTheirOpenInvitationsForGoodButKeepsTheirDevices() {
+        join("laptop", NOW, true);
+        invite(NOW);
+        Person stored = model.view().get(People.TYPE, ALICE.id()).orElseThrow();
+
+        change(Samples.replace(People.TYPE, stored, stored.withRevokedAt(NOW)));
+
+        assertThat(devices()).containsExactly("laptop");
+    }
+
+    @Test
+    void revokingAPersonKeepsADeviceThatHasUsedItsInvitation() {
+        invite(NOW);
+        useInvitation();
+        Person stored = model.view().get(People.TYPE, ALICE.id()).orElseThrow();
+
+        change(Samples.replace(People.TYPE, stored, stored.withRevokedAt(NOW)));
+
+        assertThat(devices()).containsExactly("phone");
+    }
+
+    @Test
     void theLoginPeriodStartsAtThePersonsLogin() {
         Instant login = NOW.minusSeconds(600);
         invite(login);
