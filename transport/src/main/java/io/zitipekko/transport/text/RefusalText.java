@@ -6,6 +6,9 @@ import java.util.regex.Pattern;
 
 /** OpenZiti's text for a failed dial wraps the reason in sentences with the ids of circuit, service, router and terminator. */
 public final class RefusalText {
+    /** Begins a host's refusal of a dial that lacks the address or port to forward to. */
+    public static final String NOT_SENT = "the client did not send ";
+
     /** A refusal that has the code of a denial, but says nothing about access. */
     public static final String NO_DATA_MODEL =
             "this router cannot check access: no controller has sent it the data model yet";

@@ -34,6 +34,9 @@ final class DialResults {
             .map(Enum::name)
             .collect(Collectors.toUnmodifiableSet());
 
+    /** A host that refuses such a dial works as it should. */
+    private static final List<String> OF_THE_CLIENT = List.of(VerificationException.REQUIRED, RefusalText.NOT_SENT);
+
     private static final int SMALLEST_SWEEP = 1_000;
 
     /**
@@ -64,8 +67,7 @@ final class DialResults {
             succeeded(terminator);
         } else if (cause != null
                 && !(event.triedAgain() && NOT_OF_THE_SERVER.contains(cause))
-                // A host that refuses a client without proof works as it should.
-                && !event.failureText().contains(VerificationException.REQUIRED)) {
+                && OF_THE_CLIENT.stream().noneMatch(event.failureText()::contains)) {
             failed(terminator, words(cause), event.circuitId());
         }
     }

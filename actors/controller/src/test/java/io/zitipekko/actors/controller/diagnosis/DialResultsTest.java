@@ -33,8 +33,9 @@ final class DialResultsTest {
     }
 
     @Test
-    void aHostThatRefusesAClientWithoutProofIsNotUnhealthy() {
+    void aHostThatRefusesAClientWithoutProofOrAddressIsNotUnhealthy() {
         refuse("a verified connection is required between ends that 'up' has enrolled, but the client gives no proof");
+        refuse("the client did not send dst_ip, which this service's config requires");
         assertThat(results.last(host)).isEmpty();
 
         refuse("the owner of this machine allows no such target");

@@ -10,6 +10,7 @@ import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.IpLiteral;
 import io.zitipekko.transport.control.RouteErrorCode;
 import io.zitipekko.transport.control.RouteException;
+import io.zitipekko.transport.text.RefusalText;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
@@ -115,7 +116,7 @@ public record AppData(Map<String, String> values) {
         return find(key)
                 .orElseThrow(() -> new RouteException(
                         RouteErrorCode.GENERIC,
-                        "the client did not send " + key
+                        RefusalText.NOT_SENT + key
                                 + ", which this service's config requires: dial an address from its intercept.v1"));
     }
 
