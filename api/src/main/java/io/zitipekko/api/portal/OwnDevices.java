@@ -14,6 +14,7 @@ import io.zitipekko.actors.model.type.people.DeviceNames;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.actors.model.type.people.ReportedHost;
+import io.zitipekko.actors.model.type.people.ScimTokens;
 import io.zitipekko.api.client.ClientContext;
 import io.zitipekko.api.client.factor.QrCode;
 import io.zitipekko.api.dashboard.Search.Found;
@@ -116,6 +117,7 @@ final class OwnDevices {
 
     /** The device gets no label, so that it is shown by the host name that it reports. */
     CompletionStage<Invitation> invite(Visit visit) {
+        checkProvisioned(visit);
         IdentityId id = new IdentityId(ids.next());
         Enrollment enrollment =
                 context.sessions().enrollments().prepareDevice(id, visit.now().plus(INVITATION_LIFETIME));
@@ -134,6 +136,7 @@ final class OwnDevices {
 
     /** The new period starts with the session's login, so that a click proves no more than that login did. */
     CompletionStage<Changed> renew(Visit visit) {
+        checkProvisioned(visit);
         Instant login = visit.session().loginAt();
         IdentityId id = named(visit, visit.view()).id();
         return writes.derived(visit.author(), view -> {
@@ -157,6 +160,15 @@ final class OwnDevices {
                             .renewal(id, visit.request().source().remoteAddress(), "");
                     return new Changed(id.value());
                 });
+    }
+
+    /** SCIM may have begun since the login. No deactivation would find this person, so they get no further period. */
+    private static void checkProvisioned(Visit visit) {
+        if (!visit.person().provisioned()
+                && ScimTokens.provisions(
+                        visit.view(), visit.session().provider().id())) {
+            throw ApiErrors.canNotBeUpdated("the provider has not provisioned your account: ask an administrator");
+        }
     }
 
     CompletionStage<Changed> remove(Visit visit) {

@@ -109,7 +109,7 @@ function withApp(key) {
   }
 
   const element = card('With OpenZiti’s app', steps(
-    ['Install ', el('a', { href: DOWNLOADS, target: '_blank', rel: 'noreferrer' }, `${app}`), '.'],
+    ['Install ', el('a', { href: DOWNLOADS, target: '_blank', rel: 'noreferrer' }, `${app}`), '. If it still has a removed identity of this network, delete that one: it would keep the addresses.'],
     ['Get your invitation.', shown, outcome.element],
     [phone ? 'In the app, add an identity, and scan the code. If you are reading this on that phone, save the file and open it with the app.'
       : 'Save the file. In the app, add an identity from that JWT file, and enroll it.']), progress);

@@ -53,7 +53,8 @@ export function device(id) {
       await send('POST', `devices/${id}/renew`, {});
       return 'The login is renewed. If it had expired, the device reconnects by itself.';
     })));
-  const question = el('p', { tabindex: '-1' }, 'Its connections close at once, and it cannot come back without joining again.');
+  const question = el('p', { tabindex: '-1' }, 'Its connections close at once. If it is lost, also end your sessions at your company’s login. '
+    + 'If you still have it, delete this identity in its app too.');
   const confirm = el('div', { class: 'card bar', hidden: '' }, question, outcome.button('Remove for good', async () => {
     await send('DELETE', `devices/${id}`);
     location.hash = address('devices');

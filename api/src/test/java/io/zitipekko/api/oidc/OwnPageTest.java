@@ -11,6 +11,7 @@ import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.RequestPolicy;
+import io.zitipekko.actors.model.entity.ScimToken;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.ServiceBuilder;
 import io.zitipekko.actors.model.entity.ServicePolicy;
@@ -30,6 +31,7 @@ import io.zitipekko.actors.model.type.access.RequestPolicies;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.actors.model.type.people.People;
+import io.zitipekko.actors.model.type.people.ScimTokens;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.api.oidc.LoginClient.Answer;
@@ -344,6 +346,18 @@ final class OwnPageTest {
         pass(Duration.ofMinutes(5));
 
         assertThat(tab.send("GET", "me", "").status()).isEqualTo(401);
+    }
+
+    @Test
+    void onceScimIsOnAnEarlierSessionGivesAnUnprovisionedPersonNoFurtherPeriod() {
+        SsoNetwork.Provider provider = net.add(net.settings().put("anyone", true));
+        Tab tab = new Tab(provider, "una");
+        App app = tab.addApp();
+
+        net.world.add(ScimTokens.TYPE, new ScimToken(new SsoProviderId(provider.id), META, "sha256:x"));
+
+        assertThat(refusal(tab.send("POST", app.path() + "/renew", "{}"))).contains("has not provisioned");
+        assertThat(refusal(tab.send("POST", "devices", "{}"))).contains("has not provisioned");
     }
 
     @Test
