@@ -21,7 +21,7 @@ public final class WindowsMain {
             showUtf8();
         } catch (LinkageError e) {
             // Some companies' rules allow no library from the folder for temporary files.
-            System.err.println("ziti-pekko: warning: letters beyond ASCII may be wrong: " + e.getMessage());
+            Invocation.err().println("ziti-pekko: warning: letters beyond ASCII may be wrong: " + e.getMessage());
             typed = args;
         }
         Main.main(typed);

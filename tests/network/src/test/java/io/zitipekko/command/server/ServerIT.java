@@ -249,7 +249,8 @@ class ServerIT {
             var unused = ziti.serviceChanges(List.of()).run(system);
 
             await().atMost(PATIENCE).untilAsserted(() -> assertThat(run("list", "people", "name=\"olga\""))
-                    .containsPattern(" laptop \\(online\\), desk \\(offline\\) +olga-laptop-\\w+,olga-desk-\\w+"));
+                    .containsPattern(
+                            " laptop with \\w+ \\(online\\), desk \\(offline\\) +olga-laptop-\\w+,olga-desk-\\w+"));
             assertThat(ziti.get("current-identity")
                             .toCompletableFuture()
                             .join()
@@ -389,7 +390,7 @@ class ServerIT {
                 .hasLineCount(2)
                 .contains(",books,books1,books.dial,");
         assertThat(history("--service ledger --kind change"))
-                .containsPattern("ctrl1-admin +ledger +updated service 'ledger': name");
+                .containsPattern("ctrl1-admin +ledger +updated service 'ledger': tags, name");
         assertThat(history("--service ledger --until 1h")).isEqualTo("No records match.\n");
         assertThat(history("--person HANA --kind login"))
                 .contains("hana-laptop-")
