@@ -420,7 +420,7 @@ final class PortalIT {
         browser.tabTo("See your services", Browser.ENTER);
         fine("Logins to renew", "Expired Login expired", "shell.ziti:22");
         browser.click("[aria-label^=Renew]");
-        fine("Name " + HOSTILE.substring(0, 20), "Renew only a device that you still have");
+        fine("Name imgsrcxonerror", "System " + HOSTILE.substring(0, 20), "Renew only a device that you still have");
         browser.tabTo("Renew login", Browser.ENTER);
         fine("The login is renewed", "State Offline");
         assertThat(LoginPeriods.isOver(model.view(), id, Instant.now())).isFalse();
