@@ -123,6 +123,8 @@ final class LocalProxyTest {
         pac = open(Optional.empty(), Duration.ofMinutes(1));
         byte[] data = new byte[2 << 20];
         new Random(1).nextBytes(data);
+        // A SOCKS socket initializes a subclass of this one first, and so can deadlock with a test that begins here.
+        var unused = ProxySelector.getDefault();
         try (Socket client = new Socket(new Proxy(Proxy.Type.SOCKS, new InetSocketAddress(LOOPBACK, pac.getPort())))) {
             client.setSoTimeout(PATIENCE);
             client.connect(
