@@ -96,7 +96,8 @@ final class AddProvider implements Runnable {
             Invocation.out()
                     .println("For the portal and the dashboard, also register this redirect URI at the provider:\n  "
                             + URI.create(address).resolve("/dashboard/"));
-            boolean several = client.list(SsoCommand.PROVIDERS, "limit 2").size() > 1;
+            boolean several =
+                    client.list(SsoCommand.PROVIDERS, "limit 2").path("data").size() > 1;
             Invocation.out()
                     .println("People join with:\n  " + ProgramName.typed() + " up " + Launcher.quoted(address)
                             + (several
