@@ -75,13 +75,13 @@ public final class LoginReminder {
                 + (home.equals(UpFolder.usual().path()) ? "" : " --home " + Launcher.quoted(home.toString()));
     }
 
-    /** @param anew asks about each person's login, however recent the last answer is */
-    private void look(boolean anew) {
+    /** @param force asks about each person's login, however recent the last answer is */
+    private void look(boolean force) {
         Map<Path, Known> next = new TreeMap<>();
         Instant now = Instant.now();
         try {
             for (Path file : home.identityFiles()) {
-                Known current = current(file, now, anew);
+                Known current = current(file, now, force);
                 next.put(file, current);
                 current.login().filter(login -> login.isDue(now)).ifPresent(login -> current.warning()
                         .log(LOG::warn, login.describe(now, command(home.path()))));
@@ -92,12 +92,12 @@ public final class LoginReminder {
         }
     }
 
-    private Known current(Path file, Instant now, boolean anew) throws IOException {
+    private Known current(Path file, Instant now, boolean force) throws IOException {
         FileTime written = Files.getLastModifiedTime(file);
         Known last = known.getOrDefault(file, new Known(written, now, Optional.empty(), new LogOnce()));
         if (last.written().equals(written)
                 && now.isBefore(last.askAgain())
-                && !(anew && last.login().isPresent())) {
+                && !(force && last.login().isPresent())) {
             return last;
         }
         try {

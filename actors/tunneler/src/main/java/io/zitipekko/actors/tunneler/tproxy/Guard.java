@@ -137,7 +137,7 @@ final class Guard {
 
     private void family(IpFamily family) {
         FlowSets flows = new FlowSets(script, family);
-        // Without the source address, which an unconnected socket gets anew for each datagram.
+        // Without the source address, which the kernel picks for each datagram of an unconnected socket.
         String name = FlowSets.nameOf("datagrams", family);
         script.dynamicSet(name, "inet_service . " + family.protocol + "_addr . inet_service");
         String udp = "@" + name;
