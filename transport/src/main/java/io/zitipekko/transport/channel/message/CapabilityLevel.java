@@ -40,8 +40,10 @@ public enum CapabilityLevel {
     GRANTS(6),
     /** A controller knows the former names of people, groups and providers. */
     NAMES(7),
-    /** Release 0.4.0. A controller knows requests without a device, and what a provider says about OpenZiti's apps. */
-    PORTAL(8);
+    /** A controller knows requests without a device, and what a provider says about OpenZiti's apps. */
+    PORTAL(8),
+    /** Release 0.4.0. Controllers share a public certificate and their history, and tell each other their settings. */
+    SHARED(9);
 
     /** The level of this build. */
     public static final CapabilityLevel CURRENT = values()[values().length - 1];
