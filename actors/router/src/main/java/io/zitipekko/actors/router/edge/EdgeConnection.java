@@ -459,13 +459,15 @@ public final class EdgeConnection implements ChannelHandler, HostChannel, LogSub
             return;
         }
         Instant now = services.parts().clock().instant();
-        Optional<String> ended =
-                owner.access().flatMap(access -> access.endedBy(services.parts().model(), now));
+        Optional<String> ended = owner.access()
+                .flatMap(access -> access.lostAccess(services.parts().model(), now));
         if (ended.isEmpty()
                 && owner.certificateEnds().filter(end -> !end.isAfter(now)).isPresent()) {
             ended = Optional.of("client certificate expired");
         }
-        ended.ifPresent(this::close);
+        ended.ifPresentOrElse(this::close, () -> owner.access()
+                .flatMap(access -> access.lostKey(services.parts().model()))
+                .ifPresent(this::dismiss));
     }
 
     /** Closes the channel if its certificate was removed from its session. */
@@ -497,7 +499,7 @@ public final class EdgeConnection implements ChannelHandler, HostChannel, LogSub
         close(reason, () -> revoke(grant -> true, reason));
     }
 
-    /** Closes the channel because this router may not serve. Its connections may resume at another one. */
+    /** Closes the channel of an SDK that keeps its access. Its connections may resume at another router, or after a login. */
     public void dismiss(String reason) {
         close(reason, () -> endCircuits(reason));
     }

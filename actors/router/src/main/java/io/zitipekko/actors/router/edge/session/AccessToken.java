@@ -40,11 +40,20 @@ public record AccessToken(
 
     /** The reason why the token is no longer valid; empty if it is (protocol/02 section 5.2). */
     public Optional<String> endedBy(RouterDataModel model, Instant now) {
+        return lostAccess(model, now).or(() -> lostKey(model));
+    }
+
+    /** The token is invalid, but that says nothing about its holder, who may log in at another controller. */
+    public Optional<String> lostKey(RouterDataModel model) {
+        return model.jwtKey(key).isEmpty()
+                ? Optional.of("the access token's signing key was removed")
+                : Optional.empty();
+    }
+
+    /** The reason why the token has ended, whoever signed it. */
+    public Optional<String> lostAccess(RouterDataModel model, Instant now) {
         if (!expiresAt.isAfter(now)) {
             return Optional.of("access token expired");
-        }
-        if (model.jwtKey(key).isEmpty()) {
-            return Optional.of("the access token's signing key was removed");
         }
         if (model.isApiSessionRevoked(apiSessionId.value())) {
             return Optional.of("API session revoked");
