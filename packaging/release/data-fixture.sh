@@ -67,6 +67,7 @@ for n in 1 2; do await "ctrl$n starts" grep -E 'waits|waiting' ctrl$n.log; done
 await "the administrator logs in" log_in management admin admin-password
 admin=$(log_in management admin admin-password)
 "$ziti" agent cluster add tls:localhost:$((base + 2)) --pid "${pid[ctrl1]}" >/dev/null
+# Stores: history-losses
 "$ziti" agent cluster remove ctrl2 --pid "${pid[ctrl1]}" >/dev/null
 
 for name in partner provider; do

@@ -1,5 +1,6 @@
 package io.zitipekko.api.fabric;
 
+import io.zitipekko.actors.controller.history.exchange.HistoryHandover;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -10,6 +11,9 @@ public interface ClusterMembership {
 
     /** Adds the controller at a control address, such as {@code tls:ctrl2.example.net:1280}. Its log must be empty. */
     CompletionStage<Void> add(String controlAddress, boolean voter);
+
+    /** Goes on with the handover of a member's history for some seconds. Repeat it until that is done, before a removal. */
+    CompletionStage<HistoryHandover.Progress> handOver(String id);
 
     CompletionStage<Void> remove(String id);
 
@@ -24,6 +28,7 @@ public interface ClusterMembership {
      * @param index newest change of the model that it has applied; -1 when unknown
      * @param checksum of all changes up to there. Members with the same index and checksum have the same model
      * @param note what is wrong with it; empty when it follows the leader
+     * @param removalLoses what its removal would lose now; empty if nothing
      */
     record ListedMember(
             String id,
@@ -35,5 +40,6 @@ public interface ClusterMembership {
             boolean preferredLeader,
             long index,
             String checksum,
-            String note) {}
+            String note,
+            String removalLoses) {}
 }

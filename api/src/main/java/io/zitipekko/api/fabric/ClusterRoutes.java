@@ -66,6 +66,9 @@ final class ClusterRoutes {
             // Our own field. OpenZiti's clients ignore it.
             out.put("note", member.note());
         }
+        if (!member.removalLoses().isEmpty()) {
+            out.put("removalLoses", member.removalLoses());
+        }
         return out;
     }
 
@@ -85,7 +88,21 @@ final class ClusterRoutes {
 
     private CompletionStage<ApiResponse> remove(RequestContext request) {
         ClusterMembership members = membership();
-        return done(members.remove(Fields.create(request.jsonObject()).requiredText("id", nothing -> "")));
+        Fields<?> body = Fields.create(request.jsonObject());
+        String id = body.requiredText("id", nothing -> "");
+        if (body.bool("withoutHistory", nothing -> false, false)) {
+            return done(members.remove(id));
+        }
+        return done(members.handOver(id).thenCompose(progress -> {
+            if (!progress.done()) {
+                throw ApiError.of(
+                        "HANDOVER_IN_PROGRESS",
+                        409,
+                        "Controller '" + id + "' is not removed yet, because it is handing over its history ("
+                                + progress.records() + " records so far): repeat the request");
+            }
+            return members.remove(id);
+        }));
     }
 
     private CompletionStage<ApiResponse> transfer(RequestContext request) {

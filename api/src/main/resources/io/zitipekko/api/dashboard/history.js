@@ -8,7 +8,7 @@ import { body, head, refreshNow } from './table.js';
 /** @typedef {{id: string, name: string} | null} Named */
 /** @typedef {{type: string, name: string, reason: string}} Permit */
 /** @typedef {{at: string, kind: string, result: string, person: Named, device: Named, service: Named, host: Named, allowedBy: Permit[], durationMillis: number | null, bytesSent: number | null, bytesReceived: number | null, verified: boolean, count: number, detail: string}} Row */
-/** @typedef {{from: string, to: string, text: string, lost: number | null, device: Named}} Gap */
+/** @typedef {{from: string, to: string, cause: string, text: string, lost: number | null, device: Named}} Gap */
 /** @typedef {{id: string, problem: string, oldest: string | null, gaps: Gap[]}} Coverage */
 /** @typedef {import('./table.js').Column<Row>} Column */
 
@@ -54,7 +54,7 @@ function notes({ id, problem, oldest, gaps }, alone) {
   if (problem) return [[state('bad', 'Incomplete'), ' Records of controller ', named(id), ` are missing: ${problem}.`]];
   const where = alone ? [] : [' of controller ', named(id)];
   return [
-    ['The history', ...where, ...(oldest ? [' starts at ', time(oldest, true)] : [' is empty']), '.'],
+    ...(oldest || !gaps.some((gap) => gap.cause === 'removed') ? [['The history', ...where, ...(oldest ? [' starts at ', time(oldest, true)] : [' is empty']), '.']] : []),
     ...gaps.map((gap) => ['Gap in the history', ...where, ' from ', time(gap.from, true), ' to ', time(gap.to, true),
       ...(gap.device ? [', for ', name(gap.device)] : []), `: ${gap.text}.`]),
   ];

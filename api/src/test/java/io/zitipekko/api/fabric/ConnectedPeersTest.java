@@ -3,6 +3,7 @@ package io.zitipekko.api.fabric;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.actors.controller.history.exchange.HistoryHandover;
 import io.zitipekko.api.management.ManagementWorld;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class ConnectedPeersTest {
     private static ClusterMembership.ListedMember member(String id, boolean leader) {
         return new ClusterMembership.ListedMember(
-                id, "tls:" + id + ":1280", true, leader, "v2", true, false, 7, "", "");
+                id, "tls:" + id + ":1280", true, leader, "v2", true, false, 7, "", "", "");
     }
 
     @Test
@@ -29,7 +30,7 @@ class ConnectedPeersTest {
     @Test
     void anInspectionTellsThePositionOfEachControllerInReach() {
         ClusterMembership.ListedMember away = new ClusterMembership.ListedMember(
-                "ctrl-4", "tls:ctrl-4:1280", true, false, "v2", false, false, 7, "", "unreachable");
+                "ctrl-4", "tls:ctrl-4:1280", true, false, "v2", false, false, 7, "", "unreachable", "");
         ManagementWorld world = new ManagementWorld(Optional.of(
                 new Listed(List.of(member("ctrl-1", true), member("ctrl-2", false), member("ctrl-3", false), away))));
         try {
@@ -59,6 +60,11 @@ class ConnectedPeersTest {
     private record Listed(List<ListedMember> members) implements ClusterMembership {
         @Override
         public CompletionStage<Void> add(String controlAddress, boolean voter) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public CompletionStage<HistoryHandover.Progress> handOver(String id) {
             throw new UnsupportedOperationException();
         }
 

@@ -192,6 +192,7 @@ public record ControllerConfig(
      * @param timing time-outs of the log
      * @param others control addresses of the controllers whose network this one joins by itself. Without them it waits
      *     until it is added, or until a command begins a network
+     * @param ownSettings the sections in which it may differ from the others
      */
     public record Cluster(
             Optional<String> host,
@@ -199,13 +200,15 @@ public record ControllerConfig(
             Optional<String> bind,
             boolean preferredLeader,
             Timing timing,
-            List<TransportAddress> others) {
+            List<TransportAddress> others,
+            Set<String> ownSettings) {
         public Cluster {
             others = List.copyOf(others);
+            ownSettings = Set.copyOf(ownSettings);
         }
 
         public Cluster(Optional<String> host, int port, Optional<String> bind, boolean preferredLeader, Timing timing) {
-            this(host, port, bind, preferredLeader, timing, List.of());
+            this(host, port, bind, preferredLeader, timing, List.of(), Set.of());
         }
 
         public static final Cluster LONE = new Cluster(Optional.empty(), 0, Optional.empty(), false, Timing.DEFAULT);

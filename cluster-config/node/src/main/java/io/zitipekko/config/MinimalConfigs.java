@@ -220,7 +220,7 @@ public final class MinimalConfigs {
         return address.host().matches("(?i)localhost|127(\\.\\d+){3}|::1");
     }
 
-    private static String list(List<TransportAddress> addresses) {
+    static String list(List<TransportAddress> addresses) {
         return addresses.stream()
                 .map(address -> quoted(address.toString()))
                 .collect(Collectors.joining(", ", "[", "]"));

@@ -1,11 +1,13 @@
 package io.zitipekko.local;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
+import io.zitipekko.config.ControllerConfig;
+import io.zitipekko.config.SharedSettings;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.KeyText;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.pki.CertificateAuthority;
@@ -13,6 +15,9 @@ import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * What a further server needs to issue its own certificate and join the cluster. It gives full control of the network.
@@ -21,20 +26,46 @@ import java.nio.file.Path;
  * @param roots the trusted CA certificates, as PEM
  * @param signer the chain of the signing CA, as PEM
  * @param key the key of the signing CA, as PEM, or its URL in a token that the further server can reach too
+ * @param otherPeers those of the other members, in case the first is gone by then
  */
-public record JoinFile(String trustDomain, String peer, String roots, String signer, String key) {
-    private static final int MAX_BYTES = 1 << 20;
-    private static final ObjectMapper JSON =
-            new ObjectMapper().enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
+public record JoinFile(
+        String trustDomain,
+        String peer,
+        String roots,
+        String signer,
+        String key,
+        List<String> otherPeers,
+        SharedSettings settings) {
+    private static final int MAX_BYTES = 8 << 20;
+    private static final ObjectMapper JSON = new ObjectMapper();
 
-    public static JoinFile of(ControllerSettings member) {
+    /** The files of earlier releases lack the last two. */
+    public JoinFile {
+        Stream.of(trustDomain, peer, roots, signer, key).forEach(Objects::requireNonNull);
+        otherPeers = otherPeers == null ? List.of() : List.copyOf(otherPeers);
+        settings = Objects.requireNonNullElse(settings, SharedSettings.NONE);
+    }
+
+    public static JoinFile of(ControllerConfig config, SharedSettings settings) {
+        ControllerSettings member = config.settings();
         CertificateAuthority signer = member.trust().signer();
         return new JoinFile(
                 member.trustDomain(),
                 member.control().advertise().toString(),
                 Pem.write(member.identity().get().anchors().certificates()),
                 Pem.write(signer.chain()),
-                KeyText.write(signer.key()));
+                KeyText.write(signer.key()),
+                config.cluster().others().stream()
+                        .map(TransportAddress::toString)
+                        .toList(),
+                settings);
+    }
+
+    List<TransportAddress> peers() {
+        return Stream.concat(Stream.of(peer), otherPeers.stream())
+                .distinct()
+                .map(TransportAddress::parse)
+                .toList();
     }
 
     public static JoinFile read(Path file) {

@@ -5,7 +5,9 @@ import io.zitipekko.config.ConfigException;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.config.MinimalConfigs;
+import io.zitipekko.config.PeerList;
 import io.zitipekko.config.RouterConfigReader;
+import io.zitipekko.config.SharedSettings;
 import io.zitipekko.config.section.PublicSection;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.controller.StoreCopy;
@@ -14,6 +16,7 @@ import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.IpLiteral;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.pem.WholeFile;
+import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
 import java.io.Closeable;
@@ -111,16 +114,21 @@ public record ServerHome(Path folder) {
         NetworkPki pki = new NetworkPki(emptyPki(), "net-" + randomHex(6));
         pki.createAuthorities();
         PkiFolder.write(passwordFile(), password + "\n", "rw-------");
-        write(pki, FIRST_CONTROLLER, address, routerPort, "");
+        write(pki, FIRST_CONTROLLER, address, routerPort, "", SharedSettings.NONE);
     }
 
     /** Writes the files of a server that joins a cluster. Its name has a random part, so that it never is that of a removed member. */
     public void join(JoinFile network, TransportAddress address, int routerPort, int clusterPort) {
         NetworkPki pki = new NetworkPki(emptyPki(), network.trustDomain());
         network.writeAuthorities(pki.folder());
-        String member = MinimalConfigs.member(
-                TransportAddress.tls(address.host(), clusterPort), List.of(TransportAddress.parse(network.peer())));
-        write(pki, "ctrl-" + label(address.host()) + "-" + randomHex(2), address, routerPort, member);
+        String member = MinimalConfigs.member(TransportAddress.tls(address.host(), clusterPort), network.peers());
+        write(
+                pki,
+                "ctrl-" + label(address.host()) + "-" + randomHex(2),
+                address,
+                routerPort,
+                member,
+                network.settings());
     }
 
     /** net2 for net2.example.com, and 10-0-0-2 for 10.0.0.2. */
@@ -140,7 +148,13 @@ public record ServerHome(Path folder) {
         return new PkiFolder(folder.resolve("pki"));
     }
 
-    private void write(NetworkPki pki, String name, TransportAddress address, int routerPort, String member) {
+    private void write(
+            NetworkPki pki,
+            String name,
+            TransportAddress address,
+            int routerPort,
+            String member,
+            SharedSettings shared) {
         pki.createController(name, address.host());
         String router = MinimalConfigs.router(
                 folder.resolve("router").toString(),
@@ -150,7 +164,16 @@ public record ServerHome(Path folder) {
         PkiFolder.write(routerFile(), router, "rw-------");
         String controller =
                 MinimalConfigs.controller(folder.resolve("pki"), name, folder.resolve(name + "-data"), address, member);
-        PkiFolder.write(controllerFile(), controller, "rw-------");
+        shared.files().forEach((path, content) -> PkiFolder.write(inside(path), content, "rw-------"));
+        PkiFolder.write(controllerFile(), shared.addedTo(controller, folder, address.host()), "rw-------");
+    }
+
+    private Path inside(String path) {
+        Path file = folder.resolve(path).normalize();
+        if (!file.startsWith(folder.resolve("settings"))) {
+            throw new NodeException("the join file names '" + PlainText.of(path) + "' (expected: a file in settings/)");
+        }
+        return file;
     }
 
     /** router1 for ctrl1. */
@@ -185,6 +208,11 @@ public record ServerHome(Path folder) {
             String rest = PUBLIC.matcher(before).replaceAll("").stripTrailing();
             return rest + (before.contains("\r\n") ? "\r\n" + section.replace("\n", "\r\n") : "\n" + section);
         });
+    }
+
+    /** Names the controllers that this one asks if its data directory is ever empty. */
+    public void setPeers(List<TransportAddress> peers) {
+        editController(before -> PeerList.set(before, peers));
     }
 
     /** Takes back a change that leaves the file unusable. */

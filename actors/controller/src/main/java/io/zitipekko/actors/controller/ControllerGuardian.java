@@ -12,8 +12,13 @@ import io.zitipekko.actors.controller.enrollment.OpenEnrollments;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.fabric.Fabric;
 import io.zitipekko.actors.controller.fleet.FleetHost;
+import io.zitipekko.actors.controller.history.Custody;
 import io.zitipekko.actors.controller.history.History;
+import io.zitipekko.actors.controller.history.exchange.AuditCopier;
+import io.zitipekko.actors.controller.history.exchange.HistoryHandover;
 import io.zitipekko.actors.controller.history.query.ClusterHistory;
+import io.zitipekko.actors.controller.history.query.RemovalGaps;
+import io.zitipekko.actors.controller.history.query.Shares;
 import io.zitipekko.actors.controller.history.store.RecordedHistory;
 import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.login.external.KeyFetch;
@@ -25,11 +30,13 @@ import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.token.SigningKeys;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -70,6 +77,7 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
      * @param diagnosis explains failed dials for the APIs
      * @param grants its time should be kept over a restart
      * @param history asks all controllers for their records
+     * @param handover saves the records of a controller before its removal
      * @param control handles control connections; the owner of the ports must bind it
      * @param stuck completes with the name of a part that takes no messages any more; only the end of the process stops it
      */
@@ -78,6 +86,7 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
             Diagnosis diagnosis,
             GrantClock grants,
             ClusterHistory history,
+            HistoryHandover handover,
             TlsServerProtocol control,
             CompletionStage<String> stuck) {}
 
@@ -190,17 +199,26 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
                 recorded.watch(
                         () -> fabric.directory().knownCircuits().changes().keySet());
             }
+            Shares shares = new Shares(
+                    history,
+                    cluster,
+                    id -> Controllers.has(model.view(), id, CapabilityLevel.GRANTS),
+                    ClusterHistory.PATIENCE,
+                    system.executionContext());
+            Optional<Custody> custody = history instanceof Custody own ? Optional.of(own) : Optional.empty();
+            custody.ifPresent(
+                    own -> getContext().spawn(AuditCopier.create(own, shares, model, cluster, clock), "audit-copier"));
             Running running = new Running(
                     new ControllerContext(
                             settings, model, cluster, fabric.directory(), sessions, oidc, events, history, clock),
                     diagnosis,
                     grants,
                     new ClusterHistory(
-                            history,
+                            shares,
                             cluster,
                             (id, level) -> Controllers.has(model.view(), id, level),
-                            ClusterHistory.PATIENCE,
-                            system.executionContext()),
+                            new RemovalGaps(model::view, settings.history().maxAge(), clock)),
+                    new HistoryHandover(custody, shares, model, cluster, clock),
                     control,
                     watchParts(sessions.identities().supervisor()));
             fabric.ready().thenRun(() -> started.complete(running));

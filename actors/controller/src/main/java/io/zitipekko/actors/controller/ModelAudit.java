@@ -3,7 +3,9 @@ package io.zitipekko.actors.controller;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.event.CommitEvent;
 import io.zitipekko.actors.controller.event.EntityChangeEvent;
+import io.zitipekko.actors.controller.event.Event;
 import io.zitipekko.actors.controller.event.EventBus;
+import io.zitipekko.actors.controller.event.FollowerCopy;
 import io.zitipekko.actors.controller.event.access.AccessRequestEvent;
 import io.zitipekko.actors.controller.event.access.ApiSessionEvent;
 import io.zitipekko.actors.controller.event.access.DeviceEvent;
@@ -58,6 +60,7 @@ record ModelAudit(EventBus events, InstantSource clock, ControllerCluster cluste
         Set<String> configured = new HashSet<>();
         Set<EntityType.Place> seen = new HashSet<>();
         EntityChangeEvent.Origin origin = new EntityChangeEvent.Origin(version, leads());
+        Consumer<Event> publish = event -> events.publish(origin.leads() ? event : new FollowerCopy(event));
         for (Change change : commit.changeSet().changes()) {
             if (!seen.add(new EntityType.Place(change.type(), change.id()))) {
                 // A new device's identity, for example, is stored twice.
@@ -70,24 +73,23 @@ record ModelAudit(EventBus events, InstantSource clock, ControllerCluster cluste
                 continue;
             }
             String what = before.isEmpty() ? "created" : after.isEmpty() ? "deleted" : "updated";
-            if (session(before.orElse(null), after.orElse(null), what, origin.leads())) {
+            if (session(before.orElse(null), after.orElse(null), what, publish)) {
                 continue;
             }
-            if (change.type() == Devices.TYPE && origin.leads() && !what.equals("updated")) {
-                device(commit, new IdentityId(change.id().value()), what);
+            if (change.type() == Devices.TYPE && !what.equals("updated")) {
+                device(commit, new IdentityId(change.id().value()), what).ifPresent(publish);
             }
-            if (origin.leads()
-                    && before.orElse(null) instanceof Device was
+            if (before.orElse(null) instanceof Device was
                     && after.orElse(null) instanceof Device is
                     && is.warnedOf() != null
                     && !Objects.equals(is.warnedOf(), was.warnedOf())) {
-                device(commit, is.id(), "expiring");
+                device(commit, is.id(), "expiring").ifPresent(publish);
             }
-            if (change.type() == Grants.TYPE && origin.leads()) {
-                grant(commit, change.id(), what);
+            if (change.type() == Grants.TYPE) {
+                grant(commit, change.id(), what).ifPresent(publish);
             }
-            if (change.type() == AccessRequests.TYPE && origin.leads()) {
-                request(commit, change.id(), what);
+            if (change.type() == AccessRequests.TYPE) {
+                request(commit, change.id(), what).ifPresent(publish);
             }
             configured.add(change.type().name());
             events.publish(new EntityChangeEvent(
@@ -117,7 +119,7 @@ record ModelAudit(EventBus events, InstantSource clock, ControllerCluster cluste
         }
     }
 
-    private void grant(Model.Commit commit, EntityId id, String what) {
+    private Optional<Event> grant(Model.Commit commit, EntityId id, String what) {
         ModelView view = what.equals("deleted") ? commit.before() : commit.after();
         Proposal.Author author = commit.changeSet().author();
         String type =
@@ -126,22 +128,22 @@ record ModelAudit(EventBus events, InstantSource clock, ControllerCluster cluste
                     case "updated" -> "extended";
                     default -> author.equals(Grants.EXPIRY) ? "expired" : "ended";
                 };
-        view.get(Grants.TYPE, id)
-                .ifPresent(grant -> events.publish(new GrantEvent(
+        return view.get(Grants.TYPE, id)
+                .map(grant -> new GrantEvent(
                         clock.instant(),
                         type,
                         grant,
                         Grants.holderName(view, grant),
                         Grants.serviceName(view, grant),
-                        author)));
+                        author));
     }
 
-    private void request(Model.Commit commit, EntityId id, String what) {
+    private Optional<Event> request(Model.Commit commit, EntityId id, String what) {
         boolean deleted = what.equals("deleted");
         ModelView view = deleted ? commit.before() : commit.after();
-        view.get(AccessRequests.TYPE, id)
+        return view.get(AccessRequests.TYPE, id)
                 .filter(request -> !deleted || request.status() == AccessRequest.Status.PENDING)
-                .ifPresent(request -> events.publish(new AccessRequestEvent(
+                .map(request -> new AccessRequestEvent(
                         clock.instant(),
                         switch (what) {
                             case "created" -> "requested";
@@ -152,44 +154,41 @@ record ModelAudit(EventBus events, InstantSource clock, ControllerCluster cluste
                         AccessRequests.personName(view, request),
                         AccessRequests.identityName(view, request),
                         AccessRequests.serviceName(view, request),
-                        commit.changeSet().author())));
+                        commit.changeSet().author()));
     }
 
-    private void device(Model.Commit commit, IdentityId id, String what) {
+    private Optional<Event> device(Model.Commit commit, IdentityId id, String what) {
         ModelView view = what.equals("deleted") ? commit.before() : commit.after();
         Proposal.Source source = commit.changeSet().author().source();
         Identity identity = view.get(Identities.TYPE, id).orElseThrow();
-        Devices.owner(view, id)
+        return Devices.owner(view, id)
                 .filter(person -> !SsoAdministrators.isOne(identity))
-                .ifPresent(person -> events.publish(new DeviceEvent(
+                .map(person -> new DeviceEvent(
                         clock.instant(),
                         what,
                         identity,
                         person,
                         source == null ? "" : source.remoteAddress(),
                         DeviceNames.host(view, identity, person),
-                        LoginPeriods.end(view, id).orElse(null))));
+                        LoginPeriods.end(view, id).orElse(null)));
     }
 
     /**
      * Publishes the events of sessions, which have event types of their own: clients create and delete sessions all the
      * time, but that is no change of the configuration. The reports of their devices are private and in no event.
      *
-     * @param leads whether this controller publishes them, because all controllers hear of each session
      * @return whether the entity belongs to a session
      */
-    private boolean session(@Nullable Entity before, @Nullable Entity after, String what, boolean leads) {
+    private boolean session(@Nullable Entity before, @Nullable Entity after, String what, Consumer<Event> publish) {
         Entity entity = after == null ? before : after;
         if (entity instanceof ApiSession apiSession) {
-            if (leads && !what.equals("updated")) {
-                events.publish(new ApiSessionEvent(clock.instant(), what, apiSession));
+            if (!what.equals("updated")) {
+                publish.accept(new ApiSessionEvent(clock.instant(), what, apiSession));
             }
             return true;
         }
         if (entity instanceof Session session) {
-            if (leads) {
-                events.publish(new SessionEvent(clock.instant(), what, session, true));
-            }
+            publish.accept(new SessionEvent(clock.instant(), what, session, true));
             return true;
         }
         return entity instanceof ApiSessionCertificate || entity instanceof PostureData;

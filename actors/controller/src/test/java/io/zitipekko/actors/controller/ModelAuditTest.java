@@ -10,6 +10,8 @@ import io.zitipekko.actors.controller.event.access.AccessRequestEvent;
 import io.zitipekko.actors.controller.event.access.ApiSessionEvent;
 import io.zitipekko.actors.controller.event.access.DeviceEvent;
 import io.zitipekko.actors.controller.event.access.GrantEvent;
+import io.zitipekko.actors.controller.event.output.EventSelection;
+import io.zitipekko.actors.controller.event.output.EventSubscription;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.SampleProviders;
@@ -33,11 +35,14 @@ import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.SsoAdministrators;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.writer.InMemoryModel;
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -220,6 +225,31 @@ class ModelAuditTest {
         }
 
         assertThat(sessions).containsExactly("ctrl1 created");
+    }
+
+    @Test
+    void aFollowersEventsReachOnlyTheSubscriptionsThatAskForThem() {
+        List<String> lines = new ArrayList<>();
+        try (MemoryCluster cluster = new MemoryCluster()) {
+            cluster.join("leader");
+            EventBus events = new EventBus();
+            model.subscribe(new ModelAudit(events, Clock.systemUTC(), cluster.join("follower"), "v1"));
+            for (boolean always : List.of(true, false)) {
+                EventSelection selection = new EventSelection(
+                        "always " + always,
+                        List.of(new EventSubscription(
+                                "grant", Set.of(), 2, Optional.empty(), Optional.empty(), always, Duration.ZERO)));
+                events.subscribe(event -> selection
+                        .lines(event)
+                        .forEach(line -> lines.add(new String(line.json(), StandardCharsets.UTF_8))));
+            }
+
+            change(Samples.put(Samples.identity("ann")), Samples.put(Samples.service("db")));
+            change(Grants.create(Samples.grant("g1", new IdentityId("ann"), "db"))
+                    .toArray(Change[]::new));
+        }
+
+        assertThat(lines).singleElement().asString().contains("always true", "\"grant_id\":\"g1\"");
     }
 
     private void change(Change... changes) {

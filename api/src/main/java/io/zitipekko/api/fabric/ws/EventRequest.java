@@ -53,7 +53,8 @@ record EventRequest(List<EventSubscription> subscriptions, Optional<Duration> co
                         version(options.path("version")),
                         pattern("sourceFilter", options),
                         pattern("metricFilter", options),
-                        options.path("propagateAlways").asBoolean(),
+                        // A client hears only this controller, whichever leads.
+                        true,
                         EventSubscription.DEFAULT_INTERVAL);
                 subscription.unknownEntity().ifPresent(kind -> {
                     throw new IllegalArgumentException("include '" + kind + "' (expected: "

@@ -10,8 +10,10 @@ import io.zitipekko.node.agent.AgentSocket;
 import io.zitipekko.node.cluster.MemberCall;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -56,8 +58,12 @@ public final class AgentCommand {
         public void run() {
             Duration limit = DurationOption.read("--timeout", timeout);
             AgentFolder controller = AgentFolder.of(Optional.ofNullable(pid), Optional.ofNullable(id), sendsPassword());
+            prepare(call -> AgentSocket.call(controller, call, limit));
             print(AgentSocket.call(controller, call(), limit));
         }
+
+        /** May ask the controller before the call. */
+        void prepare(Function<MemberCall, JsonNode> controller) {}
 
         abstract MemberCall call();
 
@@ -120,14 +126,19 @@ public final class AgentCommand {
         }
     }
 
-    @Command(name = "remove", description = "Remove a controller from the cluster.")
+    @Command(name = "remove", description = Removal.DESCRIPTION)
     static final class Remove extends Call {
-        @Parameters(paramLabel = "ID", description = "Id of the controller to remove.")
-        String member = "";
+        @Mixin
+        Removal removal = new Removal();
+
+        @Override
+        void prepare(Function<MemberCall, JsonNode> controller) {
+            removal.confirm(controller.apply(new MemberCall.ListMembers()));
+        }
 
         @Override
         MemberCall call() {
-            return new MemberCall.Remove(member);
+            return new MemberCall.Remove(removal.member, removal.withoutHistory);
         }
     }
 

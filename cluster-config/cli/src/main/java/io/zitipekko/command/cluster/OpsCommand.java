@@ -7,6 +7,7 @@ import io.zitipekko.actors.controller.raft.ratis.SoleMember;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
+import io.zitipekko.command.Progress;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.TableOutput;
 import io.zitipekko.command.WithoutLogin;
@@ -17,6 +18,8 @@ import io.zitipekko.command.ops.UnwrapCommand;
 import io.zitipekko.command.ops.VerifyCommand;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
+import io.zitipekko.management.ManagementClient;
+import io.zitipekko.management.ManagementException;
 import io.zitipekko.node.controller.ClusterRecovery;
 import java.io.Console;
 import java.nio.file.Path;
@@ -82,15 +85,33 @@ public final class OpsCommand {
         }
     }
 
-    @Command(name = "remove-member", aliases = "remove", description = "Remove a controller from the cluster.")
+    @Command(name = "remove-member", aliases = "remove", description = Removal.DESCRIPTION)
     static final class Remove implements Runnable {
-        @Parameters(paramLabel = "ID", description = "Id of the controller to remove.")
-        String id = "";
+        @Mixin
+        Removal removal = new Removal();
 
         @Override
         public void run() {
-            send("POST", "remove-member", body().put("id", id));
+            ManagementClient client = SavedLogin.load().client();
+            ObjectNode body = body().put("id", removal.member).put("withoutHistory", removal.withoutHistory);
+            do {
+                // Each time, because the controller may die during its handover.
+                removal.confirm(client.fabric("GET", "cluster/list-members", null));
+            } while (!Progress.during("handing over its history", () -> remove(client, body)));
             Invocation.out().println("success");
+        }
+
+        /** False if the handover still goes on after some seconds. */
+        private static boolean remove(ManagementClient client, ObjectNode body) {
+            try {
+                client.fabric("POST", "cluster/remove-member", body);
+                return true;
+            } catch (ManagementException e) {
+                if (String.valueOf(e.getMessage()).contains("HANDOVER_IN_PROGRESS")) {
+                    return false;
+                }
+                throw e;
+            }
         }
     }
 

@@ -51,8 +51,11 @@ final class Coverage {
         if (gaps.size() >= MOST_GAPS) {
             notes.add("There may be older gaps: --until shows them.");
         }
-        notes.add(
-                "The history" + where + (oldest.isTextual() ? " starts at " + Cells.time(oldest) : " is empty") + ".");
+        // A removed controller has only its gap.
+        if (oldest.isTextual() || !gaps.findValuesAsText("cause").contains("removed")) {
+            notes.add("The history" + where + (oldest.isTextual() ? " starts at " + Cells.time(oldest) : " is empty")
+                    + ".");
+        }
         return notes.build();
     }
 

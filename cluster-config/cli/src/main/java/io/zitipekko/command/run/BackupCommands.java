@@ -1,5 +1,6 @@
 package io.zitipekko.command.run;
 
+import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.KnownHomes;
 import io.zitipekko.command.Launcher;
@@ -7,6 +8,7 @@ import io.zitipekko.command.Progress;
 import io.zitipekko.command.systemd.HandedOver;
 import io.zitipekko.command.systemd.ServerUnit;
 import io.zitipekko.config.ConfigException;
+import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.local.ServerHome;
 import io.zitipekko.node.age.PrivateKeys;
@@ -56,14 +58,34 @@ final class BackupCommands {
         @Option(names = "--without-root-key", description = "Leave out the root CA's key, which no node needs.")
         boolean withoutRootKey;
 
+        @Option(names = "--with-history", description = "Include this controller's history, which may be large.")
+        boolean withHistory;
+
         @Override
         public void run() {
             Path file = Files.isDirectory(source) ? new ServerHome(source).controllerFile() : source;
+            ControllerConfig config = ControllerConfigReader.readOnce(file);
             if (!recipients.isEmpty() || NetworkRestore.isArchive(target)) {
                 archive(file);
-                return;
+            } else if (withHistory) {
+                throw new CommandFailure("--with-history needs an archive: choose a name that ends in .zip");
+            } else {
+                folder(config.dataDir());
             }
-            Path data = ControllerConfigReader.readOnce(file).dataDir();
+            if (!NetworkBackup.hasHistory(config.dataDir())) {
+                if (withHistory) {
+                    Invocation.err().println("warning: this controller has no history, so the backup has none");
+                }
+            } else if (!withHistory) {
+                Invocation.out().println("the history is not in this backup: to include it, add --with-history");
+            } else if (config.cluster().host().isPresent()) {
+                Invocation.out()
+                        .println("it has the cluster's changes, grants and requests, but only this controller's"
+                                + " connections and logins");
+            }
+        }
+
+        private void folder(Path data) {
             Progress progress = Progress.of("backing up");
             try (progress) {
                 StoreCopy.copy(data, target);
@@ -91,6 +113,9 @@ final class BackupCommands {
                 if (Files.exists(home.routerFile())) {
                     backup.addRouter(home.routerFile());
                 }
+            }
+            if (withHistory) {
+                backup.addHistory();
             }
             List<Path> leftOut = withoutRootKey ? backup.leaveOutRootKeys() : List.of();
             Progress progress = Progress.of("backing up");

@@ -6,6 +6,7 @@ import io.zitipekko.command.Launcher;
 import io.zitipekko.command.systemd.HandedOver;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
+import io.zitipekko.config.SharedSettings;
 import io.zitipekko.local.JoinFile;
 import io.zitipekko.local.ServerHome;
 import io.zitipekko.pki.PkiFolder;
@@ -53,23 +54,33 @@ final class GrowCommand implements Runnable {
         ControllerConfig config = ControllerConfigReader.readOnce(files.controllerFile());
         TransportAddress own = config.settings().control().advertise();
         boolean standalone = config.cluster().host().isEmpty();
+        SharedSettings shared = SharedSettings.of(files.controllerFile());
         if (standalone) {
             ServerCommand.requireFree(clusterPort, new HashSet<>(Set.of(own.port())), "--cluster-port");
             files.openClusterPort(TransportAddress.tls(own.host(), clusterPort));
         }
-        JoinFile.of(config.settings()).write(output);
+        JoinFile.of(config, shared).write(output);
         Invocation.out()
                 .println("join file written to " + output
                         + ". It gives full control of the network: copy it securely, then delete it");
+        if (!shared.names().isEmpty()) {
+            Invocation.out().println("the new servers get these settings: " + String.join(", ", shared.names()));
+        }
         Invocation.out().println();
         Invocation.out().println("Next steps:");
         if (standalone) {
             Invocation.out()
                     .println("  open TCP port " + clusterPort + " to the other servers only, and restart this server");
         }
+        if (!shared.variables().isEmpty()) {
+            Invocation.out().println("  on each new server, set " + String.join(", ", shared.variables()));
+        }
         Invocation.out()
                 .println("  on each new server: ziti-pekko server --join "
                         + Launcher.quoted(String.valueOf(output.getFileName())) + " --address HOST --home FOLDER");
+        config.settings().publicName().ifPresent(name -> Invocation.out()
+                .println("  add each new server's address to the DNS name "
+                        + name.address().host()));
         Invocation.out().println("  end with three or five servers: two are less available than one");
         Invocation.out()
                 .println(

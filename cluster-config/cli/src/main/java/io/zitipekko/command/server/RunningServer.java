@@ -96,7 +96,7 @@ final class RunningServer {
         try {
             sharedAddresses.forEach(address -> shared.add(SharedPort.open(address, limits)));
             if (start()) {
-                renewAdministrator();
+                keepFiles();
             }
             return exit.get();
         } catch (InterruptedException e) {
@@ -260,15 +260,17 @@ final class RunningServer {
         return advertised;
     }
 
-    /** Renews the local administrator's certificate in time, until a node ends. */
-    private void renewAdministrator() throws InterruptedException, ExecutionException {
+    /** Keeps the list of peers current, and renews the local administrator's certificate in time, until a node ends. */
+    private void keepFiles() throws InterruptedException, ExecutionException {
         CertificateAuthority signer = latest().config().settings().trust().signer();
         long kept = System.nanoTime();
+        CurrentPeers peers = new CurrentPeers(home, latest().config());
         while (!exit.isDone()) {
             try {
                 exit.get(2, TimeUnit.SECONDS);
             } catch (TimeoutException stillRunning) {
                 Controller now = latest();
+                peers.look(now.node().context());
                 CertificateAuthority present = now.config().settings().trust().signer();
                 // Daily, and after a rotation of the CA.
                 if (present.equals(signer) && System.nanoTime() - kept < TimeUnit.DAYS.toNanos(1)) {

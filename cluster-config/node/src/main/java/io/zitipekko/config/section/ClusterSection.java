@@ -3,6 +3,7 @@ package io.zitipekko.config.section;
 import io.zitipekko.actors.controller.raft.RaftSettings.Timing;
 import io.zitipekko.config.ConfigException;
 import io.zitipekko.config.ControllerConfig;
+import io.zitipekko.config.SettingsDigests;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.Identity;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -64,7 +66,18 @@ public final class ClusterSection {
                 MemberHost.bind(own.get()),
                 cluster.bool("preferredLeader").orElse(false),
                 timing(cluster),
-                peers(own.get()));
+                peers(own.get()),
+                ownSettings(own.get()));
+    }
+
+    private static Set<String> ownSettings(Section own) {
+        List<String> sections = own.texts("ownSettings");
+        for (String section : sections) {
+            if (!SettingsDigests.sections().contains(section)) {
+                throw own.wrong("ownSettings", section, String.join(", ", SettingsDigests.sections()));
+            }
+        }
+        return Set.copyOf(sections);
     }
 
     private static List<TransportAddress> peers(Section own) {

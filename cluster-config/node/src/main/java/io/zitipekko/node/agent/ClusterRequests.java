@@ -49,7 +49,7 @@ final class ClusterRequests {
                 }
                 case REMOVE -> {
                     String id = required(request, ID, "id");
-                    call(new MemberCall.Remove(id));
+                    call(new MemberCall.Remove(id, false));
                     yield Results.success("success, removed controller " + id);
                 }
                 case TRANSFER -> {

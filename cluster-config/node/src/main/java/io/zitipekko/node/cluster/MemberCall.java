@@ -1,5 +1,6 @@
 package io.zitipekko.node.cluster;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.Optional;
@@ -47,7 +48,9 @@ public sealed interface MemberCall {
         }
     }
 
-    record Remove(String id) implements MemberCall {}
+    /** @param withoutHistory skips the handover of its history */
+    record Remove(String id, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean withoutHistory)
+            implements MemberCall {}
 
     record ListMembers() implements MemberCall {}
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.ControllerContext;
 import io.zitipekko.actors.controller.cluster.ClusterMember;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
+import io.zitipekko.actors.controller.history.exchange.HistoryHandover;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.entity.Controller;
 import io.zitipekko.actors.model.id.ControllerId;
@@ -13,6 +14,7 @@ import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.api.fabric.ClusterMembership;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;
@@ -33,11 +35,18 @@ public final class RunningMember implements ClusterMembership, MemberCalls {
     private final ActorSystem<?> system;
     private final ControllerContext context;
     private final ControllerCluster cluster;
+    private final HistoryHandover handover;
     private final MemberEndpoint door;
     private final MemberHello self;
 
     /** @param self names of this controller */
-    public RunningMember(ActorSystem<?> system, ControllerContext context, MemberEndpoint door, MemberHello self) {
+    public RunningMember(
+            ActorSystem<?> system,
+            ControllerContext context,
+            HistoryHandover handover,
+            MemberEndpoint door,
+            MemberHello self) {
+        this.handover = handover;
         this.system = system;
         this.context = context;
         this.cluster = context.cluster();
@@ -68,7 +77,8 @@ public final class RunningMember implements ClusterMembership, MemberCalls {
                 known.map(Controller::preferredLeader).orElse(false),
                 member.index(),
                 Long.toHexString(member.checksum()),
-                member.id().equals(self.id()) ? context.model().fault().orElse("") : note(member));
+                member.id().equals(self.id()) ? context.model().fault().orElse("") : note(member),
+                handover.loss(member));
     }
 
     private static String note(ClusterMember member) {
@@ -145,6 +155,25 @@ public final class RunningMember implements ClusterMembership, MemberCalls {
     }
 
     @Override
+    public CompletionStage<HistoryHandover.Progress> handOver(String id) {
+        return handover.of(id).thenApply(progress -> {
+            if (!progress.problem().isEmpty()) {
+                throw new ModelException(
+                        ModelException.Kind.INVALID,
+                        "controller '" + id + "' was not removed, because it cannot hand over its history: "
+                                + PlainText.of(progress.problem())
+                                + ". Try again, or add --without-history to lose its connections and logins");
+            }
+            return progress;
+        });
+    }
+
+    private CompletionStage<Void> wholeHandover(String id) {
+        return handOver(id)
+                .thenCompose(progress -> progress.done() ? CompletableFuture.completedStage(null) : wholeHandover(id));
+    }
+
+    @Override
     public CompletionStage<Void> remove(String id) {
         return cluster.remove(id);
     }
@@ -198,7 +227,9 @@ public final class RunningMember implements ClusterMembership, MemberCalls {
         } else if (call instanceof MemberCall.Remove remove) {
             // A controller that removes itself knows no members afterwards.
             long votes = votesWithout(remove.id());
-            return remove(remove.id()).thenApply(done -> withNote(votes));
+            return (remove.withoutHistory() ? CompletableFuture.completedStage(null) : wholeHandover(remove.id()))
+                    .thenCompose(done -> remove(remove.id()))
+                    .thenApply(done -> withNote(votes));
         } else if (call instanceof MemberCall.TransferLeadership transfer) {
             work = transferLeadership(transfer.wanted());
         } else {

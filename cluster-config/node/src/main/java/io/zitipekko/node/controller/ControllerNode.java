@@ -2,6 +2,7 @@ package io.zitipekko.node.controller;
 
 import io.zitipekko.actors.controller.ControllerContext;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
+import io.zitipekko.actors.controller.cluster.MemberSettings;
 import io.zitipekko.actors.controller.event.access.ConnectionRefusals;
 import io.zitipekko.actors.controller.event.output.EventOutput;
 import io.zitipekko.actors.controller.event.output.EventOutputSettings;
@@ -35,6 +36,7 @@ import io.zitipekko.api.page.PageRoutes;
 import io.zitipekko.api.portal.PortalRoutes;
 import io.zitipekko.api.retirement.RetirementRoutes;
 import io.zitipekko.config.ControllerConfig;
+import io.zitipekko.config.SettingsDigests;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.agent.AgentSocket;
 import io.zitipekko.node.agent.ProcessInfo;
@@ -224,12 +226,15 @@ public final class ControllerNode {
                         () -> cluster.leader().map(cluster.self()::equals).orElse(true),
                         () -> portalUrl(file).filter(url -> model.view().count(SsoProviders.TYPE) > 0)));
             } catch (IOException e) {
-                return CompletableFuture.failedFuture(
-                        new NodeException("events." + settings.name() + " cannot be written: " + Explanation.of(e), e));
+                return CompletableFuture.failedFuture(unwritable(settings, e));
             }
         }
         EntityCountPublisher.start(controller.system(), controller.running().context(), file.events());
         return CompletableFuture.completedFuture(null);
+    }
+
+    static NodeException unwritable(EventOutputSettings output, IOException cause) {
+        return new NodeException("events." + output.name() + " cannot be written: " + Explanation.of(cause), cause);
     }
 
     private static List<Webhook> webhooks(List<EventOutput> outputs) {
@@ -242,6 +247,7 @@ public final class ControllerNode {
                 .map(address -> new RunningMember(
                         controller.system(),
                         controller.running().context(),
+                        controller.running().handover(),
                         controller.door(),
                         new MemberHello(file.settings().nodeId(), address)));
     }
@@ -268,10 +274,15 @@ public final class ControllerNode {
         Optional<ControllerMetrics> metrics = metrics(file, controller, certificates);
         metrics.ifPresent(measured -> webhooks.forEach(measured::watch));
         controller.running().diagnosis().watchWebhooks(webhooks);
+        controller
+                .running()
+                .diagnosis()
+                .watchSettings(new MemberSettings(context.cluster(), SettingsDigests.of(file))::problem);
         StoreSnapshots snapshots =
                 new StoreSnapshots(file.dataDir(), () -> context.model().view().index(), context.clock());
-        Optional<PublicSite> site =
-                file.settings().publicName().map(name -> new PublicSite(name, file.dataDir(), context.clock()));
+        Optional<PublicSite> site = file.settings()
+                .publicName()
+                .map(name -> new PublicSite(name, file.dataDir(), context.cluster(), context.clock()));
         return ControllerListeners.bind(
                         controller.system(),
                         file,

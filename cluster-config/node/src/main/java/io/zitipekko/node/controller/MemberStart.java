@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.zitipekko.actors.controller.ControllerContext;
 import io.zitipekko.actors.controller.cluster.RemovedMembers;
+import io.zitipekko.actors.controller.event.output.EventOutput;
+import io.zitipekko.actors.controller.event.output.EventOutputSettings;
 import io.zitipekko.actors.controller.login.password.PasswordHashing;
 import io.zitipekko.actors.controller.raft.folder.NetworkMarker;
 import io.zitipekko.actors.model.entity.Authenticator;
@@ -19,6 +21,7 @@ import io.zitipekko.node.cluster.MemberHello;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
+import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -83,6 +86,15 @@ final class MemberStart implements MemberCalls {
      * @param abort ends the wait for the other controllers
      */
     static CompletionStage<ControllerNode> start(ControllerConfig file, Clock clock, CompletionStage<?> abort) {
+        // A controller that joined and then ended would leave a small cluster without a quorum.
+        for (EventOutputSettings output : file.events()) {
+            try {
+                EventOutput.check(output, clock);
+            } catch (IOException e) {
+                file.stopWatching();
+                return CompletableFuture.failedFuture(ControllerNode.unwritable(output, e));
+            }
+        }
         // The others refuse a certificate that ended while this controller was down.
         new ControllerCertificates(file, List::of, clock, LOG::warn).renew().forEach(LOG::warn);
         MemberStart start = new MemberStart(file, clock);

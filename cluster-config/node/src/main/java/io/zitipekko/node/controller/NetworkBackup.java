@@ -1,5 +1,7 @@
 package io.zitipekko.node.controller;
 
+import io.zitipekko.actors.controller.history.store.HistoryFile;
+import io.zitipekko.actors.controller.settings.HistorySettings;
 import io.zitipekko.config.ConfigPaths;
 import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.node.NodeException;
@@ -52,6 +54,7 @@ public final class NetworkBackup {
     private final Set<Path> leftOut = new HashSet<>();
     private final List<Path> configFiles = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
+    private boolean withHistory;
 
     public NetworkBackup(Path controllerFile) {
         data = absolute(ControllerConfigReader.readOnce(controllerFile).dataDir());
@@ -63,6 +66,20 @@ public final class NetworkBackup {
     public void addRouter(Path routerFile) {
         configs.put(ROUTER_FILE, ConfigPaths.moved(routerFile, this::include));
         configFiles.add(routerFile);
+    }
+
+    /** Adds this controller's history, if it has one. */
+    public void addHistory() {
+        withHistory = hasHistory(data);
+    }
+
+    /** Whether this data directory has a history, which a backup leaves out unless it is added. */
+    public static boolean hasHistory(Path data) {
+        return Files.exists(history(data));
+    }
+
+    private static Path history(Path data) {
+        return data.resolve(HistorySettings.FOLDER).resolve(HistoryFile.NAME);
     }
 
     /** Adds a file at the archive's top. */
@@ -185,7 +202,7 @@ public final class NetworkBackup {
                 .collect(Collectors.joining("/"));
     }
 
-    /** Only its owner can read the archive, and it appears only when it is complete. No other copy is written. */
+    /** Only its owner can read the archive, and it appears only when it is complete. No other copy of the keys is written. */
     public void writeTo(Path archive, Optional<Recipients> recipients) {
         if (Files.exists(archive, LinkOption.NOFOLLOW_LINKS)) {
             throw new NodeException(archive + " already exists: choose another name");
@@ -230,6 +247,15 @@ public final class NetworkBackup {
                 zip.putNextEntry(
                         new ZipEntry(file.getKey()).setLastModifiedTime(Files.getLastModifiedTime(file.getValue())));
                 Files.copy(file.getValue(), zip);
+            }
+            if (withHistory) {
+                // Not beside the archive, where it would lie unencrypted.
+                try (WorkFolder work = new WorkFolder(data.resolve(HistorySettings.FOLDER), ".backup")) {
+                    Path copy = work.path().resolve(HistoryFile.NAME);
+                    HistoryFile.copy(history(data), copy);
+                    zip.putNextEntry(new ZipEntry(name(history(data))));
+                    Files.copy(copy, zip);
+                }
             }
         }
     }

@@ -12,6 +12,7 @@ import io.zitipekko.actors.model.type.ApiSessionCertificates;
 import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.EntityTypes;
+import io.zitipekko.actors.model.type.HistoryLosses;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.PostureAnswers;
 import io.zitipekko.actors.model.type.RemovedControllers;
@@ -52,6 +53,7 @@ public final class StoreComparison {
             RouterExclusions.TYPE,
             Controllers.TYPE,
             RemovedControllers.TYPE,
+            HistoryLosses.TYPE,
             RetiredRouters.TYPE);
 
     private static final Set<String> FIELDS_OF_PROGRAMS =

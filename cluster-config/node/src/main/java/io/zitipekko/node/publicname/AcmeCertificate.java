@@ -23,6 +23,7 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -42,6 +43,7 @@ final class AcmeCertificate implements PublicCertificate {
     private static final Duration LONGEST_RATE_LIMIT = Duration.ofDays(7);
     private static final Duration ASK_EVERY = Duration.ofHours(6);
     private static final Duration ASK_AT_MOST_EVERY = Duration.ofMinutes(1);
+    private static final Duration NOTICE = Duration.ofDays(14);
     private static final int MOST_FAILURES = 1000;
     private static final int MAX_FILE = 1 << 20;
 
@@ -56,6 +58,7 @@ final class AcmeCertificate implements PublicCertificate {
     private final Backoff backoff = new Backoff(RETRIES);
     private Instant next;
     private volatile Optional<Identity> current = Optional.empty();
+    private volatile String pem = "";
     private volatile Optional<String> failure = Optional.empty();
 
     AcmeCertificate(String host, PublicName.Acme settings, Path folder, Issuer issuer, Clock clock) {
@@ -65,12 +68,13 @@ final class AcmeCertificate implements PublicCertificate {
         this.clock = clock;
         this.next = clock.instant();
         // A certificate of a staging server must not outlast the move to the real one.
-        this.certificateFile = folder.resolve(
-                UUID.nameUUIDFromBytes((host + " " + settings.directory()).getBytes(StandardCharsets.UTF_8)) + ".pem");
+        this.certificateFile = folder.resolve(UUID.nameUUIDFromBytes(name().getBytes(StandardCharsets.UTF_8)) + ".pem");
         this.backoffFile = folder.resolve("backoff.json");
         try {
             if (Files.exists(certificateFile)) {
-                current = Optional.of(load(SavedText.readAscii(certificateFile, MAX_FILE)));
+                String saved = SavedText.readAscii(certificateFile, MAX_FILE);
+                current = Optional.of(load(saved));
+                pem = saved;
             }
         } catch (IOException | InvalidIdentityException e) {
             LOG.warn("{} is unusable, so a new certificate is ordered: {}", certificateFile, Explanation.of(e));
@@ -78,8 +82,41 @@ final class AcmeCertificate implements PublicCertificate {
         readBackoff();
     }
 
-    private Identity load(String pem) {
-        return FileCertificate.load(host, "pem:" + pem, "pem:" + pem);
+    /** The same for certificates that can stand in for each other. */
+    String name() {
+        return host + " " + settings.directory();
+    }
+
+    /** The key and the chain; empty if there is none. */
+    String pem() {
+        return pem;
+    }
+
+    private Identity load(String text) {
+        return FileCertificate.load(host, "pem:" + text, "pem:" + text);
+    }
+
+    /** Takes another controller's certificate if it is newer. */
+    void adopt(String text) throws IOException {
+        X509Certificate offered = Pem.certificates(text).get(0);
+        Comparator<X509Certificate> age =
+                Comparator.comparing(X509Certificate::getNotBefore).thenComparing(X509Certificate::getSerialNumber);
+        if (leaf().filter(own -> age.compare(own, offered) >= 0).isEmpty()) {
+            use(text);
+        }
+    }
+
+    /** Every renewal is overdue by then. */
+    boolean isOverdue() {
+        return leaf().filter(own -> endsSoon(own, clock.instant())).isPresent();
+    }
+
+    static boolean endsSoon(X509Certificate leaf, Instant now) {
+        return end(leaf).isBefore(now.plus(min(lifetime(leaf).dividedBy(6), NOTICE)));
+    }
+
+    private Optional<X509Certificate> leaf() {
+        return current.map(identity -> identity.clientChain().get(0));
     }
 
     private void readBackoff() {
@@ -120,8 +157,7 @@ final class AcmeCertificate implements PublicCertificate {
     }
 
     private void attempt(Instant now) throws InterruptedException {
-        Optional<X509Certificate> leaf =
-                current.map(identity -> identity.clientChain().get(0));
+        Optional<X509Certificate> leaf = leaf();
         Duration delay = backoff.next();
         Instant retry = now.plus(delay);
         try {
@@ -144,9 +180,9 @@ final class AcmeCertificate implements PublicCertificate {
             }
             // Beforehand, because the process may not see the order's end. It also proves that the result can be saved.
             saveBackoff("the last order was interrupted", retry);
-            X509Certificate issued = order(leaf);
-            // However urgent the CA's next window is, or however wrong this machine's clock.
-            succeed(clock.instant().plus(min(lifetime(issued).dividedBy(3), Duration.ofHours(1))));
+            KeyPair keys = KeyPairs.p256();
+            List<X509Certificate> chain = issuer.issue(keys, leaf);
+            use(Pem.write(keys.getPrivate()) + Pem.write(chain));
         } catch (IOException | RuntimeException e) {
             if (e instanceof Issuer.RateLimited limited) {
                 retry = later(retry, earlier(limited.until, now.plus(LONGEST_RATE_LIMIT)));
@@ -161,15 +197,15 @@ final class AcmeCertificate implements PublicCertificate {
         }
     }
 
-    private X509Certificate order(Optional<X509Certificate> replaced) throws IOException, InterruptedException {
-        KeyPair keys = KeyPairs.p256();
-        List<X509Certificate> chain = issuer.issue(keys, replaced);
-        String pem = Pem.write(keys.getPrivate()) + Pem.write(chain);
-        Identity issued = load(pem);
-        WholeFile.replace(certificateFile, pem);
+    private void use(String text) throws IOException {
+        Identity issued = load(text);
+        WholeFile.replace(certificateFile, text);
         current = Optional.of(issued);
-        LOG.info("{} has a new public certificate, valid until {}", host, end(chain.get(0)));
-        return chain.get(0);
+        pem = text;
+        X509Certificate leaf = issued.clientChain().get(0);
+        LOG.info("{} has a new public certificate, valid until {}", host, end(leaf));
+        // However urgent the CA's next window is, or however wrong this machine's clock.
+        succeed(clock.instant().plus(min(lifetime(leaf).dividedBy(3), Duration.ofHours(1))));
     }
 
     /** The serial number picks the moment in the window, so that it is random, and the same after a restart. */

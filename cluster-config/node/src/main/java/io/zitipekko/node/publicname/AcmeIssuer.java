@@ -1,10 +1,8 @@
 package io.zitipekko.node.publicname;
 
 import io.zitipekko.actors.controller.settings.PublicName;
-import io.zitipekko.transport.identity.Identity;
+import io.zitipekko.api.query.Window;
 import io.zitipekko.transport.identity.InvalidIdentityException;
-import io.zitipekko.transport.identity.ServerChain;
-import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.identity.pem.WholeFile;
 import io.zitipekko.transport.pki.KeyPairs;
@@ -54,10 +52,10 @@ final class AcmeIssuer implements Issuer {
     private final String host;
     private final PublicName.Acme settings;
     private final Path accountKey;
-    private final Consumer<Optional<Identity>> challenge;
+    private final Consumer<String> challenge;
 
-    /** @param challenge gets the certificate for the CA's validation, and nothing when that is over */
-    AcmeIssuer(String host, PublicName.Acme settings, Path folder, Consumer<Optional<Identity>> challenge) {
+    /** @param challenge gets the key and certificate for the CA's validation as PEM, and an empty text when that is over */
+    AcmeIssuer(String host, PublicName.Acme settings, Path folder, Consumer<String> challenge) {
         this.host = host;
         this.settings = settings;
         this.accountKey = folder.resolve("account.key");
@@ -173,19 +171,16 @@ final class AcmeIssuer implements Issuer {
         // The library signs this certificate only with RSA.
         KeyPair keys = KeyPairs.rsa(2048);
         List<X509Certificate> chain = List.of(asked.createCertificate(keys, authorization.getIdentifier()));
-        challenge.accept(Optional.of(Identity.of(
-                chain,
-                keys.getPrivate(),
-                List.of(new ServerChain(chain, keys.getPrivate())),
-                TrustAnchors.of(List.of()))));
+        challenge.accept(Pem.write(keys.getPrivate()) + Pem.write(chain));
         try {
             asked.trigger();
             if (asked.waitForCompletion(PATIENCE) != Status.VALID) {
-                throw new IOException("check that " + host + " points to this machine, and that port 443 is open: "
-                        + asked.getError().map(Problem::toString).orElse("the validation has failed"));
+                throw new IOException(
+                        "check that " + host + " points to this machine or its cluster, and that port 443 is open: "
+                                + asked.getError().map(Problem::toString).orElse("the validation has failed"));
             }
         } finally {
-            challenge.accept(Optional.empty());
+            challenge.accept("");
         }
     }
 

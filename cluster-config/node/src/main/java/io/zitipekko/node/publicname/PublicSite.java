@@ -1,7 +1,7 @@
 package io.zitipekko.node.publicname;
 
+import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.settings.PublicName;
-import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.tls.listener.ClientAuth;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;
@@ -10,11 +10,12 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.stream.javadsl.Flow;
@@ -33,25 +34,29 @@ public final class PublicSite implements AutoCloseable {
     /** A machine may sleep, or get the right time only after the start. */
     private static final Duration LONGEST_SLEEP = Duration.ofMinutes(1);
 
-    private static final Duration NOTICE = Duration.ofDays(14);
-
     private final PublicName name;
     private final Clock clock;
     private final PublicCertificate certificate;
     private final Thread upkeep = new Thread(this::keep, "ziti-public-certificate");
-    private volatile Optional<Identity> challenge = Optional.empty();
+    private final Semaphore news = new Semaphore(0);
+    private final Challenges challenges;
     private volatile Optional<String> notListening = Optional.empty();
 
     /** Reads the certificate that it has, if any. Blocks. */
-    public PublicSite(PublicName name, Path dataDir, Clock clock) {
+    public PublicSite(PublicName name, Path dataDir, ControllerCluster cluster, Clock clock) {
         this.name = name;
         this.clock = clock;
         String host = name.address().host();
         // In the data directory, so that backups have the account's key.
         Path folder = dataDir.resolve("acme");
+        this.challenges = new Challenges(host, cluster);
         this.certificate = name.source() instanceof PublicName.Acme acme
-                ? new AcmeCertificate(
-                        host, acme, folder, new AcmeIssuer(host, acme, folder, asked -> challenge = asked), clock)
+                ? new SharedCertificate(
+                        new AcmeCertificate(
+                                host, acme, folder, new AcmeIssuer(host, acme, folder, challenges::publish), clock),
+                        cluster,
+                        clock,
+                        news::release)
                 : new FileCertificate(host, (PublicName.Files) name.source());
         upkeep.setDaemon(true);
     }
@@ -72,7 +77,7 @@ public final class PublicSite implements AutoCloseable {
         if (name.source() instanceof PublicName.Acme) {
             protocols.add(new TlsServerProtocol(
                     Set.of(VALIDATION),
-                    () -> challenge.orElseGet(web.identity()),
+                    () -> challenges.current().orElseGet(web.identity()),
                     ClientAuth.NONE,
                     TlsServerProtocol::admitEveryone,
                     peer -> Flow.fromSinkAndSource(Sink.cancelled(), Source.empty()),
@@ -99,8 +104,11 @@ public final class PublicSite implements AutoCloseable {
                         .ifPresentOrElse(
                                 text -> warning.log(LOG::warn, "the public name " + name.url() + " " + text),
                                 warning::clear);
-                Thread.sleep(
-                        Math.max(1, AcmeCertificate.min(pause, LONGEST_SLEEP).toMillis()));
+                long millis =
+                        Math.max(1, AcmeCertificate.min(pause, LONGEST_SLEEP).toMillis());
+                if (news.tryAcquire(millis, TimeUnit.MILLISECONDS)) {
+                    news.drainPermits();
+                }
             }
         } catch (InterruptedException closed) {
             LOG.debug("the certificate of {} is no longer kept", name.url());
@@ -115,7 +123,7 @@ public final class PublicSite implements AutoCloseable {
         Optional<X509Certificate> leaf =
                 certificate.current().map(identity -> identity.clientChain().get(0));
         Optional<String> failure = certificate.failure();
-        if (leaf.isPresent() && failure.isEmpty() && !endsSoon(leaf.get())) {
+        if (leaf.isPresent() && failure.isEmpty() && !AcmeCertificate.endsSoon(leaf.get(), clock.instant())) {
             return Optional.empty();
         }
         String state = leaf.map(AcmeCertificate::end)
@@ -123,14 +131,6 @@ public final class PublicSite implements AutoCloseable {
                         + end)
                 .orElse("has no certificate yet");
         return Optional.of(Stream.concat(Stream.of(state), failure.stream()).collect(Collectors.joining(": ")));
-    }
-
-    /** Every renewal is overdue by then. */
-    private boolean endsSoon(X509Certificate leaf) {
-        Instant now = clock.instant();
-        return AcmeCertificate.end(leaf)
-                .isBefore(now.plus(
-                        AcmeCertificate.min(AcmeCertificate.lifetime(leaf).dividedBy(6), NOTICE)));
     }
 
     @Override

@@ -105,7 +105,7 @@ final class MemberEndpointTest {
 
         assertThatThrownBy(() -> call(third, new MemberCall.Add("tls:x:1", true)))
                 .hasMessageContaining("refused: Add[address=tls:x:1, voter=true]");
-        assertThatThrownBy(() -> call(third, new MemberCall.Remove("ctrl1")))
+        assertThatThrownBy(() -> call(third, new MemberCall.Remove("ctrl1", false)))
                 .hasMessageContaining("only allowed from the controller's own machine");
     }
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
+import io.zitipekko.actors.controller.history.HistoryRecord;
+import io.zitipekko.actors.controller.history.store.HistoryFile;
 import io.zitipekko.local.ServerHome;
 import io.zitipekko.node.age.PrivateKeys;
 import io.zitipekko.node.age.Recipients;
@@ -17,6 +19,7 @@ import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -24,6 +27,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NetworkBackupTest {
     private static final String SEGMENT = "ctrl1-data/raft/group/current/log_0-9";
@@ -75,6 +80,32 @@ class NetworkBackupTest {
         assertThat(Files.readString(archive, ISO_8859_1)).doesNotContain("controller.yml");
         assertThat(target.resolve(SEGMENT)).hasSameBinaryContentAs(home.resolve(SEGMENT));
         assertThat(target.resolve(ROOT_KEY)).hasSameBinaryContentAs(home.resolve(ROOT_KEY));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aHistoryInUseIsInTheArchiveOnlyIfItIsAdded(boolean added) throws Exception {
+        Path history = Files.createDirectories(home.resolve("ctrl1-data/history"));
+        HistoryRecord record = HistoryRecord.of(Instant.now(), HistoryRecord.Kind.GRANT, HistoryRecord.Result.OK)
+                .detail("incident 412")
+                .build();
+        NetworkBackup backup = new NetworkBackup(config);
+        try (HistoryFile open = HistoryFile.open(history.resolve(HistoryFile.NAME), 1)) {
+            open.add(record, "grants", "");
+            open.commit(Instant.now(), false);
+            if (added) {
+                backup.addHistory();
+            }
+            backup.writeTo(archive, Optional.of(recipients));
+        }
+        NetworkRestore.restore(archive, keys, target);
+
+        assertThat(files(history)).containsExactly(HistoryFile.NAME);
+        assertThat(NetworkBackup.hasHistory(target.resolve("ctrl1-data"))).isEqualTo(added);
+        if (added) {
+            assertThat(Files.readString(target.resolve("ctrl1-data/history/history.db"), ISO_8859_1))
+                    .contains("incident 412");
+        }
     }
 
     @Test

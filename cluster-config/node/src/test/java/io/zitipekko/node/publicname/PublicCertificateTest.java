@@ -1,8 +1,12 @@
 package io.zitipekko.node.publicname;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.zitipekko.actors.controller.cluster.ControllerCluster;
+import io.zitipekko.actors.controller.cluster.MemoryCluster;
 import io.zitipekko.actors.controller.settings.PublicName;
+import io.zitipekko.api.query.Window;
 import io.zitipekko.overlay.TestClock;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.identity.Identity;
@@ -26,6 +30,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.junit.jupiter.api.Test;
@@ -87,6 +92,81 @@ final class PublicCertificateTest {
     private void runUntil(Duration end, AcmeCertificate certificate) throws InterruptedException {
         while (clock.instant().isBefore(start.plus(end))) {
             clock.advance(certificate.look());
+        }
+    }
+
+    private SharedCertificate member(MemoryCluster cluster, String id) {
+        return new SharedCertificate(
+                new AcmeCertificate(HOST, STAGING, folder.resolve(id), issuer, clock),
+                cluster.join(id),
+                clock,
+                () -> {});
+    }
+
+    private static void lookUntil(BooleanSupplier done, SharedCertificate... members) {
+        await().pollInSameThread().atMost(Duration.ofSeconds(30)).until(() -> {
+            for (SharedCertificate member : members) {
+                member.look();
+            }
+            return done.getAsBoolean();
+        });
+    }
+
+    private static List<X509Certificate> served(PublicCertificate certificate) {
+        return certificate.current().map(Identity::clientChain).orElse(List.of());
+    }
+
+    @Test
+    void aClusterOrdersOnceAlsoWhenItsMembersChangeAndASurvivorRenews() {
+        try (MemoryCluster cluster = new MemoryCluster()) {
+            SharedCertificate b = member(cluster, "b");
+            SharedCertificate c = member(cluster, "c");
+            lookUntil(() -> c.current().isPresent(), c, b);
+            SharedCertificate a = member(cluster, "a");
+            lookUntil(() -> a.current().isPresent(), a, b, c);
+            assertThat(orders).hasSize(1);
+            List<X509Certificate> first = served(b);
+            assertThat(served(a)).isEqualTo(first).isEqualTo(served(c));
+
+            cluster.end("a");
+            clock.advance(Duration.ofDays(61));
+            lookUntil(() -> !served(c).equals(first), c, b);
+
+            assertThat(orders).hasSize(2);
+            assertThat(served(c)).isEqualTo(served(b));
+        }
+    }
+
+    @Test
+    void everyMemberTellsWhyTheOrderFailsButOnlyOneRetries() {
+        orderFails = Optional.of(new IOException("no such name"));
+        try (MemoryCluster cluster = new MemoryCluster()) {
+            SharedCertificate a = member(cluster, "a");
+            SharedCertificate b = member(cluster, "b");
+
+            lookUntil(() -> b.failure().isPresent(), b, a);
+
+            assertThat(b.failure().orElseThrow())
+                    .startsWith("at controller 'a', ACME has failed")
+                    .contains("no such name");
+            assertThat(orders).hasSize(1);
+        }
+    }
+
+    @Test
+    void everyMemberWithTheNameServesAChallengeBeforeTheCaIsAsked() {
+        try (MemoryCluster cluster = new MemoryCluster()) {
+            Challenges orderer = new Challenges(HOST, cluster.join("a"));
+            Challenges same = new Challenges(HOST, cluster.join("b"));
+            Challenges other = new Challenges("other.example.com", cluster.join("c"));
+            KeyPair keys = KeyPairs.p256();
+
+            orderer.publish(Pem.write(keys.getPrivate()) + Pem.write(chain(keys)));
+
+            assertThat(same.current().orElseThrow().clientKey()).isEqualTo(keys.getPrivate());
+            assertThat(other.current()).isEmpty();
+            orderer.publish("");
+            await().until(() -> same.current().isEmpty());
         }
     }
 
@@ -241,7 +321,8 @@ final class PublicCertificateTest {
     void theSiteAsksForNoClientCertificateAndTellsOfAnExpiry() throws IOException {
         X509Certificate written = writeFiles();
         HostPort address = new HostPort(HOST, 443);
-        PublicSite site = new PublicSite(new PublicName(address, address, files()), folder, clock);
+        PublicSite site = new PublicSite(
+                new PublicName(address, address, files()), folder, ControllerCluster.alone("ctrl1"), clock);
         Identity own = PKI.node("controller");
 
         List<TlsServerProtocol> protocols =

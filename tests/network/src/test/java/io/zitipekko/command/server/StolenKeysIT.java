@@ -296,7 +296,7 @@ final class StolenKeysIT {
         assertThat(entersClusterPort(forged)).isTrue();
         assertThat(passesVerifyPeer(session)).isTrue();
 
-        run("ops", "cluster", "remove", stolen.nodeId());
+        run("ops", "cluster", "remove", stolen.nodeId(), "--without-history");
         run("edge", "delete", "edge-router", "router" + stolen.nodeId().substring("ctrl".length()));
         run("edge", "delete", "identity", stolen.nodeId() + "-admin");
         String certificate = rotate(2);

@@ -104,6 +104,7 @@ public final class Diagnosis {
 
     private volatile List<Webhook> webhooks = List.of();
     private volatile History history = History.OFF;
+    private volatile Function<String, Optional<String>> otherSettings = member -> Optional.empty();
 
     public Diagnosis(
             ControllerSettings settings,
@@ -157,6 +158,11 @@ public final class Diagnosis {
         history = own;
     }
 
+    /** @param problem how the settings of the member with this id differ; must not block */
+    public void watchSettings(Function<String, Optional<String>> problem) {
+        otherSettings = problem;
+    }
+
     public void watchWebhooks(List<Webhook> all) {
         webhooks = List.copyOf(all);
     }
@@ -180,7 +186,7 @@ public final class Diagnosis {
         ModelView view = model.view();
         servers.askNowAndThen(view);
         return new Health(
-                Health.controllers(cluster, fabric.lease(), history, limit),
+                Health.controllers(cluster, fabric.lease(), history, otherSettings, limit),
                 Health.routers(view, fabric, limit),
                 Health.services(view, fabric, servers, limit),
                 certificates.look(view, clock.instant(), limit),

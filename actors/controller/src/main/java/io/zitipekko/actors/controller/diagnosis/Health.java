@@ -68,9 +68,20 @@ public record Health(Section controllers, Section routers, Section services, Sec
                 .allMatch(section -> section.unhealthy() == 0);
     }
 
-    static Section controllers(ControllerCluster cluster, QuorumLease lease, History history, int limit) {
+    static Section controllers(
+            ControllerCluster cluster,
+            QuorumLease lease,
+            History history,
+            Function<String, Optional<String>> otherSettings,
+            int limit) {
         return Section.of(
-                cluster.members(), ClusterMember::id, member -> problem(cluster, lease, history, member), limit);
+                cluster.members(),
+                ClusterMember::id,
+                member -> Optional.of(problem(cluster, lease, history, member))
+                        .filter(text -> !text.isEmpty())
+                        .or(() -> otherSettings.apply(member.id()))
+                        .orElse(""),
+                limit);
     }
 
     private static String problem(ControllerCluster cluster, QuorumLease lease, History history, ClusterMember member) {

@@ -43,7 +43,9 @@ public record HistoryPage(
         WRITE_FAILED("the history could not be written"),
         RATE_LIMIT("too many records in one minute"),
         SIZE_LIMIT("the history was full, and these records took the most room"),
-        DAMAGED("the history's file was damaged");
+        DAMAGED("the history's file was damaged"),
+        /** Never stored or sent: the model tells of it. */
+        REMOVED("the controller was removed, with the records that only it had");
 
         private final String text;
 

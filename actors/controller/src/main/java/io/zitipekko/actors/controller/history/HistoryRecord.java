@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param host the identity or router that hosted the connection
  * @param allowedBy the policies and grants that allowed the connection; for a record of a grant, that grant
  * @param connectionId the connection's first circuit. Two controllers have the same one if it resumed at the other
+ * @param eventId the same at each controller that has this record of the {@link Kind#AUDIT audit trail}
  * @param duration null while the connection is open, or if this controller did not see its end
  * @param endUnknown whether the connection is over, although no duration says when
  * @param sent bytes from the client; null until a router has reported some
@@ -41,6 +43,7 @@ public record HistoryRecord(
         Named host,
         List<Permit> allowedBy,
         String connectionId,
+        String eventId,
         @Nullable Duration duration,
         boolean endUnknown,
         @Nullable Long sent,
@@ -60,6 +63,7 @@ public record HistoryRecord(
         host = Objects.requireNonNullElse(host, Named.NONE);
         allowedBy = allowedBy == null ? List.of() : List.copyOf(allowedBy);
         connectionId = Objects.requireNonNullElse(connectionId, "");
+        eventId = Objects.requireNonNullElse(eventId, "");
         count = Math.max(count, 1);
         detail = Objects.requireNonNullElse(detail, "");
     }
@@ -73,7 +77,13 @@ public record HistoryRecord(
         REQUEST,
         GRANT,
         /** A change by an administrator, a new credential or device, or a lifted verification. */
-        CHANGE
+        CHANGE;
+
+        /** What follows from the model, so that every controller records it. */
+        public static final Set<Kind> AUDIT = Set.of(REQUEST, GRANT, CHANGE);
+
+        /** What only one controller sees. */
+        public static final Set<Kind> LOCAL = Set.of(CONNECTION, LOGIN);
     }
 
     /** The store keeps the ordinal, so add new ones at the end. */
@@ -91,6 +101,11 @@ public record HistoryRecord(
      * @param reason the grant's reason; empty for a policy
      */
     public record Permit(String id, String name, boolean grant, String reason) {}
+
+    /** The id under which other controllers have more of it, or the same. Empty if there is none. */
+    public String sharedId() {
+        return Kind.AUDIT.contains(kind) ? eventId : connectionId;
+    }
 
     /** Starts a record of something that happened at this time. */
     public static HistoryRecordBuilder of(Instant at, Kind kind, Result result) {

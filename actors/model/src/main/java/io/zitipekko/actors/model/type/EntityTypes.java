@@ -66,6 +66,7 @@ public final class EntityTypes {
             Revocations.TYPE,
             Controllers.TYPE,
             RemovedControllers.TYPE,
+            HistoryLosses.TYPE,
             RouterExclusions.TYPE,
             EnrollmentKeys.TYPE,
             JoinRules.TYPE,

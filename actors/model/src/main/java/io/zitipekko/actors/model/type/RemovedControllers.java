@@ -22,9 +22,10 @@ public final class RemovedControllers {
     /** Refuses a controller from now on. Its keys and addresses are no longer those of the network. */
     public static List<Change> removal(ControllerId id, Entities entities, Instant now) {
         List<Change> changes = new ArrayList<>();
-        if (entities.get(Controllers.TYPE, id).isPresent()) {
+        entities.get(Controllers.TYPE, id).ifPresent(controller -> {
             changes.add(new Change.Delete(Controllers.TYPE, id));
-        }
+            HistoryLosses.ofRemoved(controller, entities, now).ifPresent(changes::add);
+        });
         RemovedController before = entities.get(TYPE, id).orElse(null);
         if (before == null) {
             changes.add(

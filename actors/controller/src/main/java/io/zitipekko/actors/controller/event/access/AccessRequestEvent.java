@@ -7,7 +7,7 @@ import java.time.Instant;
 
 /**
  * An access request was made, or is no longer pending. {@code eventType}: {@code requested}, {@code approved}, {@code
- * denied}, {@code withdrawn}, {@code expired}, or {@code deleted} with its identity or service. Only the leader publishes it.
+ * denied}, {@code withdrawn}, {@code expired}, or {@code deleted} with its identity or service.
  *
  * @param personName empty if the identity that asked is no device
  * @param author who made this change

@@ -7,7 +7,7 @@ import java.time.Instant;
 
 /**
  * A grant began, got another end, or is over. {@code eventType}: {@code created}, {@code extended}, {@code ended} (early)
- * or {@code expired}. Only the leader publishes it.
+ * or {@code expired}.
  *
  * @param holderName of the grant's person or identity
  * @param author who made this change

@@ -10,6 +10,7 @@ import io.zitipekko.actors.controller.event.ClusterEvent;
 import io.zitipekko.actors.controller.event.EntityChangeEvent;
 import io.zitipekko.actors.controller.event.EntityCountEvent;
 import io.zitipekko.actors.controller.event.Event;
+import io.zitipekko.actors.controller.event.FollowerCopy;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
 import io.zitipekko.actors.controller.event.access.AccessRequestEvent;
 import io.zitipekko.actors.controller.event.access.ApiSessionEvent;
@@ -64,7 +65,7 @@ record EventJson(String nodeId) {
                     .map(EventJson::bytes)
                     .toList();
         }
-        return List.of(line(event, namespace));
+        return List.of(line(FollowerCopy.unwrap(event), namespace));
     }
 
     /** The event as one line, without line end. */

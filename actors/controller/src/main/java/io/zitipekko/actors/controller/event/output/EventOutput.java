@@ -93,6 +93,16 @@ public final class EventOutput implements AutoCloseable {
         return new EventOutput(settings, nodeId, events, clock, lines, QUEUED, event -> true);
     }
 
+    /** @throws IOException if {@link #start} would fail */
+    public static void check(EventOutputSettings settings, InstantSource clock) throws IOException {
+        if (settings.target() instanceof EventOutputSettings.Unusable unusable) {
+            throw new IOException(unusable.reason());
+        }
+        if (settings.target() instanceof EventOutputSettings.LogFile file) {
+            new RotatingFile(file, clock).close();
+        }
+    }
+
     private static boolean isSeenByAll(Event event) {
         return SEEN_BY_ALL.contains(event.namespace()) && !event.eventType().startsWith("leadership.");
     }

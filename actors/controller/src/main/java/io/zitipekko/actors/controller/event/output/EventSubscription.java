@@ -4,6 +4,7 @@ import com.google.re2j.Pattern;
 import io.zitipekko.actors.controller.event.EntityChangeEvent;
 import io.zitipekko.actors.controller.event.EntityCountEvent;
 import io.zitipekko.actors.controller.event.Event;
+import io.zitipekko.actors.controller.event.FollowerCopy;
 import io.zitipekko.actors.controller.event.fabric.MetricsEvent;
 import io.zitipekko.actors.controller.event.fabric.UsageEvent;
 import io.zitipekko.actors.model.type.EdgeRouters;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
  * @param version form of {@code usage} events: 2 or {@value #USAGE_BY_CIRCUIT}
  * @param sourceFilter selects {@code metrics} events by the id of the node that measured
  * @param metricFilter selects {@code metrics} events by metric and value, e.g. {@code link.latency.p95}
- * @param propagateAlways selects {@code entityChange} and {@code entityCount} events also while another controller leads
+ * @param propagateAlways selects the events of the model also while another controller leads
  * @param interval interval of {@code entityCount} events
  */
 public record EventSubscription(
@@ -103,6 +104,9 @@ public record EventSubscription(
 
     boolean wants(Event event) {
         if (!event.namespace().equals(namespace())) {
+            return false;
+        }
+        if (event instanceof FollowerCopy && !propagateAlways) {
             return false;
         }
         if (event instanceof MetricsEvent metrics) {

@@ -2,7 +2,6 @@ package io.zitipekko.actors.controller.history.query;
 
 import io.zitipekko.actors.controller.cluster.ClusterMember;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
-import io.zitipekko.actors.controller.history.History;
 import io.zitipekko.actors.controller.history.HistoryPage;
 import io.zitipekko.actors.controller.history.HistoryQuery;
 import io.zitipekko.actors.controller.history.HistoryQueryBuilder;
@@ -21,9 +20,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -87,23 +86,24 @@ public final class ClusterHistory {
     private final ControllerCluster cluster;
     private final BiPredicate<String, CapabilityLevel> hasLevel;
     private final Shares shares;
+    private final Function<HistoryQuery, Map<String, List<HistoryPage.Gap>>> removed;
     private final Semaphore ofAdministrators = new Semaphore(QUERIES_OF_ADMINISTRATORS);
     private final Semaphore ofUsers = new Semaphore(QUERIES_OF_USERS);
     private final Set<String> askingUsers = ConcurrentHashMap.newKeySet();
 
     /**
-     * @param own the records of this controller
      * @param hasLevel whether the controller with this id has that level
+     * @param removed the gaps of the removed controllers, by controller
      */
     public ClusterHistory(
-            History own,
+            Shares shares,
             ControllerCluster cluster,
             BiPredicate<String, CapabilityLevel> hasLevel,
-            Duration patience,
-            Executor executor) {
+            Function<HistoryQuery, Map<String, List<HistoryPage.Gap>>> removed) {
+        this.shares = shares;
         this.cluster = cluster;
         this.hasLevel = hasLevel;
-        this.shares = new Shares(own, cluster, id -> hasLevel.test(id, CapabilityLevel.GRANTS), patience, executor);
+        this.removed = removed;
     }
 
     /**
@@ -158,7 +158,9 @@ public final class ClusterHistory {
 
     private CompletionStage<Answer> page(Round first, HistoryQuery query, List<Named> namesakes) {
         return shares.of(first.replying(), query).thenCompose(found -> {
-            List<Part> all = Part.of(found).sorted(Part.OLDEST_FIRST.reversed()).toList();
+            List<Part> all = Part.firstCopies(Part.of(found))
+                    .sorted(Part.OLDEST_FIRST.reversed())
+                    .toList();
             long end = end(found, all, query.limit());
             List<Part> page =
                     all.stream().filter(part -> part.position() >= end).toList();
@@ -171,7 +173,8 @@ public final class ClusterHistory {
             CompletionStage<List<Share>> overlapping = since == null ? known : otherParts(round, page, since);
             return known.thenCombine(overlapping, (others, selected) -> {
                 ConnectionParts connections = new ConnectionParts(
-                        Stream.concat(page.stream(), Part.of(others)), Stream.concat(page.stream(), Part.of(selected)));
+                        Stream.concat(page.stream(), Part.of(others)).toList(),
+                        Stream.concat(page.stream(), Part.of(selected)));
                 return new Answer(
                         page.stream()
                                 .flatMap(connections::whole)
@@ -204,15 +207,18 @@ public final class ClusterHistory {
                 .reduce(count == 0 ? 0 : newestFirst.get(count - 1).position(), Math::max);
     }
 
-    /** A connection may have resumed days after its start, so its other parts need not be on this page. */
+    /** A connection may have resumed days after its start, and a copy may be late. So other parts need not be on this page. */
     private CompletionStage<List<Share>> otherParts(Round round, List<Part> page, @Nullable Instant since) {
         List<String> connections = page.stream()
-                .filter(Part::isOfConnection)
-                .map(part -> part.record().connectionId())
+                .filter(part -> part.isOfConnection() || part.isOfEvent())
+                .map(part -> part.record().sharedId())
                 .distinct()
                 .toList();
         List<ClusterMember> replying = round.replying();
-        return connections.isEmpty() || replying.size() < 2
+        // The last member of a cluster may have taken over another's parts.
+        return connections.isEmpty()
+                        || round.members().stream()
+                                .allMatch(member -> member.address().isEmpty())
                 ? CompletableFuture.completedStage(List.of())
                 : shares.of(
                         replying,
@@ -223,16 +229,28 @@ public final class ClusterHistory {
     }
 
     private List<Coverage> coverage(Round round, List<Share> found, HistoryQuery query) {
-        return round.members().stream()
-                .map(ClusterMember::id)
+        Map<String, List<HistoryPage.Gap>> lost = removed.apply(query);
+        return Stream.concat(
+                        round.members().stream().map(ClusterMember::id),
+                        lost.keySet().stream().sorted())
+                .distinct()
                 .map(id -> {
+                    List<HistoryPage.Gap> withRemoval = lost.getOrDefault(id, List.of());
+                    if (round.members().stream().noneMatch(member -> member.id().equals(id))) {
+                        return new Coverage(id, "", null, withRemoval);
+                    }
                     String problem = round.problems().getOrDefault(id, selectsByStart(id, query) ? BY_START : "");
                     HistoryPage page = found.stream()
                             .filter(share -> share.controller().equals(id))
                             .findAny()
                             .orElse(Share.missing(id, problem))
                             .page();
-                    return new Coverage(id, problem, page.oldest(), page.gaps());
+                    return new Coverage(
+                            id,
+                            problem,
+                            page.oldest(),
+                            Stream.concat(page.gaps().stream(), withRemoval.stream())
+                                    .toList());
                 })
                 .toList();
     }

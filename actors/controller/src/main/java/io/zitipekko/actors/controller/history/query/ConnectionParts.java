@@ -5,15 +5,20 @@ import io.zitipekko.actors.controller.history.HistoryRecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes one record of a connection that several controllers have recorded, after a failover or a resume. */
+/**
+ * Makes one record of a connection that several controllers have recorded, after a failover or a resume, and of the copies of
+ * an event.
+ */
 final class ConnectionParts {
     /** The two records of an adopted circuit start at the beginning and at the end of its dial. */
     private static final Duration LONGEST_DIAL = Duration.ofSeconds(10);
@@ -30,6 +35,20 @@ final class ConnectionParts {
 
         long position() {
             return record.position();
+        }
+
+        /** Leaves out the later copies of each event. A controller that was cut off has recorded it too late. */
+        static Stream<Part> firstCopies(Stream<Part> parts) {
+            Set<String> seen = new HashSet<>();
+            return parts
+                    .sorted(OLDEST_FIRST)
+                    .filter(part -> !part.isOfEvent() || seen.add(part.record().eventId()))
+                    .toList()
+                    .stream();
+        }
+
+        boolean isOfEvent() {
+            return !record.eventId().isEmpty();
         }
 
         /** Whether other controllers may have more of it. A refused resume is a record of its own. */
@@ -51,28 +70,32 @@ final class ConnectionParts {
         }
     }
 
-    private record Place(String controller, long position) {}
+    private record Place(String controller, long position) {
+
+        static Place of(Part part) {
+            return new Place(part.controller(), part.position());
+        }
+    }
 
     private final Map<Connection, List<Part>> parts;
     private final Map<Connection, List<Part>> selected;
+    private final Set<Place> firstCopies;
 
     /**
      * Both may have a part twice; the first counts.
      *
      * @param selected the parts that overlap the query's period
      */
-    ConnectionParts(Stream<Part> known, Stream<Part> selected) {
-        this.parts = byConnection(known);
+    ConnectionParts(List<Part> known, Stream<Part> selected) {
+        this.firstCopies = Part.firstCopies(known.stream()).map(Place::of).collect(Collectors.toSet());
+        this.parts = byConnection(known.stream());
         this.selected = byConnection(selected);
     }
 
     private static Map<Connection, List<Part>> byConnection(Stream<Part> parts) {
         return parts
                 .filter(Part::isOfConnection)
-                .collect(Collectors.toMap(
-                        part -> new Place(part.controller(), part.position()),
-                        Function.identity(),
-                        (first, again) -> first))
+                .collect(Collectors.toMap(Place::of, Function.identity(), (first, again) -> first))
                 .values()
                 .stream()
                 .sorted(Part.OLDEST_FIRST)
@@ -81,6 +104,9 @@ final class ConnectionParts {
 
     /** The whole connection for its first selected part, and nothing for a later one. Other records stay as they are. */
     Stream<HistoryRecord> whole(Part part) {
+        if (!firstCopies.contains(Place.of(part))) {
+            return Stream.empty();
+        }
         List<Part> all = part.isOfConnection() ? parts.getOrDefault(Connection.of(part), List.of()) : List.of();
         if (all.size() < 2) {
             return Stream.of(part.record());

@@ -6,6 +6,7 @@ import io.zitipekko.actors.controller.history.HistoryRecord;
 import io.zitipekko.actors.controller.history.HistoryRecord.Permit;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,11 @@ final class Columns {
             return new UUID(in.getLong(), in.getLong()).toString();
         }
         return column == null ? "" : column.toString();
+    }
+
+    /** A UUID, so that it takes as little room as a circuit's id. */
+    static String eventId(String unique) {
+        return UUID.nameUUIDFromBytes(unique.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
     /** Makes a shorter index than the id itself. */

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param account whoever caused it. All limits count by account. An identity has several, so that its refusals cannot push
  *     out its connections, and nothing that others can do in its name counts against it
  * @param view the model at that time, for the names
- * @param commit the one that the event is part of; null unless it is an {@link EntityChangeEvent}
+ * @param commit the one that the event is part of; null unless it is an event of the model
  */
 record Entry(Instant at, String account, Event event, ModelView view, Model.@Nullable Commit commit) {
     private static final int BYTES_PER_WEIGHT = 500;
@@ -66,14 +66,42 @@ record Entry(Instant at, String account, Event event, ModelView view, Model.@Nul
             return "requests of " + request.request().requester();
         }
         if (event instanceof EntityChangeEvent change) {
-            boolean recorded = change.origin().leads()
-                    && (change.entityId().isEmpty() ? Liftings.mayFollow(change.kinds()) : Changes.isRecorded(change));
+            boolean recorded =
+                    change.entityId().isEmpty() ? Liftings.mayFollow(change.kinds()) : Changes.isRecorded(change);
             return recorded ? "changes by " + change.author().id() : null;
         }
         if (event instanceof AlertEvent alert) {
             return Records.isRefusal(alert) ? "reports of " + alert.sourceId() : null;
         }
         return event instanceof UsageEvent usage ? "usage of " + usage.routerId() : null;
+    }
+
+    /** The entity that an event of the model is about, which is empty for a whole commit. Null for other events. */
+    static @Nullable String entityOf(Event event) {
+        if (event instanceof EntityChangeEvent change) {
+            return change.entityId().isEmpty() ? "" : change.entityType() + " " + change.entityId();
+        }
+        if (event instanceof DeviceEvent device) {
+            return device.device().id().value();
+        }
+        if (event instanceof GrantEvent grant) {
+            return grant.grant().id().value();
+        }
+        return event instanceof AccessRequestEvent request
+                ? request.request().id().value()
+                : null;
+    }
+
+    /**
+     * The same at each controller. Empty unless it is an event of the model.
+     *
+     * @param part tells several records of one event apart
+     */
+    String eventId(String part) {
+        return commit == null
+                ? ""
+                : Columns.eventId(String.join(
+                        " ", Long.toString(commit.after().index()), event.namespace(), entityOf(event), part));
     }
 
     /** Null for a stranger. */

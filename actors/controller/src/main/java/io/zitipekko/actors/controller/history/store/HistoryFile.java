@@ -6,6 +6,7 @@ import io.zitipekko.actors.controller.history.HistoryRecord;
 import io.zitipekko.actors.controller.history.HistoryRecord.Permit;
 import io.zitipekko.actors.controller.history.Named;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -77,6 +78,13 @@ public final class HistoryFile implements AutoCloseable {
                     .replace("$DIGITS", Span.DIGITS)
                     .replace("$LONG", Span.IS_LONG);
 
+    /** Needs no new format, because earlier releases do not notice it. */
+    private static final String COPIED =
+            """
+            -- How far this file has the audit trail of each other controller.
+            CREATE TABLE IF NOT EXISTS copied(controller TEXT PRIMARY KEY, position INT NOT NULL);
+            """;
+
     final Sql sql;
     private final Map<Named, Name> names = new Latest<>(CACHED);
     private final Map<List<Permit>, Named> permits = new Latest<>(CACHED);
@@ -105,6 +113,7 @@ public final class HistoryFile implements AutoCloseable {
             if (version < VERSION) {
                 sql.script(TO_FORMAT_2 + "PRAGMA user_version = " + VERSION);
             }
+            sql.script(COPIED);
             return new HistoryFile(sql);
         } catch (SQLException | IOException e) {
             sql.close();
@@ -120,7 +129,7 @@ public final class HistoryFile implements AutoCloseable {
     public long add(HistoryRecord record, String account, String ingress) throws SQLException {
         long wanted = record.position();
         long position = wanted >= lastWanted && wanted <= lastGiven ? lastGiven + 1 : wanted;
-        String connection = record.connectionId();
+        String connection = record.sharedId();
         Duration duration = record.duration();
         @Nullable
         Object[] values = {
@@ -232,6 +241,19 @@ public final class HistoryFile implements AutoCloseable {
                         Named.NONE,
                         0))) {
             add(gap, Named.NONE);
+        }
+    }
+
+    /** Writes one state of a history that may be in use to a new file. Blocks. */
+    public static void copy(Path file, Path to) throws IOException {
+        try (Sql sql = new Sql(file, true)) {
+            long needed = Files.size(file) + HistoryWriter.LEAVE_FREE;
+            if (Files.getFileStore(to.resolveSibling("")).getUsableSpace() < needed) {
+                throw new IOException("a copy of the history needs " + (needed >> 20) + " MiB free beside " + file);
+            }
+            sql.change("VACUUM INTO ?", to.toString());
+        } catch (SQLException e) {
+            throw new IOException("the history in " + file + " cannot be copied: " + e.getMessage(), e);
         }
     }
 

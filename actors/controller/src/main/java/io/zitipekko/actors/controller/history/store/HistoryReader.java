@@ -195,9 +195,16 @@ final class HistoryReader {
 
     private static HistoryRecord record(ResultSet row) throws SQLException {
         Long millis = Sql.number(row, 14);
+        Kind kind = KINDS.get(row.getInt(2));
+        boolean isAudit = Kind.AUDIT.contains(kind);
+        String id = Columns.toCircuit(row.getObject(13));
+        if (isAudit && id.isEmpty()) {
+            // From a release in which only the leader recorded it. Its copies store this id.
+            id = Columns.eventId(row.getLong(1) + " " + row.getString(19));
+        }
         return new HistoryRecord(
                 row.getLong(1),
-                KINDS.get(row.getInt(2)),
+                kind,
                 RESULTS.get(row.getInt(3)),
                 named(row, 4),
                 named(row, 6),
@@ -206,7 +213,8 @@ final class HistoryReader {
                 named(row, 8),
                 named(row, 10),
                 Columns.toPermits(row.getString(12)),
-                Columns.toCircuit(row.getObject(13)),
+                isAudit ? "" : id,
+                isAudit ? id : "",
                 millis == null ? null : Duration.ofMillis(millis),
                 row.getBoolean(24),
                 Sql.number(row, 15),
@@ -214,6 +222,15 @@ final class HistoryReader {
                 row.getBoolean(17),
                 row.getInt(18),
                 row.getString(19));
+    }
+
+    static Gap gap(ResultSet row) throws SQLException {
+        return new Gap(
+                HistoryRecord.timeOf(row.getLong(1)),
+                HistoryRecord.timeOf(row.getLong(2)),
+                CAUSES.get(row.getInt(3)),
+                named(row, 4),
+                row.getLong(6));
     }
 
     /** From this column and the next. */
@@ -238,12 +255,7 @@ final class HistoryReader {
                 "SELECT start, end, cause, device_id, device, lost, device_id = '' AND device = '' AS anybody FROM gaps"
                         + " WHERE end >= ? AND start < ? AND (anybody OR " + whose + ")"
                         + " ORDER BY anybody DESC, end DESC LIMIT " + MAX_GAPS,
-                row -> new Gap(
-                        HistoryRecord.timeOf(row.getLong(1)),
-                        HistoryRecord.timeOf(row.getLong(2)),
-                        CAUSES.get(row.getInt(3)),
-                        named(row, 4),
-                        row.getLong(6)),
+                HistoryReader::gap,
                 values.toArray());
         return Stream.concat(
                         unwritten.stream()

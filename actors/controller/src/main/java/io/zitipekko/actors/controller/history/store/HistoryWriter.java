@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -93,6 +94,27 @@ final class HistoryWriter {
             close();
             fail(batch, Explanation.of(e));
             return false;
+        }
+    }
+
+    /** Works on the records of other controllers. After a failure, nothing of it is in the file. */
+    <T> T commit(Copies.Work<T> work) throws SQLException, IOException {
+        if (!hasCommitted || disk.of(settings.folder()) < LEAVE_FREE) {
+            throw new IOException(Objects.requireNonNullElse(problem, "its disk is nearly full"));
+        }
+        try {
+            Open to = open();
+            long before = to.file().sql.number("SELECT total_changes()").orElseThrow();
+            T result = work.on(new Copies(to.file()));
+            if (to.file().sql.number("SELECT total_changes()").orElseThrow() != before) {
+                to.retention().makeRoom(clock.instant());
+                bytes = to.retention().bytes();
+                to.file().commit(clock.instant(), false);
+            }
+            return result;
+        } catch (SQLException | RuntimeException e) {
+            close();
+            throw e;
         }
     }
 

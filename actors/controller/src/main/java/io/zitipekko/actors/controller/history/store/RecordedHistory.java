@@ -4,7 +4,9 @@ import io.zitipekko.actors.controller.event.CommitEvent;
 import io.zitipekko.actors.controller.event.EntityChangeEvent;
 import io.zitipekko.actors.controller.event.Event;
 import io.zitipekko.actors.controller.event.EventBus;
+import io.zitipekko.actors.controller.event.FollowerCopy;
 import io.zitipekko.actors.controller.event.fabric.UsageCopy;
+import io.zitipekko.actors.controller.history.Custody;
 import io.zitipekko.actors.controller.history.History;
 import io.zitipekko.actors.controller.history.HistoryPage;
 import io.zitipekko.actors.controller.history.HistoryPage.Cause;
@@ -15,6 +17,9 @@ import io.zitipekko.actors.controller.history.store.HistoryWriter.Also;
 import io.zitipekko.actors.controller.settings.HistorySettings;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.AccessRequest.Status;
+import io.zitipekko.actors.model.type.Controllers;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.io.IOException;
@@ -42,10 +47,11 @@ import org.jspecify.annotations.Nullable;
  * The history of a controller that records one. A publisher only puts its event into the {@link Backlog}. One thread
  * commits that half a second later, and two others answer queries. No failure of the file reaches the controller.
  */
-public final class RecordedHistory implements History {
+public final class RecordedHistory implements History, Custody {
     private static final Duration COMMIT_AFTER = Duration.ofMillis(500);
     private static final Duration REMOVE_OLD_EVERY = Duration.ofMinutes(1);
     static final Duration LONGEST_QUERY = Duration.ofSeconds(5);
+    private static final Duration LONGEST_WRITE = Duration.ofSeconds(30);
     private static final int READERS = 2;
     private static final int WAITING_QUERIES = 64;
 
@@ -131,12 +137,18 @@ public final class RecordedHistory implements History {
             applied = next.commit();
             return;
         }
-        Event event = published instanceof UsageCopy copy ? copy.usage() : published;
+        Event event = published instanceof UsageCopy copy ? copy.usage() : FollowerCopy.unwrap(published);
         String account = Entry.accountOf(event);
         if (account == null) {
             return;
         }
-        Model.Commit commit = event instanceof EntityChangeEvent ? applied : null;
+        Model.Commit commit = Entry.entityOf(event) == null ? null : applied;
+        boolean follows = published instanceof FollowerCopy
+                || event instanceof EntityChangeEvent change && !change.origin().leads();
+        // An older controller would list the record once for each controller.
+        if (follows && (commit == null || !Controllers.allHave(commit.after(), CapabilityLevel.SHARED))) {
+            return;
+        }
         ModelView view = commit == null ? model.get() : commit.after();
         if (backlog.offer(new Entry(clock.instant(), account, event, view, commit))) {
             var unused = writing.schedule(this::commitWaiting, COMMIT_AFTER.toMillis(), TimeUnit.MILLISECONDS);
@@ -198,6 +210,48 @@ public final class RecordedHistory implements History {
             return "the query of its history took more than " + longestQuery.toSeconds() + " s; ask for a shorter time";
         }
         return "its history cannot be read: " + writer.status().problem().orElse(Explanation.of(failure));
+    }
+
+    @Override
+    public CompletionStage<Void> take(Parcel parcel) {
+        return write(copies -> copies.take(parcel)).thenApply(done -> null);
+    }
+
+    @Override
+    public CompletionStage<Void> release(Parcel parcel) {
+        return write(copies -> copies.release(parcel)).thenApply(done -> null);
+    }
+
+    @Override
+    public CompletionStage<Parcel> gaps() {
+        return write(Copies::gaps);
+    }
+
+    @Override
+    public CompletionStage<Long> copiedUpTo(String controller) {
+        return write(copies -> copies.upTo(controller));
+    }
+
+    @Override
+    public CompletionStage<Void> markCopied(String controller, long position) {
+        return write(copies -> copies.mark(controller, position)).thenApply(done -> null);
+    }
+
+    /** After the entries that wait, so that a copy finds this controller's own record of its event. */
+    private <T> CompletionStage<T> write(Copies.Work<T> work) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        writing.execute(() -> {
+            commitWaiting();
+            try {
+                if (!closed.isDone()) {
+                    result.complete(writer.commit(work));
+                }
+            } catch (SQLException | IOException | RuntimeException | LinkageError e) {
+                result.completeExceptionally(new Unavailable("its history cannot be written: " + Explanation.of(e)));
+            }
+        });
+        // A history that is closed drops the task.
+        return result.orTimeout(LONGEST_WRITE.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     @Override

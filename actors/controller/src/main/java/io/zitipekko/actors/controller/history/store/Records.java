@@ -286,6 +286,9 @@ final class Records {
                     Service service = lifting.service();
                     return other(by(author), lifter == null ? "" : lifter.id().value())
                             .service(service == null ? Named.NONE : named(service))
+                            // Without the lifters, whose order may differ between controllers.
+                            .eventId(entry.eventId((service == null ? "" : service.id())
+                                    + lifting.text().split(" by '", 2)[0]))
                             .detail(lifting.text())
                             .build();
                 })
@@ -311,6 +314,7 @@ final class Records {
     /** Leaves out an unknown identity, because a caller can make up any number of them. */
     private HistoryRecordBuilder begin(Kind kind, Result result, String identity) {
         return HistoryRecord.of(entry.at(), kind, result)
+                .eventId(entry.eventId(""))
                 .device(party(identity).orElse(Named.NONE))
                 .person(owner(identity));
     }

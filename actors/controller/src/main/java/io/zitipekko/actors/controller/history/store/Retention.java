@@ -1,9 +1,9 @@
 package io.zitipekko.actors.controller.history.store;
 
+import io.zitipekko.actors.controller.history.Custody.Loss;
 import io.zitipekko.actors.controller.history.HistoryPage.Cause;
 import io.zitipekko.actors.controller.history.HistoryPage.Gap;
 import io.zitipekko.actors.controller.history.HistoryRecord;
-import io.zitipekko.actors.controller.history.Named;
 import io.zitipekko.actors.controller.settings.HistorySettings;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -26,8 +26,6 @@ record Retention(HistoryFile file, HistorySettings settings) {
     private static final Duration BYTES_COME_WITHIN = Duration.ofMinutes(30);
 
     private record Account(long id, long bytes) {}
-
-    private record Lost(Gap gap, Named person) {}
 
     /**
      * A record's age counts from its end, so an open connection stays.
@@ -94,12 +92,12 @@ record Retention(HistoryFile file, HistorySettings settings) {
                         ? over
                         : "SELECT position FROM records WHERE account = ?")
                 + " ORDER BY position LIMIT ?)";
-        for (Lost lost : file.sql.rows(
+        for (Loss lost : file.sql.rows(
                 "SELECT min(position), min(?, max(" + Span.END + ")), sum(count), d.ref, d.name, p.ref, p.name"
                         + " FROM records"
                         + " LEFT JOIN names d ON d.id = device LEFT JOIN names p ON p.id = person"
                         + " WHERE position IN " + oldest + " GROUP BY device, person",
-                row -> new Lost(
+                row -> new Loss(
                         new Gap(
                                 HistoryRecord.timeOf(row.getLong(1)),
                                 HistoryRecord.timeOf(row.getLong(2)),

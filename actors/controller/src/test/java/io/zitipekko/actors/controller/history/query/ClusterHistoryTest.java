@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.MemoryCluster;
 import io.zitipekko.actors.controller.history.History;
 import io.zitipekko.actors.controller.history.HistoryPage;
@@ -24,6 +25,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -48,12 +50,12 @@ final class ClusterHistoryTest {
     }
 
     private ClusterHistory controller(String id, History own) {
+        ControllerCluster member = cluster.join(id);
         return new ClusterHistory(
-                own,
-                cluster.join(id),
+                new Shares(own, member, other -> !other.equals("old"), patience, Runnable::run),
+                member,
                 (other, level) -> !other.equals("old") && !(other.equals("0.3.0") && level == CapabilityLevel.NAMES),
-                patience,
-                Runnable::run);
+                query -> Map.of());
     }
 
     private ClusterHistory controller(String id, HistoryRecordBuilder... records) {

@@ -20,6 +20,7 @@ import io.zitipekko.actors.model.entity.DeviceState;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Group;
+import io.zitipekko.actors.model.entity.HistoryLoss;
 import io.zitipekko.actors.model.entity.JobIdentity;
 import io.zitipekko.actors.model.entity.JoinRule;
 import io.zitipekko.actors.model.entity.NameRecord;
@@ -34,6 +35,7 @@ import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.AccessRequestId;
 import io.zitipekko.actors.model.id.AuthenticatorId;
+import io.zitipekko.actors.model.id.ControllerId;
 import io.zitipekko.actors.model.id.ExternalJwtSignerId;
 import io.zitipekko.actors.model.id.GroupId;
 import io.zitipekko.actors.model.id.IdentityId;
@@ -57,6 +59,7 @@ import io.zitipekko.actors.model.type.Enrollments;
 import io.zitipekko.actors.model.type.EntityTypes;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.Fleets;
+import io.zitipekko.actors.model.type.HistoryLosses;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Mfas;
 import io.zitipekko.actors.model.type.PostureAnswers;
@@ -174,6 +177,9 @@ class StoredFormTest {
                         put(
                                 RetiredRouters.TYPE,
                                 new RetiredRouter(new RouterId("r9"), Samples.META, "gone", Instant.EPOCH)),
+                        put(
+                                HistoryLosses.TYPE,
+                                new HistoryLoss(new ControllerId("1-c9"), Samples.META, "c9", Instant.EPOCH)),
                         put(Fleets.TYPE, fleet("f1")),
                         put(SsoProviders.TYPE, SampleProviders.named("company")),
                         put(ScimTokens.TYPE, new ScimToken(new SsoProviderId("company"), Samples.META, "sha256:x")),
@@ -264,6 +270,7 @@ class StoredFormTest {
                         "router-exclusions",
                         "controllers",
                         "removed-controllers",
+                        "history-losses",
                         "strict-modes",
                         "spent-tokens",
                         "former-names",

@@ -1,0 +1,51 @@
+package io.zitipekko.actors.controller.history.query;
+
+import io.zitipekko.actors.controller.history.HistoryPage;
+import io.zitipekko.actors.controller.history.HistoryQuery;
+import io.zitipekko.actors.controller.history.HistoryRecord;
+import io.zitipekko.actors.controller.history.Named;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.HistoryLoss;
+import io.zitipekko.actors.model.type.HistoryLosses;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The gaps that removed controllers have left, by controller. The model tells of them, so they outlast every history file.
+ *
+ * @param maxAge how long records are kept, and so how far back a controller may have had some
+ */
+public record RemovalGaps(Supplier<ModelView> model, Duration maxAge, InstantSource clock)
+        implements Function<HistoryQuery, Map<String, List<HistoryPage.Gap>>> {
+
+    /** A removed controller goes on serving until it has heard of its removal and stopped. */
+    private static final Duration STOPS_WITHIN = Duration.ofSeconds(2);
+
+    @Override
+    public Map<String, List<HistoryPage.Gap>> apply(HistoryQuery query) {
+        Instant kept = clock.instant().minus(maxAge);
+        Instant since = query.since() == null || query.since().isBefore(kept) ? kept : query.since();
+        Map<String, List<HistoryPage.Gap>> gaps = new HashMap<>();
+        for (HistoryLoss loss : HistoryLosses.all(model.get())) {
+            Instant from = Objects.requireNonNullElse(loss.handedOverAt(), kept);
+            Instant to = loss.meta().createdAt().plus(STOPS_WITHIN);
+            // After a handover, the others have the whole audit trail.
+            boolean isConcerned = loss.handedOverAt() == null
+                    || query.kinds().isEmpty()
+                    || !HistoryRecord.Kind.AUDIT.containsAll(query.kinds());
+            if (isConcerned && !to.isBefore(since) && (query.until() == null || from.isBefore(query.until()))) {
+                gaps.computeIfAbsent(loss.controller(), first -> new ArrayList<>())
+                        .add(new HistoryPage.Gap(from, to, HistoryPage.Cause.REMOVED, Named.NONE, 0));
+            }
+        }
+        return gaps;
+    }
+}

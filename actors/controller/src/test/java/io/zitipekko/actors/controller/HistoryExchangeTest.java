@@ -1,0 +1,341 @@
+package io.zitipekko.actors.controller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.zitipekko.actors.controller.cluster.ControllerCluster;
+import io.zitipekko.actors.controller.cluster.MemoryCluster;
+import io.zitipekko.actors.controller.event.EventBus;
+import io.zitipekko.actors.controller.history.Custody;
+import io.zitipekko.actors.controller.history.History;
+import io.zitipekko.actors.controller.history.HistoryPage;
+import io.zitipekko.actors.controller.history.HistoryQueryBuilder;
+import io.zitipekko.actors.controller.history.HistoryRecord;
+import io.zitipekko.actors.controller.history.HistoryRecord.Kind;
+import io.zitipekko.actors.controller.history.HistoryRecord.Result;
+import io.zitipekko.actors.controller.history.Named;
+import io.zitipekko.actors.controller.history.exchange.AuditCopier;
+import io.zitipekko.actors.controller.history.exchange.HistoryHandover;
+import io.zitipekko.actors.controller.history.query.ClusterHistory;
+import io.zitipekko.actors.controller.history.query.RemovalGaps;
+import io.zitipekko.actors.controller.history.query.Shares;
+import io.zitipekko.actors.controller.history.store.RecordedHistory;
+import io.zitipekko.actors.controller.settings.HistorySettings;
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.id.ControllerId;
+import io.zitipekko.actors.model.type.Controllers;
+import io.zitipekko.actors.model.type.RemovedControllers;
+import io.zitipekko.actors.model.writer.InMemoryModel;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ForkJoinPool;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Several controllers with real history files, on one model. */
+final class HistoryExchangeTest {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration MAX_AGE = Duration.ofDays(30);
+    private static final Proposal.Author ROOT = Proposal.Author.commandLine("test");
+    private static final ActorTestKit KIT = ActorTestKit.create();
+
+    @TempDir
+    Path folder;
+
+    private final MemoryCluster cluster = new MemoryCluster();
+    private final InMemoryModel model = InMemoryModel.create();
+    private final List<Member> members = new ArrayList<>();
+    private volatile Instant now = Instant.parse("2026-12-24T00:00:00Z");
+    private final InstantSource clock = () -> now;
+
+    private final class Member {
+        final ControllerCluster place;
+        final RecordedHistory own;
+        final Shares shares;
+        final ClusterHistory all;
+        final HistoryHandover handover;
+
+        /** @param late how long after the others it applies each change */
+        Member(String id, Duration late) {
+            place = cluster.join(id);
+            EventBus events = new EventBus();
+            InstantSource time = InstantSource.offset(clock, late);
+            model.subscribe(new ModelAudit(events, time, place, "v1"));
+            own = RecordedHistory.start(
+                    new HistorySettings(Optional.of(true), folder.resolve(id), MAX_AGE, HistorySettings.DEFAULT_SIZE),
+                    events,
+                    model::view,
+                    time);
+            shares = new Shares(own, place, other -> true, PATIENCE, ForkJoinPool.commonPool());
+            all = new ClusterHistory(
+                    shares, place, (other, level) -> true, new RemovalGaps(model::view, MAX_AGE, clock));
+            handover = new HistoryHandover(Optional.of(own), shares, model, place, clock);
+            members.add(this);
+        }
+
+        Member copying() {
+            KIT.spawn(AuditCopier.create(own, shares, model, place, clock));
+            return this;
+        }
+
+        HistoryPage page() {
+            return done(own.query(HistoryQueryBuilder.builder().build()));
+        }
+
+        List<String> details() {
+            return page().records().stream().map(HistoryRecord::detail).toList();
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+        members.forEach(member -> done(member.own.close()));
+    }
+
+    @AfterAll
+    static void stopActors() {
+        KIT.shutdownTestKit();
+    }
+
+    private static <T> T done(CompletionStage<T> work) {
+        return work.toCompletableFuture().join();
+    }
+
+    private Member member(String id) {
+        describe(id, CapabilityLevel.CURRENT);
+        return new Member(id, Duration.ZERO);
+    }
+
+    private void describe(String id, CapabilityLevel level) {
+        done(model.propose(new Proposal(
+                List.of(new Change.Put<>(
+                        Controllers.TYPE,
+                        Samples.controller(id).withVersion(level.appendTo("v")),
+                        model.view().get(Controllers.TYPE, new ControllerId(id)).orElse(null))),
+                Proposal.Author.CONTROLLER)));
+    }
+
+    private void create(String service) {
+        now = now.plusSeconds(1);
+        done(model.propose(new Proposal(List.of(Samples.put(Samples.service(service))), ROOT)));
+    }
+
+    private void remove(String id) {
+        done(model.propose(new Proposal(
+                RemovedControllers.removal(new ControllerId(id), model.view(), now), Proposal.Author.CONTROLLER)));
+    }
+
+    private static List<HistoryRecord> allPages(Member at, HistoryQueryBuilder query) {
+        List<HistoryRecord> records = new ArrayList<>();
+        while (true) {
+            ClusterHistory.Answer page = done(at.all.forAdministrator(query.build()));
+            records.addAll(page.records());
+            if (page.next().isEmpty()) {
+                return records;
+            }
+            query.before(page.next().getAsLong());
+        }
+    }
+
+    private List<HistoryRecord> dials(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> HistoryRecord.of(now.minusMillis(i), Kind.CONNECTION, Result.OK)
+                        .device(new Named("d1", "laptop"))
+                        .service(new Named("s1", "db"))
+                        .allowedBy(List.of(new HistoryRecord.Permit("p1", "db.dial", false, "")))
+                        .connectionId(new UUID(0, i).toString())
+                        .duration(Duration.ofSeconds(1))
+                        .sent(7L)
+                        .build())
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 100})
+    void everyMemberRecordsAChangeAndAnAnswerHasItOnceAtItsFirstTime(int limit) {
+        Member leader = member("a");
+        Member follower = member("b");
+        describe("late", CapabilityLevel.CURRENT);
+        Member late = new Member("late", Duration.ofHours(1));
+        Instant start = now;
+        Stream.of("x", "y", "z").forEach(this::create);
+
+        assertThat(follower.details()).hasSize(3).isEqualTo(leader.details()).isEqualTo(late.details());
+        assertThat(allPages(late, HistoryQueryBuilder.builder().limit(limit)))
+                .extracting(HistoryRecord::at)
+                .containsExactly(start.plusSeconds(3), start.plusSeconds(2), start.plusSeconds(1));
+        assertThat(allPages(late, HistoryQueryBuilder.builder().limit(limit).since(start.plusSeconds(60))))
+                .isEmpty();
+    }
+
+    @Test
+    void copiesDoNotShortenAPage() {
+        Member leader = member("a");
+        member("b");
+        Stream.of("x", "y", "z").forEach(this::create);
+
+        assertThat(done(leader.all.forAdministrator(
+                                HistoryQueryBuilder.builder().limit(2).build()))
+                        .records())
+                .hasSize(2);
+    }
+
+    @Test
+    void onlyTheLeaderRecordsUntilAllAreUpgradedAndThenTheOthersCopy() {
+        Member leader = member("a");
+        describe("b", CapabilityLevel.PORTAL);
+        Member follower = new Member("b", Duration.ZERO).copying();
+        create("x");
+        assertThat(follower.details()).isEmpty();
+        assertThat(leader.handover.loss(follower.place.members().get(1))).startsWith("all of its history");
+
+        describe("b", CapabilityLevel.CURRENT);
+
+        await().atMost(PATIENCE).until(follower::details, List.of("created service 'x'")::equals);
+    }
+
+    @Test
+    void aNewMemberCopiesTheAuditTrailOfEarlierReleasesButNoConnections() {
+        Member first = member("a");
+        // Such records have no id.
+        List<HistoryRecord> old = IntStream.range(0, 1500)
+                .mapToObj(i -> HistoryRecord.of(now.minusSeconds(i + 1), Kind.GRANT, Result.OK)
+                        .detail("grant " + i)
+                        .build())
+                .toList();
+        done(first.own.take(Custody.Parcel.of(old)));
+        done(first.own.take(Custody.Parcel.of(dials(3))));
+        create("x");
+
+        Member second = member("b").copying();
+        await().atMost(PATIENCE).until(() -> done(second.own.copiedUpTo("a")) > 0);
+        first.copying();
+        await().atMost(PATIENCE).until(() -> done(first.own.copiedUpTo("b")) > 0);
+
+        assertThat(allPages(first, HistoryQueryBuilder.builder())).hasSize(1504);
+        cluster.end("a");
+        assertThat(allPages(second, HistoryQueryBuilder.builder()))
+                .hasSize(1501)
+                .noneMatch(record -> record.kind() == Kind.CONNECTION);
+    }
+
+    @Test
+    void aMemberThatWasCutOffTakesTheRightTime() {
+        member("a");
+        describe("late", CapabilityLevel.CURRENT);
+        Member late = new Member("late", Duration.ofHours(1));
+        create("x");
+
+        late.copying();
+
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(late.page().records())
+                .extracting(HistoryRecord::at)
+                .containsExactly(now));
+    }
+
+    @Test
+    void aHandoverMovesConnectionsAndGapsAndLeavesOnlyAShortGap() {
+        Member leaver = member("a");
+        Member heir = member("b");
+        create("x");
+        HistoryPage.Gap crash = new HistoryPage.Gap(now.minusSeconds(9), now, HistoryPage.Cause.CRASHED, Named.NONE, 0);
+        Custody.Parcel parcel = new Custody.Parcel(dials(2500), List.of(new Custody.Loss(crash, Named.NONE)));
+        done(leaver.own.take(parcel));
+        // As after a reply that was lost.
+        done(heir.own.take(new Custody.Parcel(parcel.records().subList(0, 10), parcel.gaps())));
+        Instant handedOver = now;
+
+        await().atMost(PATIENCE).until(() -> done(heir.handover.of("a")).done());
+
+        assertThat(leaver.details()).containsExactly("created service 'x'");
+        assertThat(heir.page().gaps()).containsExactly(crash);
+        assertThat(allPages(heir, HistoryQueryBuilder.builder().kinds(Kind.LOCAL)))
+                .hasSize(2500)
+                .allMatch(record -> Long.valueOf(7).equals(record.sent()));
+        now = now.plusSeconds(1);
+        remove("a");
+        assertThat(gaps(Set.of())).containsExactly(handedOver + " " + now.plusSeconds(2));
+        assertThat(gaps(Set.of(Kind.CHANGE))).isEmpty();
+    }
+
+    private List<String> gaps(Set<Kind> kinds) {
+        return new RemovalGaps(model::view, MAX_AGE, clock)
+                .apply(HistoryQueryBuilder.builder().kinds(kinds).build()).getOrDefault("a", List.of()).stream()
+                        .map(gap -> gap.from() + " " + gap.to())
+                        .toList();
+    }
+
+    @Test
+    void aHandoverThatNobodyTakesFailsAndDeletesNothing() {
+        Member leaver = member("a");
+        describe("off", CapabilityLevel.CURRENT);
+        ControllerCluster off = cluster.join("off");
+        HistoryHandover asker = new HistoryHandover(
+                Optional.empty(), new Shares(History.OFF, off, id -> true, PATIENCE, Runnable::run), model, off, clock);
+        done(leaver.own.take(Custody.Parcel.of(dials(3))));
+
+        assertThat(await().atMost(PATIENCE)
+                        .until(
+                                () -> done(asker.of("a")),
+                                told -> told.done() || !told.problem().isEmpty()))
+                .isEqualTo(
+                        new HistoryHandover.Progress(false, 0, "controller 'off' cannot take it: its history is off"));
+        assertThat(leaver.details()).hasSize(3);
+    }
+
+    @Test
+    void theGapOfADeadMemberOutlastsANewOneWithItsNameButNotTheRecordsThatItStandsFor() {
+        member("a");
+        Member survivor = member("b");
+        cluster.end("a");
+        assertThat(survivor.place.members())
+                .extracting(survivor.handover::loss)
+                .satisfiesExactly(
+                        dead -> assertThat(dead).startsWith("the connections and logins"),
+                        running -> assertThat(running).isEmpty());
+
+        remove("a");
+        done(model.propose(Samples.proposal(Samples.delete(RemovedControllers.TYPE, "a"))));
+        describe("a", CapabilityLevel.CURRENT);
+
+        assertThat(gaps(Set.of(Kind.CHANGE))).containsExactly(now.minus(MAX_AGE) + " " + now.plusSeconds(2));
+        now = now.plus(MAX_AGE).plusSeconds(3);
+        assertThat(gaps(Set.of())).isEmpty();
+    }
+
+    @Test
+    void aRemovalByAnEarlierReleaseIsAGapToo() {
+        describe("a", CapabilityLevel.PORTAL);
+        Member survivor = member("b");
+
+        remove("a");
+
+        assertThat(done(survivor.all.forAdministrator(
+                                HistoryQueryBuilder.builder().build()))
+                        .controllers())
+                .filteredOn(coverage -> coverage.controller().equals("a"))
+                .flatExtracting(ClusterHistory.Coverage::gaps)
+                .extracting(HistoryPage.Gap::cause)
+                .containsExactly(HistoryPage.Cause.REMOVED);
+    }
+}

@@ -1,0 +1,74 @@
+package io.zitipekko.actors.model.type;
+
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.Entities;
+import io.zitipekko.actors.model.EntityType;
+import io.zitipekko.actors.model.entity.Controller;
+import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.HistoryLoss;
+import io.zitipekko.actors.model.id.ControllerId;
+import io.zitipekko.actors.model.id.EntityId;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The entity type of the records that were lost with a controller. */
+public final class HistoryLosses {
+
+    public static final EntityType<HistoryLoss> TYPE = EntityType.named(
+                    "history-losses", HistoryLoss.class, ControllerId::new)
+            .since(CapabilityLevel.SHARED)
+            .build();
+
+    /** On the controller's own entry, because the leader removes it, and may be another one by then. */
+    private static final String HANDED_OVER = "historyHandedOverAt";
+
+    /** If the removal does not follow, the controller may take over older records of another one. */
+    private static final Duration HANDOVER_COUNTS_FOR = Duration.ofMinutes(2);
+
+    private HistoryLosses() {}
+
+    /** Notes that another controller has this one's records up to a time. */
+    public static Change handedOver(Controller controller, Instant at) {
+        Entity.Meta meta = controller.meta();
+        Entity.Meta noted =
+                new Entity.Meta(meta.createdAt(), meta.updatedAt(), Map.of(HANDED_OVER, at.toString()), false);
+        return new Change.Put<>(Controllers.TYPE, controller.withMeta(noted), controller);
+    }
+
+    /** Empty while a controller does not know this type. */
+    static Optional<Change> ofRemoved(Controller controller, Entities entities, Instant now) {
+        if (!Controllers.allHave(entities, TYPE.since())) {
+            return Optional.empty();
+        }
+        String name = controller.id().value();
+        Instant handedOver = Optional.ofNullable(controller.meta().tags().get(HANDED_OVER))
+                .map(text -> Instant.parse(text.toString()))
+                .filter(at -> at.plus(HANDOVER_COUNTS_FOR).isAfter(now))
+                .orElse(null);
+        String id = now.toEpochMilli() + "-" + name;
+        HistoryLoss loss = new HistoryLoss(
+                new ControllerId(id.substring(0, Math.min(id.length(), EntityId.MAX_LENGTH))),
+                Entity.Meta.created(now, Map.of()),
+                name,
+                handedOver);
+        return Optional.of(new Change.Put<>(TYPE, loss, null));
+    }
+
+    /** Also those of the controllers that were removed before this type existed. */
+    public static List<HistoryLoss> all(Entities entities) {
+        List<HistoryLoss> losses = new ArrayList<>(entities.all(TYPE));
+        Set<String> named = losses.stream().map(HistoryLoss::controller).collect(Collectors.toSet());
+        entities.all(RemovedControllers.TYPE).stream()
+                .filter(removed -> !named.contains(removed.id().value()))
+                .forEach(removed -> losses.add(new HistoryLoss(
+                        removed.id(), removed.meta(), removed.id().value(), null)));
+        return losses;
+    }
+}

@@ -1,0 +1,51 @@
+package io.zitipekko.command.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
+import io.zitipekko.command.TerminalText;
+import java.io.Console;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** What {@code ops cluster remove} and {@code agent cluster remove} share. */
+final class Removal {
+
+    static final String DESCRIPTION =
+            "Remove a controller from the cluster. It hands its history over to another one first.";
+
+    @Parameters(paramLabel = "ID", description = "Id of the controller to remove.")
+    String member = "";
+
+    @Option(
+            names = "--without-history",
+            description = "Skip the handover, and lose the connections and logins that it has recorded.")
+    boolean withoutHistory;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Do not ask for confirmation at a terminal if records will be lost.")
+    boolean yes;
+
+    private boolean warned;
+
+    /** Says what will be lost, and asks at a terminal. Does that once, however often it is called. */
+    void confirm(JsonNode members) {
+        String loss = "";
+        for (JsonNode listed : members) {
+            if (listed.path("id").asText().equals(member)) {
+                loss = listed.path("removalLoses").asText();
+            }
+        }
+        if (loss.isEmpty() || warned) {
+            return;
+        }
+        warned = true;
+        Invocation.err()
+                .println(TerminalText.line("warning: removing controller '" + member + "' loses " + loss + "."));
+        Console console = Invocation.console();
+        if (!yes && !withoutHistory && console != null && !"yes".equals(console.readLine("Continue? Type 'yes': "))) {
+            throw new CommandFailure("aborted, nothing changed");
+        }
+    }
+}

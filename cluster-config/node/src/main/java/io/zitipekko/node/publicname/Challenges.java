@@ -1,0 +1,84 @@
+package io.zitipekko.node.publicname;
+
+import io.zitipekko.actors.controller.cluster.ControllerCluster;
+import io.zitipekko.actors.controller.cluster.ControllerMessage;
+import io.zitipekko.actors.controller.cluster.Questions;
+import io.zitipekko.actors.controller.cluster.WireName;
+import io.zitipekko.transport.identity.Identity;
+import io.zitipekko.transport.identity.ServerChain;
+import io.zitipekko.transport.identity.TrustAnchors;
+import io.zitipekko.transport.identity.pem.Pem;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** The certificate with which a CA validates a public name. The CA may reach any controller, so each gets it. Thread-safe. */
+final class Challenges {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    /** @param pem the key and the certificate; empty when the validation is over */
+    @WireName("Public$Challenge")
+    record Challenge(long number, String host, String pem) implements ControllerMessage {
+
+        @Override
+        public String toString() {
+            return "Challenge[" + host + "]";
+        }
+    }
+
+    @WireName("Public$Ready")
+    record Ready(long number) implements ControllerMessage {}
+
+    private final String host;
+    private final ControllerCluster cluster;
+    private final Questions<Boolean> others;
+    private volatile Optional<Identity> current = Optional.empty();
+
+    Challenges(String host, ControllerCluster cluster) {
+        this.host = host;
+        this.cluster = cluster;
+        this.others = new Questions<>(cluster);
+        cluster.receive(Challenge.class, (from, challenge) -> {
+            if (challenge.host().equals(host)) {
+                serve(challenge.pem());
+            }
+            cluster.tell(from, new Ready(challenge.number()));
+        });
+        cluster.receive(Ready.class, (from, ready) -> others.replied(from, ready.number(), true));
+    }
+
+    Optional<Identity> current() {
+        return current;
+    }
+
+    /**
+     * Blocks until the controllers in reach serve it too. It goes on without a silent one, which the name may not lead to.
+     *
+     * @param pem empty when the validation is over
+     */
+    void publish(String pem) {
+        serve(pem);
+        CompletableFuture<Void> served = CompletableFuture.allOf(cluster.members().stream()
+                .filter(other -> other.connected() && !other.id().equals(cluster.self()))
+                .map(other -> others.ask(other.id(), number -> new Challenge(number, host, pem), PATIENCE, false))
+                .toArray(CompletableFuture<?>[]::new));
+        if (!pem.isEmpty()) {
+            served.join();
+        }
+    }
+
+    private void serve(String pem) {
+        if (pem.isEmpty()) {
+            current = Optional.empty();
+            return;
+        }
+        List<X509Certificate> chain = Pem.certificates(pem);
+        PrivateKey key = Pem.privateKey(pem);
+        current =
+                Optional.of(Identity.of(chain, key, List.of(new ServerChain(chain, key)), TrustAnchors.of(List.of())));
+    }
+}

@@ -1,0 +1,158 @@
+package io.zitipekko.node.publicname;
+
+import io.zitipekko.actors.controller.cluster.ClusterMember;
+import io.zitipekko.actors.controller.cluster.ControllerCluster;
+import io.zitipekko.actors.controller.cluster.ControllerMessage;
+import io.zitipekko.actors.controller.cluster.WireName;
+import io.zitipekko.transport.identity.Identity;
+import io.zitipekko.transport.identity.InvalidIdentityException;
+import io.zitipekko.transport.text.Explanation;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One ACME certificate for all controllers that have the same public name. The one with the lowest id orders it, so that a
+ * cluster uses no more of the CA's rate limits than one server. The newest certificate wins. It is not in the model, because
+ * its key would then be in the Raft log and in each snapshot.
+ */
+final class SharedCertificate implements PublicCertificate {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SharedCertificate.class);
+
+    /** A controller without this name never replies. */
+    private static final Duration REPLIES_WITHIN = Duration.ofSeconds(10);
+
+    private static final Duration LOOK_EVERY = Duration.ofSeconds(5);
+
+    /**
+     * @param subject the name and the CA
+     * @param pem the key and the chain; empty if the sender has none
+     * @param failure of the sender's last order; empty if there is none
+     * @param asks whether the sender wants the receiver's state in return
+     */
+    @WireName("Public$State")
+    record State(String subject, String pem, String failure, boolean asks) implements ControllerMessage {
+
+        @Override
+        public String toString() {
+            return "State[" + subject + "]";
+        }
+    }
+
+    private final AcmeCertificate own;
+    private final ControllerCluster cluster;
+    private final Clock clock;
+    private final Runnable wake;
+
+    /** Of the other controllers that have this name. */
+    private final Map<String, State> states = new ConcurrentHashMap<>();
+
+    private final Map<String, String> offers = new ConcurrentHashMap<>();
+
+    /** Null until the first look: a controller that cannot serve the name never looks, and so never orders. */
+    private volatile @Nullable State told;
+
+    private volatile Instant askedAt;
+
+    /** @param wake brings the next look forward */
+    SharedCertificate(AcmeCertificate own, ControllerCluster cluster, Clock clock, Runnable wake) {
+        this.own = own;
+        this.cluster = cluster;
+        this.clock = clock;
+        this.wake = wake;
+        this.askedAt = clock.instant();
+        cluster.receive(State.class, this::heard);
+    }
+
+    private void heard(String from, State state) {
+        if (!state.subject().equals(own.name())) {
+            return;
+        }
+        // The offer first, so that nobody who knows of this controller orders without having seen it.
+        if (!state.pem().isEmpty()) {
+            offers.put(from, state.pem());
+        }
+        states.put(from, state);
+        State mine = told;
+        if (state.asks() && mine != null) {
+            cluster.tell(from, mine);
+        }
+        wake.run();
+    }
+
+    /** It may have restarted without this name. */
+    private void ask(String other) {
+        askedAt = clock.instant();
+        states.remove(other);
+        cluster.tell(other, state(true));
+    }
+
+    private State state(boolean asks) {
+        return new State(own.name(), own.pem(), own.failure().orElse(""), asks);
+    }
+
+    @Override
+    public Duration look() throws InterruptedException {
+        if (told == null) {
+            told = state(false);
+            cluster.onReachable(this::ask);
+        }
+        boolean knowsAll = cluster.members().stream()
+                        .allMatch(one -> one.id().equals(cluster.self()) || states.containsKey(one.id()))
+                || Duration.between(askedAt, clock.instant()).abs().compareTo(REPLIES_WITHIN) > 0;
+        offers.keySet().forEach(from -> adopt(from, offers.remove(from)));
+        // The first one may be unable to reach the CA.
+        boolean orders = knowsAll && (orderer().isEmpty() || own.isOverdue());
+        Duration pause = orders ? own.look() : LOOK_EVERY;
+        State now = state(false);
+        if (!now.equals(told)) {
+            told = now;
+            states.keySet().forEach(other -> cluster.tell(other, now));
+        }
+        return pause;
+    }
+
+    private void adopt(String from, @Nullable String pem) {
+        try {
+            if (pem != null) {
+                own.adopt(pem);
+            }
+        } catch (IOException | InvalidIdentityException e) {
+            LOG.warn("cannot take the public certificate of controller '{}': {}", from, Explanation.of(e));
+        }
+    }
+
+    /** Empty if it is this controller. */
+    private Optional<String> orderer() {
+        return cluster.members().stream()
+                .filter(ClusterMember::connected)
+                .map(ClusterMember::id)
+                .filter(id -> states.containsKey(id) && id.compareTo(cluster.self()) < 0)
+                .min(Comparator.naturalOrder());
+    }
+
+    @Override
+    public Optional<Identity> current() {
+        return own.current();
+    }
+
+    @Override
+    public Optional<String> failure() {
+        Optional<String> orderer = orderer();
+        return orderer.isEmpty()
+                ? own.failure()
+                : orderer.map(states::get)
+                        .map(State::failure)
+                        .filter(text -> !text.isEmpty())
+                        .map(text -> "at controller '" + orderer.get() + "', " + text);
+    }
+}
