@@ -17,7 +17,7 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * Identifies callers by the token of their API session (protocol/05 section 4.1). The header {@code zt-session} has the token of a stored session.
- * Each use counts as activity. Without this header, one of the bearer tokens must be an access token. The other bearer tokens may be the second
+ * Each use counts as activity. Without this header, a bearer token must be such a token or an access token. The other bearer tokens may be the second
  * factor that the identity's policy requires.
  */
 public final class SessionCallers implements CallerResolver {
@@ -41,7 +41,15 @@ public final class SessionCallers implements CallerResolver {
                 ? CompletableFuture.completedFuture(new Nobody())
                 : sessions.arrivals()
                         .of(credentials.bearers(), credentials.remote())
-                        .thenCompose(ready -> byAccessToken(credentials));
+                        .thenCompose(ready -> byBearer(credentials));
+    }
+
+    /** Unlike OpenZiti, also takes the token of a stored session, so that tools need only one way to send a token. */
+    private CompletionStage<Resolution> byBearer(Credentials credentials) {
+        String first = credentials.bearers().get(0);
+        return first.indexOf('.') < 0 && sessions.apiSessions().resolve(first).isPresent()
+                ? stored(first, credentials)
+                : byAccessToken(credentials);
     }
 
     private CompletionStage<Resolution> stored(String token, Credentials credentials) {

@@ -66,6 +66,17 @@ class PermissionsApiTest {
     }
 
     @Test
+    void theTokenOfAStoredSessionAlsoWorksAsBearerTokenWithItsOwnPermissions() {
+        String bearer = "Bearer " + world.token("reader");
+
+        world.send("GET", "/edge/management/v1/services", "", bearer).ok();
+        world.send("POST", "/edge/management/v1/services", "{}", bearer).refused(401, "UNAUTHORIZED");
+        world.send("DELETE", "/edge/management/v1/current-api-session", "", bearer)
+                .ok();
+        world.send("GET", "/edge/management/v1/services", "", bearer).refused(401, "UNAUTHORIZED");
+    }
+
+    @Test
     void whoMayOnlyReadGetsNoTokenToEnrollWith() {
         String identity = identity("invited");
         JsonNode ott = world.get("identities/" + identity).data().at("/enrollment/ott");
