@@ -115,7 +115,7 @@ final class ClusterRoutes {
                     }
                     if (Cause.of(failure) instanceof ModelException refusal
                             && refusal.kind() != ModelException.Kind.NO_LEADER) {
-                        throw ApiError.of("TRANSFER_LEADERSHIP_ERROR", 500, String.valueOf(refusal.getMessage()));
+                        throw ApiError.of("TRANSFER_LEADERSHIP_ERROR", 400, String.valueOf(refusal.getMessage()));
                     }
                     throw new CompletionException(Cause.of(failure));
                 });

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.actors.controller.history.exchange.HistoryHandover;
+import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.api.management.ManagementWorld;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +48,15 @@ class ConnectedPeersTest {
         }
     }
 
+    @Test
+    void aTransferToAStrangerIsTheCallersMistake() {
+        try (ManagementWorld world = new ManagementWorld(Optional.of(new Listed(List.of(member("ctrl-1", true)))))) {
+            assertThat(world.fabric("GET", "cluster/list-members", "").data()).hasSize(1);
+            world.fabric("POST", "cluster/transfer-leadership", "{\"newLeaderId\":\"stranger\"}")
+                    .refused(400, "TRANSFER_LEADERSHIP_ERROR");
+        }
+    }
+
     private static JsonNode positions(ManagementWorld world, String regex) {
         return world.fabric(
                         "POST",
@@ -75,7 +86,8 @@ class ConnectedPeersTest {
 
         @Override
         public CompletionStage<Void> transferLeadership(Optional<String> id) {
-            throw new UnsupportedOperationException();
+            return CompletableFuture.failedStage(
+                    new ModelException(ModelException.Kind.INVALID, "not a voting member"));
         }
     }
 }
