@@ -30,32 +30,17 @@ import org.apache.pekko.util.ByteString;
 public final class ControllerApi {
     private ControllerApi() {}
 
-    /** The HTTP server of a lone controller. */
-    public static Function<TlsPeer, Flow<ByteString, ByteString, NotUsed>> handler(
-            ClientContext context, String controllerId, Set<String> bindings, Optional<OidcContext> oidc) {
-        return handler(context, controllerId, bindings, oidc, Optional.empty());
-    }
-
     /**
-     * Creates the HTTP server that a {@code TlsServerProtocol} attaches to each connection.
+     * The routes of a listener, for an {@link ApiServer}.
      *
      * @param controllerId id of this controller, for inspections
      * @param bindings names of the offered APIs, as in a node file: {@code edge-client}, {@code edge-management}, {@code fabric},
      *     {@code health-checks}. The listener serves no others, except {@code oidc}
      * @param oidc the OpenID provider; empty if this listener does not offer it
      * @param membership the controllers of the network; empty for a lone controller
+     * @param others more routes of this listener, such as those of the endpoint for Prometheus and web pages
      */
-    public static Function<TlsPeer, Flow<ByteString, ByteString, NotUsed>> handler(
-            ClientContext context,
-            String controllerId,
-            Set<String> bindings,
-            Optional<OidcContext> oidc,
-            Optional<ClusterMembership> membership) {
-        return handler(context, controllerId, bindings, oidc, membership, List.of());
-    }
-
-    /** @param others more routes of this listener, such as those of the endpoint for Prometheus and web pages */
-    public static Function<TlsPeer, Flow<ByteString, ByteString, NotUsed>> handler(
+    public static List<ApiRoutes> routes(
             ClientContext context,
             String controllerId,
             Set<String> bindings,
@@ -69,7 +54,18 @@ public final class ControllerApi {
             routes.add(ClientApi.firstContact(context));
         }
         oidc.ifPresent(provider -> routes.add(OidcApi.routes(provider)));
-        return ApiServer.handler(context.api(), routes);
+        return routes;
+    }
+
+    /** The HTTP server with these {@link #routes}, which a {@code TlsServerProtocol} attaches to each connection. */
+    public static Function<TlsPeer, Flow<ByteString, ByteString, NotUsed>> handler(
+            ClientContext context,
+            String controllerId,
+            Set<String> bindings,
+            Optional<OidcContext> oidc,
+            Optional<ClusterMembership> membership,
+            List<ApiRoutes> others) {
+        return ApiServer.handler(context.api(), routes(context, controllerId, bindings, oidc, membership, others));
     }
 
     private static List<ApiRoutes> routes(

@@ -21,7 +21,7 @@ public final class ApiRoutes {
      */
     record Route(String method, String path, Access access, MediaTypes media, ApiHandler handler) {}
 
-    private ApiRoutes(String basePath, List<Route> routes, ErrorForm errorForm) {
+    ApiRoutes(String basePath, List<Route> routes, ErrorForm errorForm) {
         this.basePath = basePath;
         this.errorForm = errorForm;
         this.routes = List.copyOf(routes);
@@ -41,9 +41,8 @@ public final class ApiRoutes {
      * An operation as documents describe it.
      *
      * @param path below the base path, with variables in braces: {@code /services/{id}}
-     * @param anonymous whether it needs no API session
      */
-    public record Operation(String method, String path, boolean anonymous) {}
+    public record Operation(String method, String path, Access access, MediaTypes media) {}
 
     /** All operations, in the order of their addition. */
     public List<Operation> operations() {
@@ -51,7 +50,8 @@ public final class ApiRoutes {
                 .map(route -> new Operation(
                         route.method(),
                         route.path().equals(basePath) ? "/" : route.path().substring(basePath.length()),
-                        route.access().isAnonymous()))
+                        route.access(),
+                        route.media()))
                 .toList();
     }
 

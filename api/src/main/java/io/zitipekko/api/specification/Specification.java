@@ -77,7 +77,7 @@ final class Specification {
 
     private static void describe(Operation operation, ObjectNode path) {
         ObjectNode out = path.putObject(operation.method().toLowerCase(Locale.ROOT));
-        if (operation.anonymous()) {
+        if (operation.access().isAnonymous()) {
             out.putArray("security");
         }
         out.putObject("responses").putObject("default").put("description", "data, or an error with its code");

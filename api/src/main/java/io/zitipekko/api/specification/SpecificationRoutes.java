@@ -23,8 +23,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Offers a document for each edge API of a listener, for people who load it into a tool (protocol/06 section 6.16). The
- * documents are made from the routes, so they list exactly the operations of this release.
+ * Offers an {@link OpenApi} document for each API of a listener, and for the edge APIs also a {@link Specification} where OpenZiti has one
+ * (protocol/06 section 6.16). The documents are made from the routes, so they list exactly the operations of this release.
  */
 public final class SpecificationRoutes {
     /** JSON is valid YAML, so both types have the same bytes. */
@@ -32,7 +32,7 @@ public final class SpecificationRoutes {
 
     private static final String HTML = "text/html";
 
-    /** The documents by id, in the order of the APIs. */
+    /** The Swagger documents by id, in the order of the APIs. */
     private final Map<String, Supplier<ObjectNode>> documents = new LinkedHashMap<>();
 
     /** Few people ever ask, so a document is written at its first request. */
@@ -44,34 +44,46 @@ public final class SpecificationRoutes {
         this.started = started;
     }
 
-    /** Routes that describe these APIs, below the path of each edge API among them. */
+    /** Routes that describe these APIs, below the path of each. */
     public static List<ApiRoutes> describing(List<ApiRoutes> apis, ApiContext context) {
         SpecificationRoutes specifications =
                 new SpecificationRoutes(context.clock().instant());
-        List<ApiRoutes> out = new ArrayList<>();
-        Map<String, String> edge = new LinkedHashMap<>();
-        edge.put("edge-client", "/edge/client/v1");
-        edge.put("edge-management", "/edge/management/v1");
-        edge.forEach((id, path) -> {
-            List<Operation> operations = new ArrayList<>();
-            apis.stream()
-                    .filter(api -> api.basePath().equals(path))
-                    .forEach(api -> operations.addAll(api.operations()));
-            if (!operations.isEmpty()) {
-                ApiRoutes own = specifications.below(path, id);
-                operations.addAll(own.operations());
-                specifications.documents.put(
-                        id, () -> Specification.of(id, context.settings().version(), path, operations));
-                out.add(own);
+        String version = context.settings().version();
+        List<ApiRoutes> described = new ArrayList<>(apis);
+        for (String path : List.of("/edge/client/v1", "/edge/management/v1", "/fabric/v1")) {
+            if (apis.stream().noneMatch(api -> api.basePath().equals(path))) {
+                continue;
             }
-        });
-        return out;
+            ApiRoutes.Builder own = ApiRoutes.under(path)
+                    .get(
+                            "openapi.json",
+                            Access.ANONYMOUS,
+                            ApiHandler.direct(request -> ApiResponse.bytes(
+                                    200,
+                                    ApiResponse.JSON,
+                                    specifications.bytes(
+                                            path, () -> OpenApi.of(path, version, operations(described, path))))));
+            if (path.startsWith("/edge/")) {
+                String id = "edge-" + path.split("/", -1)[2];
+                specifications.documents.put(
+                        id, () -> Specification.of(id, version, path, operations(described, path)));
+                specifications.addSwagger(own, id);
+            }
+            described.add(own.build());
+        }
+        return List.copyOf(described.subList(apis.size(), described.size()));
     }
 
-    /** @param id the API at this path; {@code docs} and {@code swagger.json} are about it alone */
-    private ApiRoutes below(String path, String id) {
-        return ApiRoutes.under(path)
-                .get("specs", Access.ANONYMOUS, ApiHandler.direct(request -> list()))
+    private static List<Operation> operations(List<ApiRoutes> apis, String path) {
+        return apis.stream()
+                .filter(api -> api.basePath().equals(path))
+                .flatMap(api -> api.operations().stream())
+                .toList();
+    }
+
+    /** @param id the API of these routes; {@code docs} and {@code swagger.json} are about it alone */
+    private void addSwagger(ApiRoutes.Builder routes, String id) {
+        routes.get("specs", Access.ANONYMOUS, ApiHandler.direct(request -> list()))
                 .get(
                         "specs/{id}",
                         Access.ANONYMOUS,
@@ -85,15 +97,15 @@ public final class SpecificationRoutes {
                         "docs",
                         Access.ANONYMOUS,
                         List.of(HTML),
-                        ApiHandler.direct(request -> ApiResponse.bytes(200, HTML, page(id))))
-                .build();
+                        ApiHandler.direct(request -> ApiResponse.bytes(200, HTML, page(id))));
     }
 
     /** People open this page in a browser. It leads them to the document, which tools can show. */
     private static byte[] page(String id) {
         return """
                 <!doctype html><title>%1$s</title><h1>%1$s</h1>
-                <p><a href="swagger.json">swagger.json</a> lists the operations of this API. Load it into a tool for OpenAPI 2.0.
+                <p><a href="openapi.json">openapi.json</a> describes this API in OpenAPI 3.0. Load it into a viewer or a generator.
+                <p><a href="swagger.json">swagger.json</a> only lists its operations, for tools that need OpenAPI 2.0.
                 """
                 .formatted(id)
                 .getBytes(StandardCharsets.UTF_8);
@@ -116,10 +128,11 @@ public final class SpecificationRoutes {
     }
 
     private byte[] bytes(String id) {
-        return written.computeIfAbsent(
-                id,
-                unwritten ->
-                        Json.write(Objects.requireNonNull(documents.get(id)).get()));
+        return bytes(id, Objects.requireNonNull(documents.get(id)));
+    }
+
+    private byte[] bytes(String name, Supplier<ObjectNode> document) {
+        return written.computeIfAbsent(name, unwritten -> Json.write(document.get()));
     }
 
     private String known(RequestContext request) {

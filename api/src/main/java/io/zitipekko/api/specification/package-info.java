@@ -1,4 +1,4 @@
-/** Documents that describe the edge APIs for tools. */
+/** Documents that describe the APIs for tools. */
 @NullMarked
 package io.zitipekko.api.specification;
 

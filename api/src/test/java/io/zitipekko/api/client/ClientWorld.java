@@ -58,6 +58,7 @@ import io.zitipekko.actors.token.SigningKey;
 import io.zitipekko.actors.token.TrustedKeys;
 import io.zitipekko.api.http.ApiContext;
 import io.zitipekko.api.http.ApiSettings;
+import io.zitipekko.api.http.DocumentCheck;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.api.http.server.ApiServer;
 import io.zitipekko.transport.identity.Fingerprint;
@@ -114,6 +115,7 @@ final class ClientWorld implements AutoCloseable {
     final SigningKey signingKey;
     final SessionServices sessions;
     final SharedTlsListener listener;
+    private final DocumentCheck documents = new DocumentCheck();
     private final ActorTestKit kit = ActorTestKit.create("client-api", CONFIG.resolve());
     private final io.zitipekko.transport.identity.Identity server;
 
@@ -170,7 +172,9 @@ final class ClientWorld implements AutoCloseable {
                                 ClientAuth.REQUEST,
                                 TlsServerProtocol::admitEveryone,
                                 ApiServer.handler(
-                                        api, List.of(ClientApi.routes(context), ClientApi.managementRoutes(context))))),
+                                        api,
+                                        documents.watch(List.of(
+                                                ClientApi.routes(context), ClientApi.managementRoutes(context)))))),
                         ListenerLimits.DEFAULT)
                 .toCompletableFuture()
                 .join();
@@ -377,6 +381,7 @@ final class ClientWorld implements AutoCloseable {
     public void close() {
         listener.close().toCompletableFuture().join();
         kit.shutdownTestKit();
+        documents.assertNoFindings();
     }
 
     /** An HTTP client with one TLS identity and, once logged in, one session. */

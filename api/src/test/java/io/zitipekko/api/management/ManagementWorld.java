@@ -40,7 +40,9 @@ import io.zitipekko.api.client.ClientContext;
 import io.zitipekko.api.client.SessionCallers;
 import io.zitipekko.api.http.ApiContext;
 import io.zitipekko.api.http.ApiSettings;
+import io.zitipekko.api.http.DocumentCheck;
 import io.zitipekko.api.http.Json;
+import io.zitipekko.api.http.server.ApiServer;
 import io.zitipekko.transport.identity.ServerChain;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.pki.AlternativeNames;
@@ -89,6 +91,7 @@ public final class ManagementWorld implements AutoCloseable {
     public final io.zitipekko.actors.controller.event.EventBus events =
             new io.zitipekko.actors.controller.event.EventBus();
     public final StubFabric fabric = new StubFabric(model);
+    private final DocumentCheck documents = new DocumentCheck();
     private final ActorTestKit kit = ActorTestKit.create("management-api", CONFIG.resolve());
     private final CertificateAuthority root = CertificateAuthority.selfSignedRoot(
             CertificateSubject.commonName("root"), KeyPairs.p256(), "test", YEAR.multipliedBy(3));
@@ -162,12 +165,15 @@ public final class ManagementWorld implements AutoCloseable {
                                 () -> server,
                                 ClientAuth.REQUEST,
                                 TlsServerProtocol::admitEveryone,
-                                ControllerApi.handler(
-                                        new ClientContext(api, sessions, fabric, authority),
-                                        "ctrl-1",
-                                        bindings,
-                                        java.util.Optional.empty(),
-                                        membership))),
+                                ApiServer.handler(
+                                        api,
+                                        documents.watch(ControllerApi.routes(
+                                                new ClientContext(api, sessions, fabric, authority),
+                                                "ctrl-1",
+                                                bindings,
+                                                java.util.Optional.empty(),
+                                                membership,
+                                                List.of()))))),
                         ListenerLimits.DEFAULT)
                 .toCompletableFuture()
                 .join();
@@ -377,5 +383,6 @@ public final class ManagementWorld implements AutoCloseable {
     public void close() {
         listener.close().toCompletableFuture().join();
         kit.shutdownTestKit();
+        documents.assertNoFindings();
     }
 }

@@ -37,6 +37,7 @@ import io.zitipekko.api.client.ClientContext;
 import io.zitipekko.api.client.SessionCallers;
 import io.zitipekko.api.http.ApiContext;
 import io.zitipekko.api.http.ApiSettings;
+import io.zitipekko.api.http.DocumentCheck;
 import io.zitipekko.api.http.server.ApiServer;
 import io.zitipekko.api.management.ManagementApi;
 import io.zitipekko.api.management.StubFabric;
@@ -100,6 +101,7 @@ final class OidcWorld implements AutoCloseable {
     final int port;
     private final CertificateAuthority root = CertificateAuthority.selfSignedRoot(
             CertificateSubject.commonName("root"), KeyPairs.p256(), "test", YEAR.multipliedBy(3));
+    private final DocumentCheck documents = new DocumentCheck();
     private final ActorTestKit kit = ActorTestKit.create("oidc-api", CONFIG.resolve());
     private final PasswordHashing passwords;
     private final SharedTlsListener listener;
@@ -165,7 +167,7 @@ final class OidcWorld implements AutoCloseable {
         ClientContext client = new ClientContext(api, sessions, fabric, settings.authority());
         answers.set(ApiServer.handler(
                 api,
-                List.of(
+                documents.watch(List.of(
                         ClientApi.routes(client),
                         ClientApi.managementRoutes(client),
                         ManagementApi.routes(ManagementContext.of(api, sessions, fabric)),
@@ -178,7 +180,7 @@ final class OidcWorld implements AutoCloseable {
                                 oidc,
                                 new Issuers(List.of("localhost:" + port), () -> server, List.of("a.wild.example")),
                                 RedirectRules.DEFAULT,
-                                api.settings().portalUrl())))));
+                                api.settings().portalUrl()))))));
     }
 
     /** The nonce of a login that is made for this network. */
@@ -266,5 +268,6 @@ final class OidcWorld implements AutoCloseable {
     public void close() {
         listener.close().toCompletableFuture().join();
         kit.shutdownTestKit();
+        documents.assertNoFindings();
     }
 }

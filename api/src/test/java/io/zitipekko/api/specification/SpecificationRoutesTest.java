@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.api.management.ManagementWorld;
+import io.zitipekko.api.management.network.Shape;
 import java.net.http.HttpResponse;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -57,7 +59,7 @@ class SpecificationRoutesTest {
                         .body());
         HttpResponse<String> page = world.getAs("text/html,application/xml;q=0.9,*/*;q=0.8", management + "docs");
         assertThat(page.headers().firstValue("content-type")).contains("text/html");
-        assertThat(page.body()).contains("edge-management", "href=\"swagger.json\"");
+        assertThat(page.body()).contains("edge-management", "href=\"swagger.json\"", "href=\"openapi.json\"");
     }
 
     @Test
@@ -76,6 +78,53 @@ class SpecificationRoutesTest {
         assertThat(client.get("paths").has("/specs/{id}/spec")).isTrue();
         assertThat(management.get("paths").get("/identities").has("post")).isTrue();
         assertThat(management.toString().length()).isLessThan(200_000);
+    }
+
+    @Test
+    void eachApiHasAnOpenApiDocumentWithAUniqueIdForEachOperation() {
+        for (String base : List.of("/edge/management/v1", "/edge/client/v1", "/fabric/v1")) {
+            JsonNode document = openApi(base);
+
+            assertThat(document.at("/servers/0/url").asText()).isEqualTo(base);
+            assertThat(document.get("paths").valueStream().flatMap(JsonNode::valueStream))
+                    .extracting(operation -> operation.path("operationId").asText())
+                    .contains("getOpenApi")
+                    .doesNotContain("")
+                    .doesNotHaveDuplicates();
+        }
+    }
+
+    @Test
+    void anOperationNamesOnlyPermissionsThatCanBeGiven() {
+        JsonNode paths = openApi("/edge/management/v1").get("paths");
+
+        assertThat(paths.at("/~1services/post/description").asText())
+                .isEqualTo("Needs an administrator, or the permission service.create.");
+        assertThat(paths.at("/~1services/get/description").asText()).endsWith("service.read or admin_readonly.");
+        assertThat(paths.at("/~1grants/get/description").asText()).endsWith("the permission admin_readonly.");
+        assertThat(paths.at("/~1grants/post/description").asText()).isEqualTo("Needs an administrator.");
+        assertThat(paths.at("/~1version/get").required("security")).isEmpty();
+    }
+
+    @Test
+    void theSettingsOfAnEntityComeFromTheSchemaOfNetworkFiles() {
+        JsonNode schemas = openApi("/edge/management/v1").at("/components/schemas");
+        JsonNode inFile = Json.read(Shape.schema()).at("/definitions/service/properties");
+
+        assertThat(schemas.at("/ServiceCreate/properties").fieldNames())
+                .toIterable()
+                .containsExactlyElementsOf(inFile::fieldNames);
+        assertThat(schemas.at("/ServiceCreate/properties/terminatorStrategy/enum"))
+                .isEqualTo(inFile.at("/terminatorStrategy/enum"));
+        assertThat(schemas.at("/IdentityCreate/properties").has("authPolicyId")).isTrue();
+        assertThat(schemas.required("AuthPolicyPatch").findValues("required")).isEmpty();
+        assertThat(schemas.findValues("default"))
+                .as("a generated client would send them in each PATCH")
+                .isEmpty();
+    }
+
+    private JsonNode openApi(String base) {
+        return world.send("GET", base + "/openapi.json", "", "").ok().json();
     }
 
     private JsonNode document(String id) throws Exception {

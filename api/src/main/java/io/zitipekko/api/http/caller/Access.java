@@ -1,6 +1,9 @@
 package io.zitipekko.api.http.caller;
 
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The access level that a route requires. A caller without it gets 401 {@code UNAUTHORIZED}, never 403. protocol/05 section 4.4,
@@ -101,6 +104,25 @@ public final class Access {
                         || action == Action.READ && known.permissions().contains("admin_readonly");
             case EXPLICITLY_PERMITTED -> known.admin() || permits(known);
             default -> false;
+        };
+    }
+
+    /**
+     * Says who may pass, for documents.
+     *
+     * @param grantable whether an identity can have a permission. Some routes name one that nobody can have
+     */
+    public String needs(Predicate<String> grantable) {
+        String permissions = Stream.of(
+                        action == null ? "" : entity + "." + action.suffix,
+                        level == Level.PERMITTED && action == Action.READ ? "admin_readonly" : "")
+                .filter(grantable)
+                .collect(Collectors.joining(" or "));
+        return switch (level) {
+            case ANONYMOUS -> "no login";
+            case PARTIALLY -> "a login, which may still lack a factor";
+            case AUTHENTICATED -> "a login";
+            default -> "an administrator" + (permissions.isEmpty() ? "" : ", or the permission " + permissions);
         };
     }
 

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Set;
 
 /** All permissions that an identity can have. protocol/06 section 4. */
-final class Permissions {
+public final class Permissions {
     private static final Set<String> KNOWN = known();
 
     private Permissions() {}
 
-    static boolean isKnown(String permission) {
+    public static boolean isKnown(String permission) {
         return KNOWN.contains(permission);
     }
 

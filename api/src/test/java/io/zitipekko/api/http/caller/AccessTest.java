@@ -35,6 +35,23 @@ final class AccessTest {
             "admin", Access.ADMIN);
 
     @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "anonymous | no login",
+                "partial | a login, which may still lack a factor",
+                "session | a login",
+                "read | an administrator, or the permission service.read or admin_readonly",
+                "update | an administrator, or the permission service.update",
+                "secret | an administrator, or the permission service.read",
+                "admin | an administrator"
+            })
+    void aRouteSaysWhatItNeeds(String route, String needs) {
+        assertThat(ROUTES).hasEntrySatisfying(route, access -> assertThat(access.needs(name -> !name.isEmpty()))
+                .isEqualTo(needs));
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "false, identity, ''",
         "false, service.read, read secret",
