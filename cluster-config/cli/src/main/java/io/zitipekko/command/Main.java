@@ -29,6 +29,7 @@ import io.zitipekko.command.quickstart.QuickstartCommand;
 import io.zitipekko.command.request.DecideCommand;
 import io.zitipekko.command.request.RequestCommand;
 import io.zitipekko.command.request.RequestsCommand;
+import io.zitipekko.command.rest.ApiCommand;
 import io.zitipekko.command.run.ControllerCommand;
 import io.zitipekko.command.run.RouterCommand;
 import io.zitipekko.command.run.ServiceManager;
@@ -105,6 +106,7 @@ import picocli.CommandLine.Command;
     ExportCommand.class,
     FileCommand.Plan.class,
     FileCommand.Apply.class,
+    ApiCommand.class,
     OpsCommand.class,
     BenchCommand.class,
     CompletionCommand.class,
@@ -116,7 +118,7 @@ public final class Main {
 
     /** The commands that use the saved login. */
     private static final Set<String> ADMINISTRATION = Set.of(
-            "edge fabric ops login list ls create update delete invite sso ci expose unexpose explain status history grant revoke export plan apply pki requests approve deny"
+            "edge fabric ops login list ls create update delete invite sso ci expose unexpose explain status history grant revoke export plan apply api pki requests approve deny"
                     .split(" "));
 
     static {

@@ -3,6 +3,7 @@ package io.zitipekko.command;
 import io.zitipekko.command.application.EnrollCommand;
 import io.zitipekko.command.edge.login.LoginCommand;
 import io.zitipekko.command.edge.login.LogoutCommand;
+import io.zitipekko.command.edge.login.TokenCommand;
 import io.zitipekko.command.edge.login.UseCommand;
 import io.zitipekko.command.edge.update.UpdateCommand;
 import io.zitipekko.command.fabric.FabricChange;
@@ -28,7 +29,7 @@ final class Shortcuts {
 
     @Command(name = "login", description = "Log in to a controller. Later commands use the saved session.")
     @Subcommands(
-            value = UseCommand.class,
+            value = {UseCommand.class, TokenCommand.class},
             renamed = @Subcommands.Renamed(name = "forget", command = LogoutCommand.class))
     static final class Login extends LoginCommand {}
 

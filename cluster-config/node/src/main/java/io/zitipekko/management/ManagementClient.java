@@ -30,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -471,26 +472,62 @@ public final class ManagementClient {
             @org.jspecify.annotations.Nullable String body,
             String contentType,
             Set<Integer> tolerated) {
+        Map<String, String> headers = body == null
+                ? Map.of("Accept", "application/json")
+                : Map.of("Accept", "application/json", "Content-Type", contentType);
+        return exchange(method, path, body, headers, tolerated::contains, answer -> JsonText.parse(answer.body()))
+                .json();
+    }
+
+    /**
+     * Any request, for {@code ziti-pekko api}. Also returns a refusal, unless it is 503.
+     *
+     * @param path of the management API, or of another API if it starts with a slash. It cannot change the host
+     */
+    public Response request(String method, String path, @Nullable String body, Map<String, String> headers) {
+        return new ManagementClient(this, settings.forLongWork(), base)
+                .exchange(
+                        method,
+                        path.startsWith("/") ? path : MANAGEMENT + path,
+                        body,
+                        headers,
+                        status -> status != 503,
+                        answer -> answer.header("content-type").orElse("").contains("json")
+                                ? JsonText.parse(answer.body())
+                                : MissingNode.getInstance());
+    }
+
+    /** @param json a missing node if the body is empty or of another type */
+    public record Response(HttpAnswer http, JsonNode json) {}
+
+    private interface Parser {
+        JsonNode parse(HttpAnswer answer) throws IOException;
+    }
+
+    private Response exchange(
+            String method,
+            String path,
+            @Nullable String body,
+            Map<String, String> more,
+            IntPredicate tolerated,
+            Parser parser) {
         if (!method.equals("GET")) {
             requireWritable();
         }
         List<Map.Entry<String, String>> headers = new ArrayList<>(credentials);
-        headers.add(Map.entry("Accept", "application/json"));
-        if (body != null) {
-            headers.add(Map.entry("Content-Type", contentType));
-        }
+        headers.addAll(more.entrySet());
         ManagementException failure = null;
         for (String url : controllers.inTurn()) {
             try {
                 settings.sending(method, url + path, body);
                 HttpAnswer answer = http.sendAndWait(method, URI.create(url + escaped(path)), headers, body);
                 settings.results().accept(method + " " + url + path + ": " + answer.status());
-                JsonNode json = answer.body().isBlank() ? MissingNode.getInstance() : JsonText.parse(answer.body());
-                boolean done = answer.status() < 300 || tolerated.contains(answer.status());
+                JsonNode json = parser.parse(answer);
+                boolean done = answer.status() < 300 || tolerated.test(answer.status());
                 if (done || !ControllerAddresses.mayRepeat(method, answer.status(), answer.body())) {
                     controllers.use(url);
                     if (done) {
-                        return json;
+                        return new Response(answer, json);
                     }
                     throw refused(method, path, answer.status(), json);
                 }

@@ -89,6 +89,9 @@ final class SsoIT {
             assertThat(LineCommands.run(shell, "revoke " + device))
                     .contains("this is not enough", "revoke --undo person:bob@example.com");
             LineCommands.run(shell, "login localhost:8443 --yes --browser");
+            assertThat(LineCommands.run(shell, "api GET people")).contains("bob@example.com");
+            String token = LineCommands.run(shell, "login token").replaceFirst("(?s).*?(eyJ\\S+).*", "$1");
+            LineCommands.run(shell, "login localhost:8443 --yes --token " + token);
             assertThat(LineCommands.run(shell, "revoke bob"))
                     .contains("Revoked person 'bob@example.com' at ")
                     .doesNotContain("this is not enough");

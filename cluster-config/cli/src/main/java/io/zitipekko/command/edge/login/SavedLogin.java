@@ -1,6 +1,7 @@
 package io.zitipekko.command.edge.login;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.nimbusds.jwt.JWTParser;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
@@ -367,11 +368,42 @@ public record SavedLogin(
         return false;
     }
 
-    private ManagementClient client(SSLContext tls) {
-        List<Map.Entry<String, String>> credentials = new ArrayList<>(List.of(new SessionToken(token).header()));
-        if (secondToken != null) {
-            credentials.add(SessionToken.bearer(secondToken));
+    /**
+     * A token for other programs. The session of a login by certificate works only with that certificate, so this opens another one. It is a legacy
+     * session of the management API, which no router learns of.
+     */
+    SessionToken tokenForOthers() {
+        if (keyFiles == null || keyFiles.isEmpty()) {
+            SavedLogin current = current();
+            // A script should fail here, with the reason, if the session has ended.
+            current.client(current.tls()).get("current-api-session");
+            return new SessionToken(current.token);
         }
+        JsonNode session = client(tls(), secondHeader().toList())
+                .withoutEffect()
+                .create("authenticate?method=cert", JsonNodeFactory.instance.objectNode());
+        if (!session.path("authQueries").isEmpty()) {
+            throw new CommandFailure(
+                    "this login's token works only with its certificate, and a new one would need a second"
+                            + " factor: use '" + ProgramName.typed() + " api', or an identity without MFA");
+        }
+        return new SessionToken(session.path("token").asText());
+    }
+
+    /** The headers of each request with this token. */
+    List<Map.Entry<String, String>> headers(SessionToken session) {
+        return Stream.concat(Stream.of(session.header()), secondHeader()).toList();
+    }
+
+    private Stream<Map.Entry<String, String>> secondHeader() {
+        return Stream.ofNullable(secondToken).map(SessionToken::bearer);
+    }
+
+    private ManagementClient client(SSLContext tls) {
+        return client(tls, headers(new SessionToken(token)));
+    }
+
+    private ManagementClient client(SSLContext tls, List<Map.Entry<String, String>> credentials) {
         return new ManagementClient(
                 controllers(),
                 credentials,
