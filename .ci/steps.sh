@@ -171,6 +171,11 @@ install_provider() { # FOLDER NPM-OPTION...
   (cd "$1" && npm ci --loglevel=error --ignore-scripts --no-audit --no-fund "${@:2}")
 }
 
+install_api_tools() { # FOLDER
+  python3 -m venv "$1"
+  "$1/bin/pip" -q --disable-pip-version-check install -r "$root/.ci/api-requirements.txt"
+}
+
 # Sets 'package' to the unpacked archive. Any user can run it there, and its path has a space.
 unpack() { # FOLDER-OF-PACKAGES
   chmod o+x "$work"
