@@ -70,6 +70,9 @@ def before_call(context: Any, case: Any, kwargs: Any) -> None:
                 part[name] = existing(MANAGEMENT + "/" + NAMING[name], part[name])
             if case.method.upper() != "GET" and isinstance(part.get("id"), str) and part["id"] in vital():
                 part["id"] = "spared"
+    # Most generated names are blank or taken, so that little would be created.
+    if isinstance(case.body, dict) and isinstance(case.body.get("name"), str) and (choice := zlib.crc32(repr(case.body).encode())) % 4:
+        case.body["name"] += str(choice)
     # The server would write wherever this says.
     if case.path == "/database/snapshot" and isinstance(case.body, dict):
         case.body = {key: os.path.abspath("snapshot") if key.lower() == "path" and isinstance(value, str) else value for key, value in case.body.items()}
