@@ -6,6 +6,7 @@ import io.zitipekko.actors.controller.history.HistoryPage.Gap;
 import io.zitipekko.actors.controller.history.HistoryQuery;
 import io.zitipekko.actors.controller.history.HistoryRecord;
 import io.zitipekko.actors.controller.history.HistoryRecord.Kind;
+import io.zitipekko.actors.controller.history.HistoryRecord.Permit;
 import io.zitipekko.actors.controller.history.HistoryRecord.Result;
 import io.zitipekko.actors.controller.history.Named;
 import java.io.IOException;
@@ -16,7 +17,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -37,6 +40,10 @@ final class HistoryReader {
     private final HistoryQuery query;
     private final long since;
     private final long until;
+
+    // By their id in the table "names". The records of a page share most of them, and reading a text is slow.
+    private final Map<Long, Named> names = new HashMap<>();
+    private final Map<Long, List<Permit>> permits = new HashMap<>();
 
     private HistoryReader(Sql sql, HistoryQuery query) {
         this.sql = sql;
@@ -96,14 +103,15 @@ final class HistoryReader {
         return sql.rows(
                 "SELECT position, kind, result, p.ref, p.name, d.ref, d.name, s.ref, s.name, h.ref, h.name, a.ref,"
                         + " connection, millis, sent, received, verified, count, detail,"
-                        + " op.ref, op.name, od.ref, od.name, kind = 0 AND result = 0 AND millis IS NULL AND span >= 0"
+                        + " op.ref, op.name, od.ref, od.name, kind = 0 AND result = 0 AND millis IS NULL AND span >= 0,"
+                        + " person, device, other_person, other_device, service, host, permits"
                         + " FROM records LEFT JOIN names p ON p.id = person LEFT JOIN names d ON d.id = device"
                         + " LEFT JOIN names op ON op.id = other_person LEFT JOIN names od ON od.id = other_device"
                         + " LEFT JOIN names s ON s.id = service LEFT JOIN names h ON h.id = host"
                         + " LEFT JOIN names a ON a.id = permits WHERE position IN ("
                         + String.join(" UNION ALL ", searches) + ") ORDER BY position DESC LIMIT "
                         + (query.limit() + 1),
-                HistoryReader::record,
+                this::record,
                 values.toArray());
     }
 
@@ -193,7 +201,7 @@ final class HistoryReader {
                         .collect(Collectors.joining(",", " AND " + column + " IN (", ")"));
     }
 
-    private static HistoryRecord record(ResultSet row) throws SQLException {
+    private HistoryRecord record(ResultSet row) throws SQLException {
         Long millis = Sql.number(row, 14);
         Kind kind = KINDS.get(row.getInt(2));
         boolean isAudit = Kind.AUDIT.contains(kind);
@@ -206,13 +214,13 @@ final class HistoryReader {
                 row.getLong(1),
                 kind,
                 RESULTS.get(row.getInt(3)),
-                named(row, 4),
-                named(row, 6),
-                named(row, 20),
-                named(row, 22),
-                named(row, 8),
-                named(row, 10),
-                Columns.toPermits(row.getString(12)),
+                once(names, row, 25, same -> named(same, 4)),
+                once(names, row, 26, same -> named(same, 6)),
+                once(names, row, 27, same -> named(same, 20)),
+                once(names, row, 28, same -> named(same, 22)),
+                once(names, row, 29, same -> named(same, 8)),
+                once(names, row, 30, same -> named(same, 10)),
+                once(permits, row, 31, same -> Columns.toPermits(same.getString(12))),
                 isAudit ? "" : id,
                 isAudit ? id : "",
                 millis == null ? null : Duration.ofMillis(millis),
@@ -231,6 +239,17 @@ final class HistoryReader {
                 CAUSES.get(row.getInt(3)),
                 named(row, 4),
                 row.getLong(6));
+    }
+
+    /** Reads a value only for the first row with this id. Null counts as 0, which is no id. */
+    private static <T> T once(Map<Long, T> known, ResultSet row, int idColumn, Sql.Row<T> reader) throws SQLException {
+        long id = row.getLong(idColumn);
+        T value = known.get(id);
+        if (value == null) {
+            value = reader.read(row);
+            known.put(id, value);
+        }
+        return value;
     }
 
     /** From this column and the next. */
