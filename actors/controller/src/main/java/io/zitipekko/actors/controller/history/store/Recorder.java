@@ -73,6 +73,8 @@ final class Recorder {
         final boolean isOfConnections;
         int repeats;
         int openCircuits;
+        long sent;
+        long received;
         /** Of its latest event, or of the latest end of a circuit. */
         Instant end;
 
@@ -113,6 +115,11 @@ final class Recorder {
         for (Fold fold : changed) {
             file.sql.change("UPDATE records SET count = count + ? WHERE position = ?", fold.repeats, fold.position);
             fold.repeats = 0;
+            if (fold.sent + fold.received > 0) {
+                connections.moved(fold.position, fold.sent, fold.received);
+                fold.sent = 0;
+                fold.received = 0;
+            }
             if (!fold.isOfConnections) {
                 connections.overBy(fold.position, fold.end);
             } else if (fold.openCircuits > 0) {
@@ -255,9 +262,13 @@ final class Recorder {
             long received = bytes(circuit, "ingress.tx");
             if (sent + received > 0) {
                 Folded folded = folded(circuit.id());
-                OptionalLong position = folded != null && folded.ingress().equals(usage.routerId())
-                        ? OptionalLong.of(folded.fold().position)
-                        : connections.meteredBy(usage.routerId(), circuit.id());
+                if (folded != null && folded.ingress().equals(usage.routerId())) {
+                    folded.fold().sent += sent;
+                    folded.fold().received += received;
+                    changed.add(folded.fold());
+                    continue;
+                }
+                OptionalLong position = connections.meteredBy(usage.routerId(), circuit.id());
                 if (position.isPresent()) {
                     connections.moved(position.getAsLong(), sent, received);
                 }

@@ -411,6 +411,30 @@ class RecordedHistoryTest {
     }
 
     @Test
+    void theBytesOfASharedRecordAreWrittenOncePerCommit() throws Exception {
+        int shared = 500;
+        IntStream.range(0, Recorder.SINGLE_CONNECTIONS + shared).forEach(i -> open("c" + i, "bob", "web"));
+        assertThat(only(query().limit(1)).count()).isEqualTo(shared);
+        try (Sql sql = new Sql(folder.resolve(HistoryFile.NAME), false)) {
+            sql.script("CREATE TABLE writes(position INT); CREATE TRIGGER counted AFTER UPDATE OF sent ON records"
+                    + " BEGIN INSERT INTO writes VALUES(new.position); END");
+            events.publish(new UsageEvent(
+                    now,
+                    "r1",
+                    0,
+                    Duration.ofMinutes(1),
+                    IntStream.range(0, shared)
+                            .mapToObj(i -> usage("r1", "c" + (Recorder.SINGLE_CONNECTIONS + i), 2, 3))
+                            .flatMap(one -> one.circuits().stream())
+                            .toList()));
+
+            HistoryRecord record = only(query().limit(1));
+            assertThat(List.of(record.sent(), record.received())).containsExactly(2L * shared, 3L * shared);
+            assertThat(sql.number("SELECT count(*) FROM writes")).hasValue(1);
+        }
+    }
+
+    @Test
     void equalRefusalsAreCountedAndTooManyDifferentOnesAreAGapOfThatIdentity() {
         for (int i = 0; i < Recorder.DIFFERENT + 5; i++) {
             refuse("bob", "made-up-" + i, "reason " + i + "x".repeat(5000));
