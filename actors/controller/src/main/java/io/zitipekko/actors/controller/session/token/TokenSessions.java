@@ -11,7 +11,6 @@ import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.actors.model.id.EntityId;
-import io.zitipekko.actors.model.id.ExternalJwtSignerId;
 import io.zitipekko.actors.model.policy.TokenAccess;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.trust.StrictModes;
@@ -24,11 +23,10 @@ import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The API sessions of access tokens. Each use reads the newest state of the model and writes nothing. So a token
@@ -147,16 +145,14 @@ public final class TokenSessions {
 
     /** The same, with other tokens that must not be revoked either. */
     public static TokenAccess right(OidcClaims claims, List<String> otherTokens) {
-        List<String> credentials = Stream.concat(
-                        Stream.of(claims.authenticatorId(), claims.vouchedBy()).filter(Objects::nonNull),
-                        TokenLogins.signers(claims).map(ExternalJwtSignerId::value))
-                .toList();
-        return new TokenAccess(
-                Stream.concat(Stream.of(claims.tokenId()), otherTokens.stream()).toList(),
-                claims.apiSessionId(),
-                claims.identityId(),
-                credentials,
-                claims.authTime());
+        // Each dial comes here twice, and nested streams are slow until they are compiled.
+        List<String> tokens = new ArrayList<>(otherTokens);
+        tokens.add(0, claims.tokenId());
+        List<String> credentials = new ArrayList<>();
+        Optional.ofNullable(claims.authenticatorId()).ifPresent(credentials::add);
+        Optional.ofNullable(claims.vouchedBy()).ifPresent(credentials::add);
+        TokenLogins.signers(claims).forEach(signer -> credentials.add(signer.value()));
+        return new TokenAccess(tokens, claims.apiSessionId(), claims.identityId(), credentials, claims.authTime());
     }
 
     /** The conditions for the validity of a service session that is signed but not stored. */

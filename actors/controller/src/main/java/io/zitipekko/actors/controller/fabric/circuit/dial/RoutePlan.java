@@ -47,11 +47,10 @@ public record RoutePlan(
      */
     public Map<RouterId, Route> creation(
             int attempt, Duration timeout, PeerData clientData, Map<String, String> tags, Map<String, String> context) {
+        Context fields = Context.newBuilder().putAllFields(context).build();
         Map<RouterId, Route> routes = new LinkedHashMap<>();
         for (int i = 0; i < path.nodes().size(); i++) {
-            Route.Builder route = hop(i, attempt, timeout)
-                    .putAllTags(tags)
-                    .setContext(Context.newBuilder().putAllFields(context));
+            Route.Builder route = hop(i, attempt, timeout).putAllTags(tags).setContext(fields);
             if (i == path.nodes().size() - 1) {
                 route.setEgress(egress().putAllPeerData(clientData.values()));
             }
