@@ -78,7 +78,9 @@ add_memory_options() { # JAVA-VERSION ROLE
       add -XX:MinHeapFreeRatio=20 -XX:MaxHeapFreeRatio=40 -XX:-ShrinkHeapInSteps -Dziti.heap.trim=true ;;
     # An idle node returns memory only after a periodic collection.
     g1:controller | g1:router | g1:tunneler)
-      add -XX:+UseG1GC -Xms32m -XX:G1HeapRegionSize=1m -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=30 -XX:G1PeriodicGCInterval=300000 ;;
+      add -XX:+UseG1GC -Xms32m -XX:G1HeapRegionSize=1m -XX:MinHeapFreeRatio=10 -XX:G1PeriodicGCInterval=300000
+      # G1 marks the whole heap whenever the free part has filled three times. A controller's is small: at 30%, some 150 dials fill it.
+      if [ "$2" = controller ]; then add -XX:MaxHeapFreeRatio=50; else add -XX:MaxHeapFreeRatio=30; fi ;;
     g1:*) add -XX:+UseG1GC -Xms64m ;;
   esac
   # The C library keeps what the compilers have freed.
