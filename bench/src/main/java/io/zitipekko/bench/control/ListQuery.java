@@ -6,6 +6,7 @@ import io.zitipekko.bench.Setting;
 import io.zitipekko.bench.process.CpuMeter;
 import io.zitipekko.bench.report.Figure;
 import io.zitipekko.bench.report.Rounds;
+import io.zitipekko.bench.report.Warmup;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +41,8 @@ record ListQuery(String figure, String path, int expected) {
 
     /** Adds the figures of this list to the report. The CPU time is the controller's. */
     void measure(Setting setting, ApiConnection connection) {
-        setting.warmUpAgain("ms", () -> request(connection));
+        // No earlier figure has run this code, and a controller compiles it only after thousands of requests.
+        Warmup.untilSteady(setting.sizes().warmup(), "ms", () -> request(connection));
         Rounds rounds = new Rounds();
         int requests =
                 (int) Math.max(5, Math.min(REQUESTS, setting.sizes().round().toMillis() / 20));
