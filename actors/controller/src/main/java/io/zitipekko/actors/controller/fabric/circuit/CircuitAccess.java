@@ -24,8 +24,12 @@ public final class CircuitAccess {
 
     /** The reason why the circuit must end; empty if it may continue. */
     public static Optional<String> lost(CircuitTable.Entry circuit, ModelView view, Instant now) {
-        return dialerLost(circuit.dial(), circuit.ingress(), view, now)
-                .or(() -> circuit.ends().flatMap(end -> hostLost(end, circuit.dial(), view, now)));
+        return dialerLost(circuit.dial(), circuit.ingress(), view, now).or(() -> hostLost(circuit, view, now));
+    }
+
+    /** The same for the host alone, if this state of the model has admitted the dialer. */
+    static Optional<String> hostLost(CircuitTable.Entry circuit, ModelView view, Instant now) {
+        return circuit.ends().flatMap(end -> hostLost(end, circuit.dial(), view, now));
     }
 
     /** The same for an open circuit of any controller. */

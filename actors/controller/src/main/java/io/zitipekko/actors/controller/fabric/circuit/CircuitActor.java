@@ -139,6 +139,9 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
     private final CircuitTable.Entry entry;
     private final ActorRef<CircuitStarter.Command> parent;
     private final Span span;
+
+    /** The state of the model that has last allowed the dialer. */
+    private final ModelView checkedBy;
     /** Routers that have, or may have, routes of an abandoned attempt. */
     private final Set<RouterId> staleRoutes = new HashSet<>();
     /** Terminators that their routers did not know, or whose routers were silent or too busy. */
@@ -212,7 +215,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
                 return Behaviors.stopped();
             }
             return Behaviors.withTimers(
-                    timers -> new CircuitActor(context, timers, state, parent, request, dial, id, entry).begin());
+                    timers -> new CircuitActor(context, timers, state, parent, request, dial, id, entry, now).begin());
         });
     }
 
@@ -224,8 +227,10 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
             DialRequest request,
             CircuitDial dial,
             CircuitId id,
-            CircuitTable.Entry entry) {
+            CircuitTable.Entry entry,
+            ModelView checkedBy) {
         super(context);
+        this.checkedBy = checkedBy;
         this.state = state;
         this.timers = timers;
         this.parent = parent;
@@ -501,7 +506,8 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
                 .router(request.router().id())
                 .log("circuit {} created over routers {}", id, status.nodes());
         state.events().publish(CircuitEvents.created(now, status, dial, plan(), cost, request.elapsed()));
-        CircuitAccess.lost(entry, state.model().view(), now)
+        ModelView view = state.model().view();
+        (view == checkedBy ? CircuitAccess.hostLost(entry, view, now) : CircuitAccess.lost(entry, view, now))
                 .ifPresent(reason -> getContext().getSelf().tell(Remove.ofAccess(reason)));
         if (!request.reply(answer)) {
             // The requesting router has disconnected, so nobody would ever close the circuit.
