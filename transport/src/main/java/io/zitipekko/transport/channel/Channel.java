@@ -70,6 +70,12 @@ public interface Channel {
     default void hurryHeartbeat() {}
 
     /**
+     * Call it when there is another sign that the peer is gone. Sends a heartbeat, and closes the channel unless any
+     * message arrives within about five seconds. So a wrong doubt costs nothing.
+     */
+    default void doubt() {}
+
+    /**
      * Stops reading and delivering on all underlays, until {@link #resumeReading} has been called as often as this
      * method. TCP then slows the peer down. A call from {@link ChannelHandler#onMessage} takes effect at once on that
      * underlay. Replies that {@link #request} waits for, and heartbeats, are not read either.

@@ -145,6 +145,25 @@ class GroupingTest {
         }
     }
 
+    @Test
+    void aDoubtClosesASilentChannelButNotOneThatDoesNotRead() throws Exception {
+        InetSocketAddress address = fixture.listen(ChannelKind.CONTROL, ChannelOptions.CONTROL, acceptor);
+        try (RawPeer one = fixture.raw(address);
+                RawPeer two = fixture.raw(address)) {
+            one.hello(first("ctrl.default").build());
+            Channel paused = acceptor.next();
+            two.hello(first("ctrl.default").build());
+            Channel silent = acceptor.next();
+            paused.pauseReading();
+
+            paused.doubt();
+            silent.doubt();
+
+            assertThat(silent.closed()).succeedsWithin(ChannelOptions.CONTROL.closeUnresponsive());
+            assertThat(paused.isClosed()).isFalse();
+        }
+    }
+
     private static Message nextNot(RawPeer peer, int type) throws Exception {
         Message message = peer.receive();
         return message.contentType() == type ? peer.receive() : message;

@@ -4,6 +4,7 @@ import io.zitipekko.transport.channel.message.ChannelHeaders;
 import io.zitipekko.transport.channel.message.Headers;
 import java.time.Duration;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -18,12 +19,18 @@ final class Heartbeats {
     static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
     private static final Duration SHORTEST_INTERVAL = Duration.ofMillis(250);
 
+    /** A peer in doubt has this many checks to send anything. They are counted, so that a pause of this process takes none of them. */
+    static final int CHECKS_IN_DOUBT = 5;
+
+    private static final int NO_DOUBT = -1;
+
     private final long sendIntervalNanos;
     private final long closeAfterNanos;
     private final AtomicLong nextSend;
     private volatile long lastSend;
     private final AtomicReference<@Nullable Long> unanswered = new AtomicReference<>();
     private volatile long lastResponse;
+    private final AtomicInteger silentChecks = new AtomicInteger(NO_DOUBT);
 
     /**
      * @param closeAfter the peer counts as gone after this time without an answer; 0 means never. Three heartbeats fit
@@ -74,6 +81,24 @@ final class Heartbeats {
         nextSend.updateAndGet(due -> due - soon > 0 ? soon : due);
     }
 
+    /** Asks the peer for a sign of life, unless this channel is never to close for silence. */
+    void doubt() {
+        if (closeAfterNanos > 0 && silentChecks.compareAndSet(NO_DOUBT, 0)) {
+            hurry();
+        }
+    }
+
+    void endDoubt() {
+        if (silentChecks.get() != NO_DOUBT) {
+            silentChecks.set(NO_DOUBT);
+        }
+    }
+
+    /** Counts one check. Returns whether a peer in doubt has used them up. */
+    boolean confirmsDoubt() {
+        return silentChecks.updateAndGet(checks -> checks == NO_DOUBT ? NO_DOUBT : checks + 1) >= CHECKS_IN_DOUBT;
+    }
+
     /** Whether {@link #takeDue} would return something. */
     boolean isDue() {
         return unanswered.get() != null || System.nanoTime() - nextSend.get() >= 0;
@@ -85,6 +110,7 @@ final class Heartbeats {
      */
     @Nullable
     Duration received(Headers headers) {
+        endDoubt();
         if (headers.has(ChannelHeaders.HEARTBEAT)) {
             OptionalLong sent = headers.uint64(ChannelHeaders.HEARTBEAT);
             if (sent.isPresent()) {

@@ -213,7 +213,13 @@ public final class UnderlayGroup implements Channel {
         if (beats == null || closeReason != null || underlays.size() == 0) {
             return;
         }
-        if (beats.isUnresponsive()) {
+        if (isPaused()) {
+            // The answer may wait unread.
+            beats.endDoubt();
+        }
+        if (beats.confirmsDoubt()) {
+            close("the peer is silent, also to a heartbeat");
+        } else if (beats.isUnresponsive()) {
             close("no heartbeat response within " + spec.options().closeUnresponsive());
         } else if (beats.isDue()) {
             UnderlaySet now = underlays;
@@ -330,6 +336,13 @@ public final class UnderlayGroup implements Channel {
     public void hurryHeartbeat() {
         if (heartbeats != null) {
             heartbeats.hurry();
+        }
+    }
+
+    @Override
+    public void doubt() {
+        if (heartbeats != null) {
+            heartbeats.doubt();
         }
     }
 

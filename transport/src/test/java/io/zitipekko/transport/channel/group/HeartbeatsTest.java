@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.zitipekko.transport.channel.message.ChannelHeaders;
 import io.zitipekko.transport.channel.message.Headers;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The times of heartbeats (protocol/01 section 9). */
@@ -24,6 +26,34 @@ class HeartbeatsTest {
         assertThat(beats.takeDue()).isNotNull();
 
         await().atMost(Duration.ofSeconds(5)).until(beats::isDue);
+    }
+
+    @Test
+    void aDoubtIsConfirmedOnlyByFiveSilentChecksInARow() {
+        Heartbeats beats = new Heartbeats(Duration.ofSeconds(30), Duration.ZERO);
+        assertThat(checks(beats, 9)).containsOnly(false);
+
+        beats.doubt();
+        assertThat(checks(beats, 4)).containsOnly(false);
+        assertThat(beats.received(Headers.EMPTY)).isNull();
+        assertThat(checks(beats, 9)).containsOnly(false);
+
+        beats.doubt();
+        assertThat(checks(beats, 3)).containsOnly(false);
+        beats.doubt();
+        assertThat(checks(beats, 2)).containsExactly(false, true);
+    }
+
+    private static List<Boolean> checks(Heartbeats beats, int count) {
+        return Stream.generate(beats::confirmsDoubt).limit(count).toList();
+    }
+
+    @Test
+    void aTimeOfZeroAlsoIgnoresDoubts() {
+        Heartbeats beats = new Heartbeats(Duration.ZERO, Duration.ZERO);
+        beats.doubt();
+
+        assertThat(checks(beats, 9)).containsOnly(false);
     }
 
     /** NTP may correct the wall clock by minutes while a heartbeat is on its way. */
