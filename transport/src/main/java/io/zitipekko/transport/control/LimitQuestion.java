@@ -13,8 +13,9 @@ import java.util.regex.Pattern;
  * @param hosts whether the identity is the service's host, and not its client
  * @param service its id
  * @param appData that of the dial in question, as JSON; may be empty
+ * @param mayConnect whether a host may connect to its server, to check the certificate. 0.3.0 ignores a question without it
  */
-public record LimitQuestion(String identity, boolean hosts, String service, String appData) {
+public record LimitQuestion(String identity, boolean hosts, String service, String appData, boolean mayConnect) {
     public static final String INSPECTION = "identity-limits:";
     /** Of a value, in characters. */
     public static final int LONGEST_REASON = 1_000;
@@ -24,16 +25,22 @@ public record LimitQuestion(String identity, boolean hosts, String service, Stri
 
     private static final Pattern OPTION = Pattern.compile("--allow-(?:target|name|route)");
 
+    public LimitQuestion(String identity, boolean hosts, String service, String appData) {
+        this(identity, hosts, service, appData, true);
+    }
+
     /** @param text the name without {@link #INSPECTION} */
     public static Optional<LimitQuestion> parse(String text) {
         String[] parts = text.split("\n", 4);
-        return parts.length == 4 && parts[1].matches("host|dial")
-                ? Optional.of(new LimitQuestion(parts[0], parts[1].equals("host"), parts[2], parts[3]))
+        return parts.length == 4 && parts[1].matches("host|known|dial")
+                ? Optional.of(new LimitQuestion(
+                        parts[0], !parts[1].equals("dial"), parts[2], parts[3], !parts[1].equals("known")))
                 : Optional.empty();
     }
 
     public String name() {
-        return INSPECTION + String.join("\n", identity, hosts ? "host" : "dial", service, appData);
+        return INSPECTION
+                + String.join("\n", identity, !hosts ? "dial" : mayConnect ? "host" : "known", service, appData);
     }
 
     /** The option that a reason names as missing. Empty for any other failure. */

@@ -34,12 +34,13 @@ record LimitAnswers(ActorSystem<?> system, EngineState state, AllowedTargets tar
                         reason.filter(text -> LimitQuestion.option(text).isPresent()))
                 .thenCompose(limit -> limit.isPresent() || !question.hosts()
                         ? CompletableFuture.completedStage(limit)
-                        : ofServer(key, question.service()));
+                        : ofServer(key, question.service(), question.mayConnect()));
     }
 
-    private CompletionStage<Optional<String>> ofServer(String key, String service) {
+    private CompletionStage<Optional<String>> ofServer(String key, String service, boolean mayConnect) {
         LastDials dials = state.counts.incoming();
-        return dials.checkCertificates(system, hosted -> hosted.id().equals(service))
+        return dials.checkCertificates(
+                        system, hosted -> mayConnect && hosted.id().equals(service))
                 .completeOnTimeout(null, CERTIFICATE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .thenApply(checked -> state.identities().stream()
                         .filter(identity -> identity.key().equals(key))

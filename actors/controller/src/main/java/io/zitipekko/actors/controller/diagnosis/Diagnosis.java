@@ -178,13 +178,22 @@ public final class Diagnosis {
                         .thenCompose(SpareServers::tryAll)
                         .whenComplete((done, failure) -> quota.finished())
                 : CompletableFuture.completedStage(null);
-        return tried.thenComposeAsync(done -> servers.ask(model.view())).thenApplyAsync(asked -> health(limit));
+        return tried.thenComposeAsync(done -> servers.ask(model.view(), true)).thenApplyAsync(asked -> health(limit));
     }
 
     /** @param limit limit on the problems that each section lists */
     public Health health(int limit) {
+        return health(limit, true);
+    }
+
+    /** Only the numbers of {@link #health}. Nobody opens a connection for them, not even a host to check a certificate. */
+    public Health counts() {
+        return health(0, false);
+    }
+
+    private Health health(int limit, boolean mayConnect) {
         ModelView view = model.view();
-        servers.askNowAndThen(view);
+        servers.askNowAndThen(view, mayConnect);
         return new Health(
                 Health.controllers(cluster, fabric.lease(), history, otherSettings, limit),
                 Health.routers(view, fabric, limit),

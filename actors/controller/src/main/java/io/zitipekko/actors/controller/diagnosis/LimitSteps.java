@@ -103,6 +103,12 @@ record LimitSteps(
     /** What the terminator's host knows against its server; empty if nothing, or if it cannot tell. Never fails. */
     static CompletionStage<String> askHost(
             ModelView view, FabricDirectory fabric, Terminator terminator, String appData) {
+        return askHost(view, fabric, terminator, appData, true);
+    }
+
+    /** @param mayConnect see {@link LimitQuestion} */
+    static CompletionStage<String> askHost(
+            ModelView view, FabricDirectory fabric, Terminator terminator, String appData, boolean mayConnect) {
         return answeringHost(view, terminator)
                 .map(host -> ask(
                         fabric,
@@ -111,7 +117,8 @@ record LimitSteps(
                                         host.id().value(),
                                         true,
                                         terminator.serviceId().value(),
-                                        appData)
+                                        appData,
+                                        mayConnect)
                                 .name()))
                 .orElse(CompletableFuture.completedStage(""));
     }

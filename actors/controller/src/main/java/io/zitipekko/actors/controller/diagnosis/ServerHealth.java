@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,9 +42,10 @@ final class ServerHealth {
     /** By the first terminator of a server. */
     private volatile Map<TerminatorId, String> reported = Map.of();
 
-    // Guarded by this.
-    private CompletableFuture<Void> round = CompletableFuture.completedFuture(null);
-    private Instant asked = Instant.MIN;
+    private record Round(Instant began, CompletableFuture<Void> answers) {}
+
+    /** The last round of each kind, by whether hosts may connect to their servers. Guarded by this. */
+    private final Map<Boolean, Round> rounds = new HashMap<>();
 
     ServerHealth(FabricDirectory fabric, DialResults dials, InstantSource clock) {
         this.fabric = fabric;
@@ -67,22 +69,23 @@ final class ServerHealth {
                 .values());
     }
 
-    /** For pages that refresh themselves: they show the answers the next time. */
-    synchronized void askNowAndThen(ModelView view) {
-        if (asked.isBefore(clock.instant().minus(FRESH))) {
-            var unused = ask(view);
+    /** For pages that refresh themselves, and for scrapes: they show the answers the next time. */
+    synchronized void askNowAndThen(ModelView view, boolean mayConnect) {
+        Round last = rounds.get(mayConnect);
+        if (last == null || last.began().isBefore(clock.instant().minus(FRESH))) {
+            var unused = ask(view, mayConnect);
         }
     }
 
     /** Asks the hosts that were dialed last, and those that have marked themselves as failed. Never fails. */
-    synchronized CompletionStage<Void> ask(ModelView view) {
-        if (!round.isDone()) {
-            return round;
+    synchronized CompletionStage<Void> ask(ModelView view, boolean mayConnect) {
+        Round last = rounds.get(mayConnect);
+        if (last != null && !last.answers().isDone()) {
+            return last.answers();
         }
         record Suspect(Terminator terminator, Instant since) {}
-        asked = clock.instant();
         Map<TerminatorId, String> answers = new ConcurrentHashMap<>();
-        round = CompletableFuture.allOf(view.all(Services.TYPE).stream()
+        CompletableFuture<Void> round = CompletableFuture.allOf(view.all(Services.TYPE).stream()
                         .flatMap(service -> servers(view, fabric, service).stream()
                                 .flatMap(server -> suspected(server)
                                         .filter(any -> !DialTarget.isChosenByClients(view, service))
@@ -90,12 +93,13 @@ final class ServerHealth {
                                         .stream()))
                         .sorted(Comparator.comparing(Suspect::since).reversed())
                         .limit(MOST_ASKED)
-                        .map(each -> LimitSteps.askHost(view, fabric, each.terminator(), "")
+                        .map(each -> LimitSteps.askHost(view, fabric, each.terminator(), "", mayConnect)
                                 .thenAccept(
                                         reason -> answers.put(each.terminator().id(), reason))
                                 .toCompletableFuture())
                         .toArray(CompletableFuture<?>[]::new))
                 .thenRun(() -> reported = answers);
+        rounds.put(mayConnect, new Round(clock.instant(), round));
         return round;
     }
 

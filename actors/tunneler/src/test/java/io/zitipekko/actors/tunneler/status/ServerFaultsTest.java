@@ -254,6 +254,26 @@ final class ServerFaultsTest {
     }
 
     @Test
+    void aHostThatMayNotConnectTellsOnlyWhatItKnows() throws IOException, GeneralSecurityException {
+        serve(tls("TLSv1.3", "wiki.example.com", Instant.now()));
+        assertThat(trial(Duration.ZERO, Optional.of("wiki.ziti")).outcome()).isEqualTo(Outcome.BAD_TLS);
+
+        assertThat(askHost(false)).isEmpty();
+        assertThat(askHost(true)).contains("certificate is not for wiki.ziti");
+        assertThat(askHost(false)).contains("certificate is not for wiki.ziti");
+    }
+
+    private String askHost(boolean mayConnect) {
+        String sent = new LimitQuestion("host", true, "web", "", mayConnect).name();
+        return engine.blocked(
+                        "host",
+                        LimitQuestion.parse(sent.substring(LimitQuestion.INSPECTION.length()))
+                                .orElseThrow())
+                .toCompletableFuture()
+                .join();
+    }
+
+    @Test
     void aNewAddressEndsTheVerdictAboutTheOldOne() throws IOException, GeneralSecurityException {
         serve(tls("TLSv1.3", "wiki.example.com", Instant.now()));
         trial(Duration.ZERO, Optional.of("wiki.ziti"));
