@@ -3,7 +3,9 @@ package io.zitipekko.overlay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.zitipekko.actors.controller.event.fabric.RouterEvent;
 import io.zitipekko.actors.controller.status.RouterStatus;
+import io.zitipekko.actors.fleet.FleetNode;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
@@ -12,7 +14,9 @@ import io.zitipekko.transport.provider.NativeCryptography;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,13 +37,13 @@ final class FleetClusterIT {
     Path folder;
 
     private LocalNetwork network;
-    private int fleetPorts;
+    private final List<String> events = new CopyOnWriteArrayList<>();
 
     @BeforeEach
     void start() throws IOException {
         NativeCryptography.install();
         int port = FreePorts.neighbors(2 * (ROUTERS + 1));
-        fleetPorts = port + ROUTERS + 1;
+        int fleetPorts = port + ROUTERS + 1;
         NetworkHome home = new NetworkHome(folder.resolve("network"), port, ROUTERS);
         home.prepare();
         append(home.controllerFile(), "fleet: {host: 127.0.0.1, port: " + fleetPorts + ", maxRouters: " + ROOM + "}\n");
@@ -51,6 +55,7 @@ final class FleetClusterIT {
         network = new LocalNetwork(home);
         network.startNewController("admin", "fleet-admin");
         network.login("admin", "fleet-admin");
+        network.controller().context().events().subscribe(RouterEvent.class, event -> events.add(event.eventType()));
         for (int i = 0; i < ROUTERS; i++) {
             network.enrollRouter(i);
             network.startRouter(i);
@@ -73,19 +78,12 @@ final class FleetClusterIT {
         return network.controller().context().fabric().router(new RouterId(id));
     }
 
-    /** Whether the router's control channel goes through the cluster. Then its address is that of its fleet port. */
-    private boolean inCluster(int router) {
-        return status(router)
-                .filter(online -> online.remote().getPort() == fleetPorts + 1 + router)
-                .isPresent();
-    }
-
     private int members() {
-        int members = 0;
-        for (int i = 0; i < ROUTERS; i++) {
-            members += inCluster(i) ? 1 : 0;
-        }
-        return members;
+        return network.controller()
+                .context()
+                .fabric()
+                .inActorCluster(FleetNode.Type.ROUTER)
+                .size();
     }
 
     private void awaitFullCluster() {
@@ -100,9 +98,10 @@ final class FleetClusterIT {
     }
 
     @Test
-    void routersJoinUpToTheLimitAndReturnAfterTheClusterWasLost() {
+    void routersJoinUpToTheLimitWithoutGoingOfflineAndReturnAfterTheClusterWasLost() {
         awaitFullCluster();
         network.awaitMesh();
+        assertThat(events).containsExactly("router-online", "router-online");
 
         network.stopController();
         network.startController();

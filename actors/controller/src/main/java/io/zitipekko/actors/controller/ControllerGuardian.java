@@ -184,7 +184,7 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
             getContext().spawn(OwnEntry.create(settings, model, cluster, signingKeys, clock), "own-entry");
             TlsServerProtocol control = fabric.acceptor().protocol(system);
             settings.fleet().ifPresent(fleet -> getContext()
-                    .spawn(FleetHost.create(fleet, settings, model, cluster, control, fabric.invitation()), "fleet"));
+                    .spawn(FleetHost.create(fleet, settings, model, cluster, fabric.actorCluster()), "fleet"));
             Diagnosis diagnosis = new Diagnosis(
                     settings,
                     model,

@@ -5,7 +5,7 @@ import io.zitipekko.transport.address.ListeningInterface;
 import java.util.Optional;
 
 /**
- * The port of a node for the fleet's cluster.
+ * The port of a node for the actor cluster.
  *
  * @param host name or address of this node for the other members
  * @param bind interface to listen on, if the file names one

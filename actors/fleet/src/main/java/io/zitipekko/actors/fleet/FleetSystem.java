@@ -5,9 +5,11 @@ import com.typesafe.config.ConfigFactory;
 import io.zitipekko.transport.address.HostPort;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.StreamSupport;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.Address;
@@ -19,6 +21,11 @@ import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
+import org.apache.pekko.cluster.Member;
+import org.apache.pekko.cluster.MemberStatus;
+import org.apache.pekko.cluster.typed.Cluster;
+import org.apache.pekko.cluster.typed.Down;
 import org.apache.pekko.io.Tcp;
 import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
 
@@ -28,30 +35,70 @@ import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
  */
 public final class FleetSystem {
     public static final String NAME = "ziti-fleet";
-    public static final String CONTROLLER = "controller";
-    public static final String ROUTER = "router";
+
+    /** Begins the role by which a member tells its id. */
+    private static final String ID = "id:";
 
     private FleetSystem() {}
 
     /**
      * Starts the system. It joins no cluster yet.
      *
-     * @param role {@link #CONTROLLER} or {@link #ROUTER}
+     * @param id of this controller or router
      * @throws RuntimeException if the port cannot be opened
      */
-    public static <T> ActorSystem<T> start(Behavior<T> guardian, FleetPort port, String role, FleetTls tls) {
+    public static <T> ActorSystem<T> start(
+            Behavior<T> guardian, FleetPort port, FleetNode.Type type, String id, FleetTls tls) {
         Config own = ConfigFactory.parseMap(Map.of(
                 "pekko.remote.artery.canonical.hostname", HostPort.bracketed(port.host()),
                 "pekko.remote.artery.canonical.port", port.port(),
                 "pekko.remote.artery.bind.hostname", port.listensAt(),
-                "pekko.cluster.roles", List.of(role)));
-        return ActorSystem.create(
+                "pekko.cluster.roles", List.of(type.role(), ID + id)));
+        ActorSystem<T> started = ActorSystem.create(
                 guardian,
                 NAME,
                 ActorSystemSetup.create(
                         BootstrapSetup.create(
                                 ConfigFactory.load(own.withFallback(ConfigFactory.parseResourcesAnySyntax(NAME)))),
                         SSLEngineProviderSetup.create(system -> tls)));
+        // Pekko's own way to leave takes seconds, and needs all members to be reachable. This cluster has no work to
+        // hand over.
+        CoordinatedShutdown.get(Adapter.toClassic(started))
+                .addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "down-self", () -> {
+                    Cluster cluster = Cluster.get(started);
+                    cluster.manager().tell(new Down(cluster.selfMember().address()));
+                    return CompletableFuture.completedFuture(Done.getInstance());
+                });
+        return started;
+    }
+
+    /** The members, this one included. Empty unless this one is a member. */
+    public static List<FleetNode> members(ActorSystem<?> system) {
+        Cluster cluster = Cluster.get(system);
+        if (!hasJoined(cluster.selfMember())) {
+            return List.of();
+        }
+        CurrentClusterState state = cluster.state();
+        Set<Member> silent = state.getUnreachable();
+        return StreamSupport.stream(state.getMembers().spliterator(), false)
+                .filter(FleetSystem::hasJoined)
+                .map(member -> new FleetNode(
+                        member.hasRole(FleetNode.Type.CONTROLLER.role())
+                                ? FleetNode.Type.CONTROLLER
+                                : FleetNode.Type.ROUTER,
+                        member.getRoles().stream()
+                                .filter(role -> role.startsWith(ID))
+                                .map(role -> role.substring(ID.length()))
+                                .findFirst()
+                                .orElse(""),
+                        member.address().hostPort().substring(NAME.length() + 1),
+                        !silent.contains(member)))
+                .toList();
+    }
+
+    /** A node that joins while a member is unreachable is only weakly up, but it watches the others, and they watch it. */
+    private static boolean hasJoined(Member member) {
+        return member.status() == MemberStatus.up() || member.status() == MemberStatus.weaklyUp();
     }
 
     /** The cluster address of a member. */

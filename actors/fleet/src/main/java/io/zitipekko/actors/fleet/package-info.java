@@ -1,7 +1,4 @@
-/**
- * The actor cluster of a router fleet, as controllers and routers both see it: its actor system, its TLS, and the
- * messages at the controllers' doors.
- */
+/** The actor cluster, as controllers and routers both see it: its actor system, its TLS and its members. */
 @NullMarked
 package io.zitipekko.actors.fleet;
 

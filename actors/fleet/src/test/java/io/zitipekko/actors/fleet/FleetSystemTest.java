@@ -1,20 +1,16 @@
 package io.zitipekko.actors.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import io.zitipekko.transport.UncaughtExceptions;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.SpiffeId;
-import java.io.NotSerializableException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -24,14 +20,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.typed.Cluster;
-import org.apache.pekko.serialization.Serialization;
-import org.apache.pekko.serialization.SerializationExtension;
-import org.apache.pekko.serialization.Serializer;
-import org.apache.pekko.serialization.Serializers;
-import org.apache.pekko.stream.javadsl.Sink;
-import org.apache.pekko.stream.javadsl.Source;
-import org.apache.pekko.stream.javadsl.StreamRefs;
-import org.apache.pekko.util.ByteString;
+import org.apache.pekko.cluster.typed.Join;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -96,48 +85,30 @@ class FleetSystemTest {
     }
 
     @Test
-    void messagesKeepTheWireFormOfTheFirstRelease() throws Exception {
+    void aMemberIsListedWithItsIdUntilItEnds() {
         ActorSystem<Void> system = start(Behaviors.empty(), "127.0.0.1");
+        CompletionStage<Done> ended = FleetSystem.whenEnded(system);
         try {
-            Serialization serialization = SerializationExtension.get(system);
-            Map<Object, String> forms = Map.of(
-                    new FleetEndpoint.Knock(system.ignoreRef()),
-                    "Knock [replyTo]",
-                    new FleetEndpoint.Answer("ctrl1", true, ""),
-                    "Answer [controller, open, refusal]",
-                    new FleetEndpoint.Enter(
-                            "r1:6263",
-                            Source.<ByteString>maybe().runWith(StreamRefs.sourceRef(), system),
-                            StreamRefs.<ByteString>sinkRef().to(Sink.ignore()).run(system)),
-                    "Enter [from, sent, received]");
-            for (Map.Entry<Object, String> form : forms.entrySet()) {
-                Serializer serializer = serialization.findSerializerFor(form.getKey());
-                String name = Serializers.manifestFor(serializer, form.getKey());
-                byte[] bytes = serialization.serialize(form.getKey()).get();
+            assertThat(FleetSystem.members(system)).isEmpty();
+            Cluster cluster = Cluster.get(system);
+            cluster.manager().tell(Join.create(cluster.selfMember().address()));
 
-                assertThat(serializer.identifier()).isEqualTo(33);
-                assertThat(name + " "
-                                + new CBORMapper().readValue(bytes, Map.class).keySet())
-                        .isEqualTo("io.zitipekko.actors.fleet.FleetDoor$" + form.getValue());
-                assertThat(serialization.deserialize(bytes, 33, name).get()).hasSameClassAs(form.getKey());
-            }
-            assertThat(Serializers.manifestFor(serialization.findSerializerFor(FleetEndpoint.KEY), FleetEndpoint.KEY))
-                    .isEqualTo("io.zitipekko.actors.fleet.FleetDoor$Command");
-            assertThat(FleetEndpoint.KEY.id()).isEqualTo("ziti-fleet-door");
-            assertThatThrownBy(() -> serialization
-                            .deserialize(new byte[] {0x60}, 33, "java.lang.String")
-                            .get())
-                    .isInstanceOf(NotSerializableException.class);
+            await().untilAsserted(() -> assertThat(FleetSystem.members(system))
+                    .containsExactly(
+                            new FleetNode(FleetNode.Type.CONTROLLER, "ctrl1", "127.0.0.1:" + port(system), true)));
         } finally {
-            FleetSystem.end(system).toCompletableFuture().join();
+            FleetSystem.end(system);
         }
+        assertThat(ended).succeedsWithin(Duration.ofMinutes(1));
+        assertThat(FleetSystem.members(system)).isEmpty();
     }
 
     private ActorSystem<Void> start(Behavior<Void> guardian, String host) {
         return FleetSystem.start(
                 guardian,
                 new FleetPort(host, 0, Optional.empty()),
-                FleetSystem.CONTROLLER,
+                FleetNode.Type.CONTROLLER,
+                "ctrl1",
                 new FleetTls(() -> identity, MemberIdentities.TRUST_DOMAIN, peer -> false, name -> Optional.empty()));
     }
 

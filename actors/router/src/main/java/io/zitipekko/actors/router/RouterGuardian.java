@@ -29,7 +29,6 @@ import io.zitipekko.actors.router.dial.TransportDialer;
 import io.zitipekko.actors.router.edge.EdgeParts;
 import io.zitipekko.actors.router.edge.EdgeSide;
 import io.zitipekko.actors.router.edge.session.ApiSessionTable;
-import io.zitipekko.actors.router.fleet.FleetDialer;
 import io.zitipekko.actors.router.fleet.FleetMember;
 import io.zitipekko.actors.router.fleet.OperatorCommands;
 import io.zitipekko.actors.router.forwarder.Forwarder;
@@ -478,12 +477,10 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
                                 connections,
                                 messages,
                                 start.remember(),
-                                settings.fleet()
-                                        .map(this::joining)
-                                        .orElseGet(() -> ControlDialer.direct(
-                                                getContext().getSystem()))),
+                                ControlDialer.direct(getContext().getSystem())),
                         "controllers");
         getContext().watch(controllers);
+        settings.fleet().ifPresent(this::join);
         timers.startTimerWithFixedDelay(new ReadMetrics(), RouterMetrics.TICK);
         timers.startTimerWithFixedDelay(new ReportMetrics(), settings.metricsInterval());
         timers.startTimerWithFixedDelay(new ReportEnded(), MetricsReports.ENDED_EVERY);
@@ -500,16 +497,13 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
         return this;
     }
 
-    /** Opens control channels in the fleet's cluster, as soon as the router is a member. */
-    private ControlDialer joining(FleetPort port) {
-        FleetDialer doors = new FleetDialer(getContext().getSystem(), port);
+    private void join(FleetPort port) {
         FleetTls tls = new FleetTls(settings.identity(), "", this::isRouter, connections::refusal);
         getContext()
                 .spawn(
-                        FleetMember.create(port, tls, connections, doors, () -> model.missing()
+                        FleetMember.create(settings.id(), port, tls, connections, links, () -> model.missing()
                                 .isEmpty()),
                         "fleet");
-        return doors;
     }
 
     /** Whether the data model has this certificate for an enabled router. */

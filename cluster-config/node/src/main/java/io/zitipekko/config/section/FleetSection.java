@@ -28,7 +28,7 @@ public final class FleetSection {
             return Optional.empty();
         }
         if (!join.get().equals("cluster")) {
-            throw ctrl.wrong("join", join.get(), "cluster, or omit the key for regular control channels");
+            throw ctrl.wrong("join", join.get(), "cluster, or omit the key");
         }
         return Optional.of(port(root.section("fleet")
                 .orElseThrow(() -> new ConfigException(ctrl.at("join")

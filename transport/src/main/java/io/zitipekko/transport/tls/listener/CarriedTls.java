@@ -1,28 +1,21 @@
 package io.zitipekko.transport.tls.listener;
 
-import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.ServerChain;
-import io.zitipekko.transport.tls.DialedServer;
 import io.zitipekko.transport.tls.ServerChainChoice;
 import io.zitipekko.transport.tls.SslEngines;
 import io.zitipekko.transport.tls.TlsPeer;
 import io.zitipekko.transport.tls.stage.ClientHello;
-import io.zitipekko.transport.tls.stage.EngineChoice;
 import io.zitipekko.transport.tls.stage.RefusedClientHelloException;
 import io.zitipekko.transport.tls.stage.TlsAlert;
-import io.zitipekko.transport.tls.stage.TlsLifecycle;
 import io.zitipekko.transport.tls.stage.TlsStage;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import org.apache.pekko.NotUsed;
-import org.apache.pekko.stream.javadsl.BidiFlow;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.util.ByteString;
@@ -35,63 +28,21 @@ import org.apache.pekko.util.ByteString;
  *   plain ~~> TLS ~~> carrier ~~> TLS ~~> the protocol's handler
  * </pre>
  */
-public final class CarriedTls {
+final class CarriedTls {
     private CarriedTls() {}
 
     /**
-     * The dialing side.
-     *
-     * @param carrier bytes to send in, received bytes out
-     * @param address its host must be in the server's certificate
-     * @param remote end of the carrier, for people
-     * @return a flow whose value completes after the handshake
-     */
-    public static Flow<ByteString, ByteString, CompletionStage<TlsPeer>> dial(
-            Flow<ByteString, ByteString, ?> carrier,
-            TransportAddress address,
-            InetSocketAddress remote,
-            InetSocketAddress local,
-            Supplier<Identity> identity,
-            List<String> alpn,
-            Duration timeout) {
-        Identity own = identity.get();
-        return TlsStage.of(() -> SslEngines.client(own, address.host(), address.port(), alpn), timeout)
-                .join(carrier, (lifecycle, carried) -> {
-                    // A carrier serves for one handshake only.
-                    DialedServer.watch(lifecycle, () -> own, () -> CompletableFuture.completedStage(List.of()));
-                    return lifecycle.handshake().thenApply(done -> TlsPeer.of(remote, local, done));
-                });
-    }
-
-    /**
-     * The accepting side: received bytes in, bytes to send out. Materialize it once.
+     * The accepting side for the SDK in a browser, which decrypts one record from each piece that it receives: received
+     * bytes in, bytes to send out. Materialize it once.
      *
      * @param remote end of the carrier, for people
      * @return a flow whose value completes after the handshake
      */
-    public static Flow<ByteString, ByteString, CompletionStage<TlsPeer>> accept(
-            TlsServerProtocol protocol, InetSocketAddress remote, InetSocketAddress local, Duration timeout) {
-        return accept(protocol, remote, local, choice -> TlsStage.server(choice, timeout, ListenerLimits.LAST_BYTES));
-    }
-
-    /** The accepting side for the SDK in a browser, which decrypts one record from each piece that it receives. */
     static Flow<ByteString, ByteString, CompletionStage<TlsPeer>> acceptBrowser(
             TlsServerProtocol protocol, InetSocketAddress remote, InetSocketAddress local, Duration timeout) {
-        return accept(
-                protocol,
-                remote,
-                local,
-                choice -> TlsStage.serverOfSingleRecords(choice, timeout, ListenerLimits.LAST_BYTES));
-    }
-
-    private static Flow<ByteString, ByteString, CompletionStage<TlsPeer>> accept(
-            TlsServerProtocol protocol,
-            InetSocketAddress remote,
-            InetSocketAddress local,
-            Function<EngineChoice, BidiFlow<ByteString, ByteString, ByteString, ByteString, TlsLifecycle>> tls) {
         ProtocolChoice protocols = new ProtocolChoice(List.of(protocol));
         CompletableFuture<Flow<ByteString, ByteString, NotUsed>> handler = new CompletableFuture<>();
-        return tls.apply(hello -> engine(protocols, hello))
+        return TlsStage.serverOfSingleRecords(hello -> engine(protocols, hello), timeout, ListenerLimits.LAST_BYTES)
                 .reversed()
                 .join(Flow.completionStageFlow(handler), Keep.left())
                 .mapMaterializedValue(lifecycle -> {

@@ -35,7 +35,8 @@ import io.zitipekko.actors.controller.fabric.datamodel.DataModelPublisher;
 import io.zitipekko.actors.controller.fabric.datamodel.ExpectedDataModel;
 import io.zitipekko.actors.controller.fabric.link.Links;
 import io.zitipekko.actors.controller.fabric.peer.FabricSharing;
-import io.zitipekko.actors.controller.fleet.Invitation;
+import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
+import io.zitipekko.actors.controller.fleet.ActorCluster;
 import io.zitipekko.actors.controller.identity.LiveIdentities;
 import io.zitipekko.actors.controller.session.SessionServices;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
@@ -59,14 +60,14 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
  * @param trials finds out whether a dial would reach its host
  * @param ready completes when the other controllers have told what they know, or after some seconds. Before that the
  *     directory would show a network without routers
- * @param invitation tells routers where the cluster of their fleet is
+ * @param actorCluster knows which routers have joined the actor cluster
  */
 public record Fabric(
         ControlAcceptor acceptor,
         FabricDirectory directory,
         TrialDials trials,
         CompletionStage<Done> ready,
-        Invitation invitation) {
+        ActorCluster actorCluster) {
 
     /**
      * Starts the fabric's actors as children of the caller. An actor that holds a channel is not restarted after a
@@ -92,7 +93,8 @@ public record Fabric(
         FabricState state = new FabricState(settings, model, cluster, events, clock, Tracer.ofNode(system), lease);
         CircuitRelay relay = new CircuitRelay(state);
         RouterRelay routerRelay = new RouterRelay(state);
-        Invitation invitation = new Invitation();
+        ActorCluster actorCluster =
+                new ActorCluster(id -> state.routers().get(id).ifPresent(ConnectedRouter::doubt));
         LiveIdentities connections = sessions.identities();
         ActorRef<Circuits.Command> circuits =
                 context.spawn(Circuits.create(state, id -> state.terminators().invalidate(id, clock)), "circuits");
@@ -120,7 +122,7 @@ public record Fabric(
                                 new RenewalRequests(state, sessions.routerRenewals()),
                                 new QuorumRequests(model, quorum),
                                 new PeerRequests(sessions.peers()),
-                                new FleetRequests(invitation)),
+                                new FleetRequests(actorCluster)),
                         parts),
                 "routers");
         context.spawn(FabricSharing.create(state, routers, parts), "sharing");
@@ -159,9 +161,10 @@ public record Fabric(
                         routerRelay,
                         connections,
                         links,
-                        new ExpectedDataModel(state, signingKeys)),
+                        new ExpectedDataModel(state, signingKeys),
+                        actorCluster),
                 new TrialDials(state),
                 state.others().ready(),
-                invitation);
+                actorCluster);
     }
 }

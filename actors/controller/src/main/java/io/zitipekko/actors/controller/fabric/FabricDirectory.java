@@ -10,6 +10,7 @@ import io.zitipekko.actors.controller.status.LostCircuit;
 import io.zitipekko.actors.controller.status.RevocationReceipt;
 import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.controller.status.TerminatorStatus;
+import io.zitipekko.actors.fleet.FleetNode;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.QuorumLease;
 import io.zitipekko.actors.model.entity.Precedence;
@@ -31,6 +32,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +55,19 @@ public interface FabricDirectory {
 
     /** All routers with a control channel to this controller, ordered by id. */
     List<RouterStatus> routers();
+
+    /** The controllers and routers in the actor cluster. Empty unless this controller is a member. */
+    default List<FleetNode> actorCluster() {
+        return List.of();
+    }
+
+    /** The ids of its reachable members of one type. */
+    default Set<String> inActorCluster(FleetNode.Type type) {
+        return actorCluster().stream()
+                .filter(member -> member.type() == type && member.reachable())
+                .map(FleetNode::id)
+                .collect(Collectors.toSet());
+    }
 
     Optional<LinkStatus> link(LinkId id);
 

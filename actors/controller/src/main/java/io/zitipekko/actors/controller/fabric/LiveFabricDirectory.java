@@ -14,6 +14,7 @@ import io.zitipekko.actors.controller.fabric.peer.KnownCircuits;
 import io.zitipekko.actors.controller.fabric.peer.KnownHosts;
 import io.zitipekko.actors.controller.fabric.receipt.Receipts;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
+import io.zitipekko.actors.controller.fleet.ActorCluster;
 import io.zitipekko.actors.controller.identity.LiveIdentities;
 import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.status.LinkId;
@@ -22,10 +23,12 @@ import io.zitipekko.actors.controller.status.LostCircuit;
 import io.zitipekko.actors.controller.status.RevocationReceipt;
 import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.controller.status.TerminatorStatus;
+import io.zitipekko.actors.fleet.FleetNode;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.QuorumLease;
 import io.zitipekko.actors.model.entity.Precedence;
 import io.zitipekko.actors.model.entity.Terminator;
+import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
@@ -76,6 +79,7 @@ final class LiveFabricDirectory implements FabricDirectory {
     private final ExpectedDataModel dataModel;
     private final ControlTaps taps;
     private final Receipts receipts;
+    private final ActorCluster actorCluster;
 
     LiveFabricDirectory(
             ActorSystem<?> system,
@@ -84,7 +88,9 @@ final class LiveFabricDirectory implements FabricDirectory {
             RouterRelay routers,
             LiveIdentities connections,
             ActorRef<Links.Command> links,
-            ExpectedDataModel dataModel) {
+            ExpectedDataModel dataModel,
+            ActorCluster actorCluster) {
+        this.actorCluster = actorCluster;
         this.system = system;
         this.state = state;
         this.relay = relay;
@@ -116,6 +122,25 @@ final class LiveFabricDirectory implements FabricDirectory {
                 .map(ConnectedRouter::status)
                 .sorted(Comparator.comparing(s -> s.id().value()))
                 .toList();
+    }
+
+    /** Leaves out ids that the network does not have. A closed control channel tells of a router's end before the cluster does. */
+    @Override
+    public List<FleetNode> actorCluster() {
+        return actorCluster.members().stream()
+                .filter(this::isKnown)
+                .map(member -> member.type() == FleetNode.Type.ROUTER
+                                && router(new RouterId(member.id())).isEmpty()
+                        ? member.unreachable()
+                        : member)
+                .toList();
+    }
+
+    private boolean isKnown(FleetNode member) {
+        return member.type() == FleetNode.Type.CONTROLLER
+                ? state.cluster().members().stream()
+                        .anyMatch(known -> known.id().equals(member.id()))
+                : EntityId.isPossible(member.id()) && state.trusts(new RouterId(member.id()));
     }
 
     @Override

@@ -1,8 +1,9 @@
 package io.zitipekko.actors.controller.fleet;
 
-import io.zitipekko.actors.fleet.FleetSystem;
+import io.zitipekko.actors.fleet.FleetNode;
 import java.time.Duration;
 import java.util.Set;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
@@ -23,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes members from the fleet's cluster that were silent for some seconds, because nobody can join meanwhile. Only
+ * Removes members from the actor cluster that were silent for some seconds, and routers beyond the limit. Only
  * the oldest controller that can be reached decides. A removed member that still runs joins again by itself. Restarts
  * after a failure.
  */
@@ -36,25 +37,33 @@ final class FleetDowning extends AbstractBehavior<FleetDowning.Command> {
 
     private record Changed(ClusterEvent.ReachabilityEvent event) implements Command {}
 
+    private record Joined(Member member) implements Command {}
+
     private record Overdue(UniqueAddress member) implements Command {}
 
     private final TimerScheduler<Command> timers;
     private final Cluster cluster;
+    private final int mostRouters;
 
-    private FleetDowning(ActorContext<Command> context, TimerScheduler<Command> timers) {
+    private FleetDowning(ActorContext<Command> context, TimerScheduler<Command> timers, int mostRouters) {
         super(context);
         this.timers = timers;
+        this.mostRouters = mostRouters;
         this.cluster = Cluster.get(context.getSystem());
         cluster.subscriptions()
                 .tell(Subscribe.create(
                         context.messageAdapter(ClusterEvent.ReachabilityEvent.class, Changed::new),
                         ClusterEvent.ReachabilityEvent.class));
+        cluster.subscriptions()
+                .tell(Subscribe.create(
+                        context.messageAdapter(ClusterEvent.MemberUp.class, up -> new Joined(up.member())),
+                        ClusterEvent.MemberUp.class));
         cluster.state().getUnreachable().forEach(member -> await(member.uniqueAddress()));
     }
 
-    static Behavior<Command> create() {
+    static Behavior<Command> create(int mostRouters) {
         return Behaviors.supervise(Behaviors.<Command>setup(
-                        context -> Behaviors.withTimers(timers -> new FleetDowning(context, timers))))
+                        context -> Behaviors.withTimers(timers -> new FleetDowning(context, timers, mostRouters))))
                 .onFailure(SupervisorStrategy.restart());
     }
 
@@ -62,6 +71,7 @@ final class FleetDowning extends AbstractBehavior<FleetDowning.Command> {
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
                 .onMessage(Changed.class, this::onChanged)
+                .onMessage(Joined.class, this::onJoined)
                 .onMessage(Overdue.class, this::onOverdue)
                 .build();
     }
@@ -80,6 +90,20 @@ final class FleetDowning extends AbstractBehavior<FleetDowning.Command> {
         return this;
     }
 
+    /** Several routers may have been invited to the last place at once. The one that is removed asks again, and hears why. */
+    private Behavior<Command> onJoined(Joined m) {
+        CurrentClusterState state = cluster.state();
+        Set<Member> silent = state.getUnreachable();
+        String router = FleetNode.Type.ROUTER.role();
+        long older = reachable(state, silent, router)
+                .filter(member -> !member.equals(m.member()) && member.isOlderThan(m.member()))
+                .count();
+        if (m.member().hasRole(router) && older >= mostRouters && decides(state, silent)) {
+            cluster.manager().tell(new Down(m.member().address()));
+        }
+        return this;
+    }
+
     private Behavior<Command> onOverdue(Overdue m) {
         CurrentClusterState state = cluster.state();
         Set<Member> silent = state.getUnreachable();
@@ -87,8 +111,8 @@ final class FleetDowning extends AbstractBehavior<FleetDowning.Command> {
             return this;
         }
         if (decides(state, silent)) {
-            LOG.info(
-                    "{} was unreachable for too long: removing it from the fleet's cluster",
+            LOG.warn(
+                    "{} was unreachable for too long: removing it from the actor cluster",
                     m.member().address());
             cluster.manager().tell(new Down(m.member().address()));
         }
@@ -99,9 +123,13 @@ final class FleetDowning extends AbstractBehavior<FleetDowning.Command> {
 
     private boolean decides(CurrentClusterState state, Set<Member> silent) {
         Member self = cluster.selfMember();
-        return StreamSupport.stream(state.getMembers().spliterator(), false)
-                .filter(member -> member.hasRole(FleetSystem.CONTROLLER))
-                .filter(member -> member.status() == MemberStatus.up() && !silent.contains(member))
+        return reachable(state, silent, FleetNode.Type.CONTROLLER.role())
                 .noneMatch(member -> !member.equals(self) && member.isOlderThan(self));
+    }
+
+    private static Stream<Member> reachable(CurrentClusterState state, Set<Member> silent, String role) {
+        return StreamSupport.stream(state.getMembers().spliterator(), false)
+                .filter(member ->
+                        member.hasRole(role) && member.status() == MemberStatus.up() && !silent.contains(member));
     }
 }

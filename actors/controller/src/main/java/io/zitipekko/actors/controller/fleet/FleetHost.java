@@ -6,6 +6,7 @@ import io.zitipekko.actors.controller.cluster.RemovedMembers;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.controller.settings.FleetSettings;
 import io.zitipekko.actors.fleet.FleetLifecycle;
+import io.zitipekko.actors.fleet.FleetNode;
 import io.zitipekko.actors.fleet.FleetSystem;
 import io.zitipekko.actors.fleet.FleetTls;
 import io.zitipekko.actors.model.Model;
@@ -13,7 +14,6 @@ import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.transport.identity.trust.PeerIdentity;
 import io.zitipekko.transport.text.Explanation;
-import io.zitipekko.transport.tls.listener.TlsServerProtocol;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -37,7 +37,6 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Join;
 import org.apache.pekko.cluster.typed.JoinSeedNodes;
@@ -46,8 +45,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps this controller in the fleet's cluster. The controllers tell each other since when they are members, over their
- * own connections. Everybody joins the one that is a member for the longest time, so after a partition there is one
+ * Keeps this controller in the actor cluster. The controllers tell each other since when they are members, over their
+ * own connections. After a partition, everybody joins the one that is a member for the longest time, so there is one
  * cluster again. If there is none, the controller with the smallest id forms it. Resumes after a failure.
  */
 public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
@@ -77,8 +76,7 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
     private final ControllerSettings controller;
     private final Model model;
     private final ControllerCluster controllers;
-    private final TlsServerProtocol control;
-    private final Invitation invitation;
+    private final ActorCluster actorCluster;
     private final Map<String, Other> others = new HashMap<>();
     private final long startedAt = System.nanoTime();
     private final FleetLifecycle life = new FleetLifecycle();
@@ -96,15 +94,13 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
             ControllerSettings controller,
             Model model,
             ControllerCluster controllers,
-            TlsServerProtocol control,
-            Invitation invitation) {
+            ActorCluster actorCluster) {
         super(context);
         this.settings = settings;
         this.controller = controller;
         this.model = model;
         this.controllers = controllers;
-        this.control = control;
-        this.invitation = invitation;
+        this.actorCluster = actorCluster;
         ActorRef<Command> self = context.getSelf();
         controllers.receive(FleetUpdate.class, (from, update) -> self.tell(new Heard(from, update)));
         CoordinatedShutdown.get(Adapter.toClassic(context.getSystem()))
@@ -114,18 +110,16 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
 
     /**
      * @param controllers the other controllers of the network
-     * @param control handles the control channels of the routers in the cluster
-     * @param invitation is kept up to date
+     * @param actorCluster is kept up to date
      */
     public static Behavior<Command> create(
             FleetSettings settings,
             ControllerSettings controller,
             Model model,
             ControllerCluster controllers,
-            TlsServerProtocol control,
-            Invitation invitation) {
+            ActorCluster actorCluster) {
         return Behaviors.supervise(Behaviors.<Command>setup(context -> Behaviors.withTimers(timers ->
-                        new FleetHost(context, timers, settings, controller, model, controllers, control, invitation))))
+                        new FleetHost(context, timers, settings, controller, model, controllers, actorCluster))))
                 .onFailure(SupervisorStrategy.resume());
     }
 
@@ -143,7 +137,7 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
     }
 
     private CompletionStage<Done> leave() {
-        invitation.withdraw();
+        actorCluster.withdraw();
         return life.end();
     }
 
@@ -157,19 +151,20 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
             return this;
         }
         Cluster cluster = Cluster.get(now);
-        boolean member = cluster.selfMember().status() == MemberStatus.up();
+        boolean member = !FleetSystem.members(now).isEmpty();
         if (member && memberSince == 0) {
             memberSince = System.currentTimeMillis();
             joining = false;
-            invitation.at(settings, now);
-            LOG.info("this controller is a member of the fleet's cluster at {}", own());
+            actorCluster.at(settings, now);
+            LOG.info("this controller is a member of the actor cluster at {}", own());
         }
         if (ticks++ % TICKS_PER_UPDATE == 0) {
             controllers.tellOthers(new FleetUpdate(own(), memberSince));
         }
         if (member) {
+            actorCluster.doubtUnreachableRouters();
             stayTogether(now, cluster);
-        } else if (!joining) {
+        } else if (!joining && memberSince == 0) {
             join(cluster);
         }
         return this;
@@ -187,20 +182,14 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
         RemovedMembers former = new RemovedMembers();
         former.listedIn(model::view);
         FleetTls tls = new FleetTls(controller.identity(), controller.trustDomain(), this::isRouter, former::refusal);
-        ActorSystem<?> owner = getContext().getSystem();
         // The start waits for the port.
         getContext()
                 .pipeToSelf(
                         CompletableFuture.<ActorSystem<?>>supplyAsync(() -> begin(FleetSystem.start(
-                                Behaviors.<Void>setup(context -> {
-                                    context.spawn(FleetDowning.create(), "watch");
-                                    context.spawn(
-                                            FleetEndpointActor.create(controller.nodeId(), settings, control, owner),
-                                            "door");
-                                    return Behaviors.empty();
-                                }),
+                                FleetDowning.create(settings.mostRouters()),
                                 settings.port(),
-                                FleetSystem.CONTROLLER,
+                                FleetNode.Type.CONTROLLER,
+                                controller.nodeId(),
                                 tls))),
                         Started::new);
     }
@@ -226,7 +215,7 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
         ActorSystem<?> started = m.system();
         if (started == null) {
             LOG.warn(
-                    "cannot open fleet port {}, so routers keep using regular control channels; retrying"
+                    "cannot open fleet port {}, so this controller is not in the actor cluster; retrying"
                             + " every 30 s: {}",
                     own(),
                     m.failure() == null ? "no reason" : Explanation.of(m.failure()));
@@ -243,8 +232,13 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
 
     private Behavior<Command> onEnded(Ended m) {
         life.ended(m.system());
+        if (joining && !life.isOver()) {
+            LOG.warn(
+                    "this controller cannot join the actor cluster, retrying: its fleet port {} and those of the other members must reach each other",
+                    own());
+        }
         memberSince = 0;
-        invitation.withdraw();
+        actorCluster.withdraw();
         return this;
     }
 
@@ -261,12 +255,13 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
     }
 
     private void join(Cluster cluster) {
-        Optional<Other> home = oldest();
-        if (home.isPresent()) {
+        // All of them, because the oldest may have just died.
+        List<Address> seeds = heard().filter(other -> other.update().memberSince() > 0)
+                .map(other -> FleetSystem.address(other.update().address()))
+                .toList();
+        if (!seeds.isEmpty()) {
             joining = true;
-            cluster.manager()
-                    .tell(new JoinSeedNodes(
-                            List.of(FleetSystem.address(home.get().update().address()))));
+            cluster.manager().tell(new JoinSeedNodes(seeds));
         } else if (mayForm()) {
             joining = true;
             cluster.manager().tell(Join.create(cluster.selfMember().address()));
@@ -295,10 +290,10 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
             apartSince = System.nanoTime();
         } else if (System.nanoTime() - apartSince > PATIENCE_NANOS) {
             LOG.info(
-                    "leaving this controller's fleet cluster to join that of controller {}",
+                    "leaving this controller's actor cluster to join that of controller {}",
                     home.get().id());
             apartSince = 0;
-            invitation.withdraw();
+            actorCluster.withdraw();
             FleetSystem.end(now);
         }
     }

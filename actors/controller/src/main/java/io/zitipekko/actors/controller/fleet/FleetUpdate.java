@@ -4,7 +4,7 @@ import io.zitipekko.actors.controller.cluster.ControllerMessage;
 import io.zitipekko.actors.controller.cluster.WireName;
 
 /**
- * A controller tells the others about its part in the fleet's cluster.
+ * A controller tells the others about its part in the actor cluster.
  *
  * @param address {@code host:port} of its fleet port
  * @param memberSince milliseconds since 1970 at which it became a member; 0 while it is none

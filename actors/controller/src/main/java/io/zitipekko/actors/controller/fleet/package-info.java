@@ -1,4 +1,4 @@
-/** The controller as a member of a fleet's cluster, and its door for routers. */
+/** The controller as a member of the actor cluster. */
 @NullMarked
 package io.zitipekko.actors.controller.fleet;
 

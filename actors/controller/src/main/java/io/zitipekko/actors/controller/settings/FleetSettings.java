@@ -3,11 +3,10 @@ package io.zitipekko.actors.controller.settings;
 import io.zitipekko.actors.fleet.FleetPort;
 
 /**
- * A controller's part in the cluster of a router fleet.
+ * A controller's part in the actor cluster.
  *
  * @param port its port for the cluster
- * @param mostRouters largest number of routers in the cluster. While one member cannot be reached, no new one becomes a
- *     full member, so a large cluster is seldom complete
+ * @param mostRouters largest number of routers in the cluster
  */
 public record FleetSettings(FleetPort port, int mostRouters) {
     public static final int DEFAULT_MOST_ROUTERS = 50;

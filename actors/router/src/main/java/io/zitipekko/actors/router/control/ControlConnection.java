@@ -171,7 +171,7 @@ final class ControlConnection extends AbstractBehavior<ControlConnection.Command
         spare = false;
         getContext()
                 .pipeToSelf(
-                        way.dial(controller, dial.get(), Inbound::new),
+                        way.dial(dial.get(), Inbound::new),
                         (opened, failure) -> failure == null
                                 ? new Opened(
                                         opened,

@@ -116,11 +116,11 @@ public final class ControllerConnections implements ControllerClient {
         connections.values().forEach(c -> c.channel.close(why));
     }
 
-    /** Closes the channel to one controller, so that it is dialed again. */
-    public void reconnect(ControllerId id, String why) {
+    /** See {@link Channel#doubt}. */
+    public void doubt(ControllerId id) {
         Connection known = connections.get(id);
         if (known != null) {
-            known.channel.close(why);
+            known.channel.doubt();
         }
     }
 

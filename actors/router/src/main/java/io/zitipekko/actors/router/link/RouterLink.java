@@ -115,6 +115,11 @@ public final class RouterLink implements LinkPort, LogSubject {
         return payloads.isClosed() || acknowledgements.isClosed();
     }
 
+    /** See {@link Channel#doubt}. A split link ends with either channel. */
+    public void doubt() {
+        acknowledgements.doubt();
+    }
+
     void close(String reason) {
         payloads.close(reason);
         acknowledgements.close(reason);

@@ -36,7 +36,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -147,8 +146,7 @@ final class SpareAddressTest {
                 this::dial));
     }
 
-    private synchronized CompletionStage<Channel> dial(
-            Optional<ControllerId> known, ChannelDial dial, ChannelHandlerFactory factory) {
+    private synchronized CompletionStage<Channel> dial(ChannelDial dial, ChannelHandlerFactory factory) {
         dials.ref().tell(dial.address());
         if (dial.address().equals(dead)) {
             return CompletableFuture.failedFuture(new ConnectException("refused"));

@@ -126,7 +126,7 @@ final class ControllersTest {
                 connections,
                 messages,
                 addresses -> remembered.ref().tell(addresses),
-                (controller, dial, handler) -> {
+                (dial, handler) -> {
                     started.countDown();
                     return new CompletableFuture<>();
                 }));

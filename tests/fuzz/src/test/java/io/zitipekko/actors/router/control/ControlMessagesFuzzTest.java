@@ -275,7 +275,7 @@ class ControlMessagesFuzzTest {
                         connections,
                         messages,
                         addresses -> {},
-                        (known, dial, factory) -> new CompletableFuture<>()),
+                        (dial, factory) -> new CompletableFuture<>()),
                 "controllers");
     }
 

@@ -181,6 +181,11 @@ public final class ConnectedRouter {
         return new Proposal.Source("control.channel", "router", channel.peer().localAddress(), remoteAddress(), method);
     }
 
+    /** See {@link Channel#doubt}. */
+    public void doubt() {
+        channel.doubt();
+    }
+
     public void close(String reason) {
         channel.close(reason);
     }

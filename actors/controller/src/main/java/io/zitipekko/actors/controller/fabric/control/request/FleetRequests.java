@@ -1,14 +1,14 @@
 package io.zitipekko.actors.controller.fabric.control.request;
 
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
-import io.zitipekko.actors.controller.fleet.Invitation;
+import io.zitipekko.actors.controller.fleet.ActorCluster;
 import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.channel.message.Results;
 import io.zitipekko.transport.control.ControlContentType;
-import java.util.Optional;
 
-/** Tells routers where the fleet's cluster is. Only this project's routers ask. */
-public record FleetRequests(Invitation invitation) implements ControlRequests.Subject {
+/** Tells routers where the actor cluster is. Only this project's routers ask. */
+public record FleetRequests(ActorCluster cluster) implements ControlRequests.Subject {
 
     @Override
     public void register(ControlRequests handlers) {
@@ -17,11 +17,17 @@ public record FleetRequests(Invitation invitation) implements ControlRequests.Su
 
     /** A success has the address in its text. A failure has the reason, or no text while there is no cluster yet. */
     private void answer(ConnectedRouter router, Message message) {
-        Optional<Invitation.Answer> answer = invitation.answer();
-        Message result = answer.filter(found -> !found.address().isEmpty())
-                .map(found -> Results.success(found.address()))
-                .orElseGet(() ->
-                        Results.failure(answer.map(Invitation.Answer::refusal).orElse("")));
-        router.reply(message, result);
+        if (!CapabilityLevel.SHARED.isReachedBy(router.status().version().revision())) {
+            // It would look for a way to move its control channel into the cluster, and start over every minute.
+            router.reply(message, Results.failure("upgrade it to join this controller's actor cluster"));
+            return;
+        }
+        router.reply(
+                message,
+                cluster.invite(router.id())
+                        .map(found -> found.address().isEmpty()
+                                ? Results.failure(found.refusal())
+                                : Results.success(found.address()))
+                        .orElseGet(() -> Results.failure("")));
     }
 }

@@ -1,0 +1,26 @@
+package io.zitipekko.actors.fleet;
+
+import java.util.Locale;
+
+/**
+ * A member of the actor cluster.
+ *
+ * @param id of the controller or router, as the member itself claims it; empty for release 0.3.0 and older
+ * @param address {@code host:port} of its fleet port
+ * @param reachable false while any other member misses its heartbeats
+ */
+public record FleetNode(Type type, String id, String address, boolean reachable) {
+    public enum Type {
+        CONTROLLER,
+        ROUTER;
+
+        /** Its role in the cluster, and its name in the API. */
+        public String role() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    public FleetNode unreachable() {
+        return new FleetNode(type, id, address, false);
+    }
+}
