@@ -8,6 +8,7 @@ import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.actors.controller.status.RouterStatus;
+import io.zitipekko.actors.fleet.FleetNode;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Grant;
@@ -54,7 +55,14 @@ final class Snapshot {
      * @param problem empty if it is healthy
      * @param tls of this controller's connection to it
      */
-    record Controller(String name, String address, boolean leader, boolean self, String problem, String tls) {}
+    record Controller(
+            String name,
+            String address,
+            boolean leader,
+            boolean self,
+            String problem,
+            String tls,
+            boolean inActorCluster) {}
 
     /**
      * @param connectedHere whether it has a control channel to this controller
@@ -73,7 +81,8 @@ final class Snapshot {
             int circuits,
             @Nullable Long traffic,
             String tls,
-            @Nullable Map<String, Long> sdks) {}
+            @Nullable Map<String, Long> sdks,
+            boolean inActorCluster) {}
 
     /**
      * @param source name of the dialing router
@@ -156,6 +165,7 @@ final class Snapshot {
         note("certificate", health.certificates());
         note("webhook", health.webhooks());
         serviceProblems = note("service", health.services());
+        Set<String> joinedControllers = fabric.inActorCluster(FleetNode.Type.CONTROLLER);
         controllers = sorted(cluster.members(), ClusterMember::id).stream()
                 .map(member -> new Controller(
                         member.id(),
@@ -163,7 +173,8 @@ final class Snapshot {
                         member.leader(),
                         member.id().equals(cluster.self()),
                         controllerProblems.getOrDefault(member.id(), ""),
-                        cluster.tlsWith(member.id()).toString()))
+                        cluster.tlsWith(member.id()).toString(),
+                        joinedControllers.contains(member.id())))
                 .toList();
         services = sorted(view.all(Services.TYPE), Service::name);
         identities = sorted(
@@ -209,6 +220,7 @@ final class Snapshot {
         Map<RouterId, Integer> routerLinks =
                 count(known.stream().filter(LinkStatus::usable).flatMap(link -> Stream.of(link.source(), link.dest())));
         Set<RouterId> here = fabric.routers().stream().map(RouterStatus::id).collect(Collectors.toSet());
+        Set<String> joinedRouters = fabric.inActorCluster(FleetNode.Type.ROUTER);
         routers = sorted(view.all(EdgeRouters.TYPE), EdgeRouter::name).stream()
                 .map(router -> {
                     Optional<RouterStatus> status = fabric.router(router.id());
@@ -223,7 +235,8 @@ final class Snapshot {
                             routerCircuits.getOrDefault(router.id(), 0),
                             traffic.of(router.id()),
                             fabric.controlTls(router.id()).toString(),
-                            traffic.sdks(router.id()));
+                            traffic.sdks(router.id()),
+                            joinedRouters.contains(router.id().value()));
                 })
                 .toList();
     }

@@ -35,6 +35,7 @@ public final class FabricApi {
         fleets.addTo(routes);
         fleets.addNestedTo(routes, "routers", routers, FleetResource::routers);
         new TerminatorResource(context, TerminatorResource.Dialect.FABRIC, action -> Access.ADMIN).addTo(routes);
+        new ActorClusterRoutes(context).addTo(routes);
         new LinkRoutes(context).addTo(routes);
         new CircuitRoutes(context).addTo(routes);
         new InspectionRoutes(context, controllerId, membership).addTo(routes);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.actors.controller.status.RouterStatus;
+import io.zitipekko.actors.fleet.FleetNode;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Fleet;
 import io.zitipekko.actors.model.id.RouterId;
@@ -15,6 +16,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The routers of a fleet with the figures by which an operator sees whether they work. */
 final class FleetMembers {
@@ -29,10 +31,12 @@ final class FleetMembers {
                 links.merge(link.dest(), 1, Integer::sum);
             }
         }
+        Set<String> joined = reading.fabric().inActorCluster(FleetNode.Type.ROUTER);
         ArrayNode members = Json.array();
         FleetResource.routers(fleet, reading).stream()
                 .sorted(Comparator.comparing(EdgeRouter::name))
-                .forEach(router -> members.add(member(router, links.getOrDefault(router.id(), 0), reading)));
+                .forEach(router -> members.add(member(router, links.getOrDefault(router.id(), 0), reading)
+                        .put("inActorCluster", joined.contains(router.id().value()))));
         return ApiResponse.ok(members);
     }
 

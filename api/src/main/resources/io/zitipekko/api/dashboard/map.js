@@ -3,8 +3,8 @@ import cytoscape from './cytoscape.esm.min.mjs';
 import { button, count, el, latency, link, plain, state, traffic, update } from './dom.js';
 import { refreshNow } from './table.js';
 
-/** @typedef {{name: string, address: string, leader: boolean, self: boolean, problem: string, tls: string}} Controller */
-/** @typedef {{name: string, state: string, problem: string, version: string, connectedHere: boolean, links: number, circuits: number, traffic: number | null, tls: string, sdks: Record<string, number> | null}} Router */
+/** @typedef {{name: string, address: string, leader: boolean, self: boolean, problem: string, tls: string, inActorCluster: boolean}} Controller */
+/** @typedef {{name: string, state: string, problem: string, version: string, connectedHere: boolean, links: number, circuits: number, traffic: number | null, tls: string, sdks: Record<string, number> | null, inActorCluster: boolean}} Router */
 /** @typedef {{id: string, source: string, dest: string, state: string, latency: number | null, circuits: number, traffic: number | null, tls: string}} Link */
 /** @typedef {{counts: Record<string, number>, controllers: Controller[], routers: Router[], links: Link[]}} Overview */
 

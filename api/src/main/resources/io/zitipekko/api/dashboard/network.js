@@ -17,6 +17,11 @@ function sdks(counts) {
   return all.length > 0 ? el('div', {}, ...all) : muted('None');
 }
 
+/** @param {{inActorCluster: boolean}} node */
+function membership(node) {
+  return node.inActorCluster ? 'In the actor cluster' : '';
+}
+
 /** @returns {import('./table.js').Part} */
 function map() {
   const { element, show, chosen, close } = networkMap();
@@ -32,7 +37,7 @@ export function network() {
   /** @type {Column<import('./map.js').Controller>[]} */
   const controller = [
     ['Name', (row) => lines(named(row.name), row.self ? 'Serves this page' : '')],
-    ['Status', (row) => health(row.problem, 'Online')],
+    ['Status', (row) => lines(health(row.problem, 'Online'), membership(row))],
     ['Role', (row) => (row.leader ? 'Leader' : 'Follower')],
     ['Cluster address', (row) => row.address || muted('–')],
     ['Cluster TLS', (row) => (row.self ? muted('–') : protection(row.tls))],
@@ -40,7 +45,7 @@ export function network() {
   /** @type {Column<import('./map.js').Router>[]} */
   const router = [
     ['Name', (row) => toRouter(row.name)],
-    ['Status', (row) => state(tone(row), label(row.problem || row.state))],
+    ['Status', (row) => lines(state(tone(row), label(row.problem || row.state)), membership(row))],
     ['Version', (row) => muted(row.version || '–')],
     ['Control TLS', (row) => (row.state === 'online' ? protection(row.tls) : muted('–'))],
     ['SDKs, as reported', (row) => (row.state === 'online' ? sdks(row.sdks) : muted('–'))],

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.zitipekko.actors.controller.diagnosis.Health;
 import io.zitipekko.actors.controller.event.fabric.RouterEvent;
+import io.zitipekko.actors.fleet.FleetNode;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.api.dashboard.Snapshot.Link;
 import java.time.Duration;
@@ -43,6 +44,22 @@ final class DashboardDataTest {
 
         network.traffic.on(new RouterEvent(Instant.EPOCH, "router-offline", new RouterId("a"), "a", ""));
         assertThat(network.snapshot().links).extracting(Link::traffic).containsOnlyNulls();
+    }
+
+    @Test
+    void reachableMembersOfTheActorClusterAreMarked() {
+        List.of("a", "b", "c").forEach(network::router);
+        network.fabric.actorCluster = List.of(
+                new FleetNode(FleetNode.Type.CONTROLLER, "c", "c:6263", true),
+                new FleetNode(FleetNode.Type.ROUTER, "a", "a:6263", true),
+                new FleetNode(FleetNode.Type.ROUTER, "b", "b:6263", false));
+
+        assertThat(network.snapshot().routers)
+                .extracting(Snapshot.Router::inActorCluster)
+                .containsExactly(true, false, false);
+        assertThat(network.snapshot().controllers)
+                .extracting(Snapshot.Controller::inActorCluster)
+                .containsExactly(true);
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.nimbusds.jwt.SignedJWT;
+import io.zitipekko.actors.fleet.FleetNode;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.api.management.ManagementWorld;
 import io.zitipekko.api.management.ManagementWorld.Answer;
@@ -104,6 +105,28 @@ class FleetApiTest {
         JsonNode members =
                 world.fabric("GET", "fleets/" + fleet.id() + "/members", "").data();
         assertThat(members.findValuesAsText("state")).containsExactlyInAnyOrder("ready", "offline", "offline");
+    }
+
+    @Test
+    void theActorClusterListsItsMembersAndAFleetMarksThem() {
+        Answer fleet = create("clustered", 3);
+        String jwt = fleet.data().get("enrollmentJwt").asText();
+        String up = idIn(enroll(jwt, "a-up", KeyPairs.p256()));
+        String silent = idIn(enroll(jwt, "b-silent", KeyPairs.p256()));
+        enroll(jwt, "c-outside", KeyPairs.p256()).ok();
+        world.fabric.actorCluster = List.of(
+                new FleetNode(FleetNode.Type.ROUTER, silent, "b:6263", false),
+                new FleetNode(FleetNode.Type.ROUTER, up, "a:6263", true),
+                new FleetNode(FleetNode.Type.CONTROLLER, "ctrl1", "c:6263", true));
+
+        JsonNode cluster = world.fabric("GET", "actor-cluster", "").data();
+        JsonNode members =
+                world.fabric("GET", "fleets/" + fleet.id() + "/members", "").data();
+
+        assertThat(cluster.findValuesAsText("name")).containsExactly("ctrl1", "a-up", "b-silent");
+        assertThat(cluster.findValuesAsText("type")).containsExactly("controller", "router", "router");
+        assertThat(cluster.findValuesAsText("isReachable")).containsExactly("true", "true", "false");
+        assertThat(members.findValuesAsText("inActorCluster")).containsExactly("true", "false", "false");
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.zitipekko.actors.controller.status.LostCircuit;
 import io.zitipekko.actors.controller.status.RevocationReceipt;
 import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.controller.status.TerminatorStatus;
+import io.zitipekko.actors.fleet.FleetNode;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Precedence;
@@ -61,10 +62,17 @@ public final class StubFabric implements FabricDirectory {
     /** The routers' answers to inspections, by name. */
     public final Map<String, String> inspections = new ConcurrentSkipListMap<>();
 
+    public volatile List<FleetNode> actorCluster = List.of();
+
     private final Model model;
 
     public StubFabric(Model model) {
         this.model = model;
+    }
+
+    @Override
+    public List<FleetNode> actorCluster() {
+        return actorCluster;
     }
 
     public void connect(String router) {

@@ -310,6 +310,12 @@ public final class ManagementClient {
         return send(method, FABRIC + path, body);
     }
 
+    /** Reads from the fabric API. A missing node if there is no such entity or operation. */
+    public JsonNode fabricIfPresent(String path) {
+        return exchange("GET", FABRIC + path, null, "application/json", Set.of(MISSING))
+                .path("data");
+    }
+
     /** Opens a management channel, for events and validations. Only administrators may do that. */
     public ManagementChannel channel() {
         return ManagementChannel.open(http, reachable(), credentials);

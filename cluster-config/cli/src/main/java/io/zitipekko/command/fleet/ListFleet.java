@@ -1,6 +1,8 @@
 package io.zitipekko.command.fleet;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.TableOutput;
@@ -10,13 +12,19 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code fabric fleet list}. */
-@Command(name = "list", description = "List all fleets, or the routers of one fleet.")
+@Command(
+        name = "list",
+        description = "List all fleets and the members of the actor cluster, or the routers of one fleet.")
 final class ListFleet implements Runnable {
     @Parameters(arity = "0..1", paramLabel = "FLEET", description = "Name or id of a fleet (default: list all fleets).")
     String fleet = "";
+
+    @Option(names = "--actor-cluster", description = "List only the members of the actor cluster, also as JSON or CSV.")
+    boolean actorCluster;
 
     @Mixin
     JsonOutput json = new JsonOutput();
@@ -26,16 +34,60 @@ final class ListFleet implements Runnable {
 
     @Override
     public void run() {
+        if (actorCluster && !fleet.isEmpty()) {
+            throw new CommandFailure(
+                    "--actor-cluster lists the members of all fleets: leave out it or '" + fleet + "'");
+        }
         ManagementClient client = SavedLogin.load().client();
+        if (actorCluster) {
+            listActorCluster(client);
+            return;
+        }
         JsonNode answer = client.fabric(
                 "GET", fleet.isEmpty() ? "fleets?limit=500" : NamedFleet.path(client, fleet) + "/members", null);
         if (json.isRequested()) {
             json.printData(answer);
         } else if (fleet.isEmpty()) {
             printFleets(answer);
+            if (!output.isCsv()) {
+                appendActorCluster(client);
+            }
         } else {
             printMembers(answer);
         }
+    }
+
+    private void listActorCluster(ManagementClient client) {
+        JsonNode members = client.fabric("GET", "actor-cluster", null);
+        if (json.isRequested()) {
+            json.printData(members);
+        } else {
+            printActorCluster(members);
+        }
+        if (members.isEmpty()) {
+            Invocation.err().println("this controller is in no actor cluster: see 'server --fleet-port'");
+        }
+    }
+
+    private void appendActorCluster(ManagementClient client) {
+        // A controller of 0.3.0 does not have the route.
+        JsonNode members = client.fabricIfPresent("actor-cluster");
+        if (!members.isEmpty()) {
+            Invocation.out().println();
+            printActorCluster(members);
+        }
+    }
+
+    private void printActorCluster(JsonNode members) {
+        Table table = new Table("ACTOR CLUSTER MEMBER", "TYPE", "ADDRESS", "STATE");
+        for (JsonNode member : members) {
+            table.add(
+                    member.path("name").asText(),
+                    member.path("type").asText(),
+                    member.path("address").asText(),
+                    member.path("isReachable").asBoolean() ? "up" : "unreachable");
+        }
+        output.print(table);
     }
 
     private void printFleets(JsonNode fleets) {
@@ -58,7 +110,8 @@ final class ListFleet implements Runnable {
     }
 
     private void printMembers(JsonNode members) {
-        Table table = new Table("NAME", "ID", "STATE", "VERSION", "CONTROLLERS", "LINKS", "TERMINATORS");
+        Table table =
+                new Table("NAME", "ID", "STATE", "VERSION", "CONTROLLERS", "LINKS", "TERMINATORS", "ACTOR CLUSTER");
         for (JsonNode member : members) {
             String version = member.path("version").asText();
             table.add(
@@ -69,7 +122,8 @@ final class ListFleet implements Runnable {
                     member.path("connectedControllers").asText("?") + " of "
                             + member.path("controllerCount").asText("?"),
                     member.path("links").asText(),
-                    member.path("terminators").asText());
+                    member.path("terminators").asText(),
+                    member.path("inActorCluster").asBoolean() ? "member" : "-");
         }
         output.print(table);
     }
