@@ -1,5 +1,6 @@
 package io.zitipekko.config;
 
+import io.zitipekko.actors.fleet.FleetPort;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.router.RouterSettings;
 import io.zitipekko.actors.tunneler.allow.AllowList;
@@ -75,6 +76,12 @@ public final class RouterConfigReader {
     /** Reads only the limits. Needs no certificates. */
     public static AllowList readLimits(Path file) {
         return YamlFile.read(file, System.getenv()::get, AllowSection::read);
+    }
+
+    /** Reads only its port for the actor cluster. Needs no certificates. */
+    public static Optional<FleetPort> readFleetPort(Path file) {
+        return YamlFile.read(file, System.getenv()::get, root -> root.section("ctrl")
+                .flatMap(ctrl -> FleetSection.ofRouter(root, ctrl)));
     }
 
     /** Reads only the addresses at which it listens for links and SDKs. Needs no certificates. */

@@ -7,6 +7,7 @@ import io.zitipekko.command.TokenFile;
 import io.zitipekko.command.WithoutLogin;
 import io.zitipekko.command.edge.CreateCommand;
 import io.zitipekko.command.fabric.FabricCreation;
+import io.zitipekko.config.FleetLines;
 import io.zitipekko.config.MinimalConfigs;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.transport.address.TransportAddress;
@@ -154,6 +155,12 @@ public final class CreateFileCommand {
                         "Add a tunneler that hosts services. The router must allow it: see 'edge create edge-router -t'.")
         boolean tunneler;
 
+        @Option(
+                names = "--fleet-port",
+                paramLabel = "PORT",
+                description = "Join the actor cluster, and listen for its members at this port, such as 6263.")
+        int fleetPort;
+
         @Mixin
         Output output = new Output();
 
@@ -167,13 +174,21 @@ public final class CreateFileCommand {
                 if (!address.isEmpty()) {
                     throw new CommandFailure("a --dial-only router has no --address: leave out one of them");
                 }
+                if (fleetPort != 0) {
+                    throw new CommandFailure("a --dial-only router has no --fleet-port: leave out one of them");
+                }
                 output.write(MinimalConfigs.dialOnlyRouter(name, ctrl, tunneler));
                 return;
             }
             TransportAddress own = address("--address", address.isEmpty() ? "localhost:3022" : address);
             MinimalConfigs.unreachable(own, List.of(ctrl))
                     .ifPresent(warning -> Invocation.err().println("warning: " + warning));
-            output.write(MinimalConfigs.router(name, own, ctrl, tunneler));
+            if (fleetPort < 0 || fleetPort > 65535 || fleetPort == own.port()) {
+                throw new CommandFailure(
+                        "--fleet-port " + fleetPort + " (expected: 1 to 65535, and not the port of --address)");
+            }
+            String file = MinimalConfigs.router(name, own, ctrl, tunneler);
+            output.write(fleetPort == 0 ? file : FleetLines.addToRouter(file, own.host(), fleetPort));
         }
     }
 }
