@@ -106,6 +106,9 @@ public final class ServerCommand implements Callable<Integer> {
     AcmeOptions acme = new AcmeOptions();
 
     @Mixin
+    FleetPortOption fleet = new FleetPortOption();
+
+    @Mixin
     StrictOption strict = new StrictOption();
 
     @Mixin
@@ -156,6 +159,7 @@ public final class ServerCommand implements Callable<Integer> {
                 check(files, config);
             }
             config = acme.apply(files, config);
+            config = fleet.apply(files, config);
             if (step != null) {
                 requireRouterPort(files);
                 return 0;
