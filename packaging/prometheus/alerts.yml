@@ -1,4 +1,4 @@
-# Alert rules for Prometheus. docs/guides/monitoring.md explains how to use them.
+# Alert rules for Prometheus. docs/guides/prometheus.md explains how to use them.
 groups:
   - name: ziti-pekko
     rules:
@@ -9,6 +9,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is down"
           description: "Prometheus cannot scrape metrics from this node."
+      # Controllers differ in what they see, for example in their webhooks. One that sees a problem is enough.
+      - alert: ZitiUnhealthy
+        expr: max by (kind) (ziti_unhealthy) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "unhealthy {{ $labels.kind }}: {{ $value }}"
+          description: "'ziti-pekko status' names them. The source_id label of ziti_unhealthy says which controller sees them."
       - alert: ZitiRouterOffline
         expr: max by (source_entity_id, name) (ziti_router_online) == 0
         for: 2m
@@ -30,6 +38,13 @@ groups:
         annotations:
           summary: "controller {{ $labels.source_id }} has no Raft leader"
           description: "Dials still work. Writes need quorum, a majority of the controllers."
+      - alert: ZitiStale
+        expr: ziti_stale == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "node {{ $labels.source_id }} is stale, so it refuses connections"
+          description: "No quorum has confirmed its state within maxStaleness."
       - alert: ZitiControllerBehind
         expr: ziti_log_behind_seconds > 10
         for: 1m
@@ -97,6 +112,13 @@ groups:
         annotations:
           summary: "controller {{ $labels.source_id }} records no history"
           description: "Its log and 'ziti-pekko status' say why."
+      - alert: ZitiHistoryLost
+        expr: increase(ziti_history_lost_total[1h]) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "the history of controller {{ $labels.source_id }} has missed events in the last hour"
+          description: "'ziti-pekko history' names the gaps."
       - alert: ZitiMemoryFull
         expr: >-
           sum by (source_id) (jvm_memory_used_bytes{area="heap"})

@@ -1,11 +1,23 @@
-# An example for Prometheus. docs/guides/monitoring.md explains it.
+# An example for three servers. docs/guides/prometheus.md explains it.
+global:
+  scrape_interval: 30s
+  evaluation_interval: 30s
 rule_files:
   - alerts.yml
 scrape_configs:
+  # The rule ZitiNodeDown expects this name.
   - job_name: ziti
     scheme: https
-    metrics_path: /metrics
     tls_config:
-      ca_file: /etc/prometheus/ziti-ca.pem
+      # Paths are relative to this file. This is pki/root-ca/certs/root-ca.chain.pem of any server.
+      ca_file: ziti-ca.pem
+      # The servers' scrapeCert, and its key.
+      cert_file: prometheus.pem
+      key_file: prometheus.key
     static_configs:
-      - targets: ["ctrl.example.com:1280"]
+      # Each server, by its own --address: only it knows its disk, certificates and webhooks.
+      # A shared public name or a load balancer would mix their counters.
+      - targets:
+          - net1.example.com:1280
+          - net2.example.com:1280
+          - net3.example.com:1280

@@ -20,9 +20,7 @@ import io.zitipekko.api.http.caller.Access;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -48,16 +46,8 @@ public final class DashboardRoutes {
         api.events().subscribe(traffic::on);
         this.contacts = new Contacts(api.model(), api.clock().instant());
         api.events().subscribe(contacts::on);
-        this.snapshot = new SharedResult<>(
-                () -> new Snapshot(
-                        api.model().view(),
-                        fabric,
-                        api.cluster(),
-                        diagnosis.health(Integer.MAX_VALUE),
-                        traffic,
-                        unmeasured),
-                System::nanoTime,
-                delay -> CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS, Runnable::run));
+        this.snapshot = SharedResult.of(() -> new Snapshot(
+                api.model().view(), fabric, api.cluster(), diagnosis.health(Integer.MAX_VALUE), traffic, unmeasured));
     }
 
     /** @param unmeasured the latency that a link has until it is measured */

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Computes a result on demand, and gives it to all callers for a while. The longer that took, the longer the result is kept. So
  * any number of callers cost at most 5% of one core, and no caller costs nothing, not even memory. Thread-safe.
  */
-final class SharedResult<T> {
+public final class SharedResult<T> {
     private static final Duration SHORTEST = Duration.ofSeconds(2);
     private static final int REST_PER_WORK = 19;
 
@@ -30,8 +31,15 @@ final class SharedResult<T> {
         this.after = after;
     }
 
+    public static <T> SharedResult<T> of(Supplier<T> compute) {
+        return new SharedResult<>(
+                compute,
+                System::nanoTime,
+                delay -> CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS, Runnable::run));
+    }
+
     /** The first caller computes in its own thread. The others do not block. */
-    CompletionStage<T> get() {
+    public CompletionStage<T> get() {
         CompletableFuture<T> mine = new CompletableFuture<>();
         CompletableFuture<T> known = current.compareAndExchange(null, mine);
         if (known != null) {

@@ -1,5 +1,6 @@
 package io.zitipekko.api.metrics;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -8,6 +9,7 @@ import io.micrometer.core.instrument.Timer;
 import io.zitipekko.actors.controller.ControllerContext;
 import io.zitipekko.actors.controller.cluster.ClusterMember;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
+import io.zitipekko.actors.controller.diagnosis.Health;
 import io.zitipekko.actors.controller.event.Event;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
@@ -20,18 +22,22 @@ import io.zitipekko.actors.controller.history.History;
 import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.actors.controller.status.RouterStatus;
+import io.zitipekko.actors.fleet.FleetNode;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.api.dashboard.SharedResult;
+import io.zitipekko.api.http.Json;
 import io.zitipekko.transport.metrics.Metric;
 import io.zitipekko.transport.metrics.PrometheusText;
 import io.zitipekko.transport.metrics.TlsCounts;
 import io.zitipekko.transport.tls.stage.NegotiatedTls;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -40,6 +46,7 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The measurements of a controller and of the routers that report to it. Counts events, and reads all other values at
@@ -54,6 +61,7 @@ public final class ControllerMetrics implements AutoCloseable {
     private static final int MAX_LINKS = 50;
 
     private final ControllerContext controller;
+    private final SharedResult<Health> health;
     private final NodeMeters meters;
     private final Timer dialTime;
     private final ServiceFailures failures;
@@ -62,8 +70,12 @@ public final class ControllerMetrics implements AutoCloseable {
     private final EventBus.Subscription subscription;
 
     private ControllerMetrics(
-            ControllerContext controller, Supplier<Duration> certificates, Supplier<Duration> authority) {
+            ControllerContext controller,
+            Supplier<Health> health,
+            Supplier<Duration> certificates,
+            Supplier<Duration> authority) {
         this.controller = controller;
+        this.health = SharedResult.of(health);
         this.meters = new NodeMeters(controller.settings().nodeId());
         gauges();
         controller.history().status().ifPresent(on -> history());
@@ -98,12 +110,16 @@ public final class ControllerMetrics implements AutoCloseable {
     /**
      * Begins to count.
      *
+     * @param health what {@code status} would find; only its numbers are used
      * @param certificates time until the first certificate of the controller ends
      * @param authority time until its signing authority ends
      */
     public static ControllerMetrics start(
-            ControllerContext controller, Supplier<Duration> certificates, Supplier<Duration> authority) {
-        return new ControllerMetrics(controller, certificates, authority);
+            ControllerContext controller,
+            Supplier<Health> health,
+            Supplier<Duration> certificates,
+            Supplier<Duration> authority) {
+        return new ControllerMetrics(controller, health, certificates, authority);
     }
 
     private void gauges() {
@@ -333,19 +349,26 @@ public final class ControllerMetrics implements AutoCloseable {
                         report -> text.add(report.measurements(), times ? Optional.of(report.at()) : Optional.empty()));
         String self = controller.settings().nodeId();
         text.add(tls().metrics(self), Optional.empty());
-        for (EdgeRouter router : controller.model().view().all(EdgeRouters.TYPE)) {
-            if (!router.trusted()) {
-                // Nobody expects it to be online.
-                continue;
-            }
-            Map<String, String> labels = new LinkedHashMap<>();
-            labels.put("source_id", self);
-            labels.put("source_entity_id", router.id().value());
-            labels.put("name", router.name());
+        addUnhealthy(text);
+        // Nobody expects the others to be online.
+        List<EdgeRouter> routers = controller.model().view().all(EdgeRouters.TYPE).stream()
+                .filter(EdgeRouter::trusted)
+                .toList();
+        for (EdgeRouter router : routers) {
             text.add(
                     "ziti_router_online",
-                    labels,
+                    labels(router.id().value(), router.name()),
                     controller.fabric().router(router.id()).isPresent() ? 1 : 0);
+        }
+        if (controller.settings().fleet().isPresent()) {
+            addMembers(
+                    text,
+                    FleetNode.Type.CONTROLLER,
+                    controller.cluster().members().stream().map(member -> Map.entry(member.id(), member.id())));
+            addMembers(
+                    text,
+                    FleetNode.Type.ROUTER,
+                    routers.stream().map(router -> Map.entry(router.id().value(), router.name())));
         }
         for (LinkStatus link : controller.fabric().links()) {
             Map<String, String> labels = new LinkedHashMap<>();
@@ -356,6 +379,36 @@ public final class ControllerMetrics implements AutoCloseable {
             text.add("ziti_link_cost", labels, link.cost());
         }
         return text + meters.scrape();
+    }
+
+    /** Reads the JSON that {@code status} gets, so a new kind needs no line here. */
+    private void addUnhealthy(PrometheusText text) {
+        // Scrapes take turns, so no other one is computing it.
+        for (Map.Entry<String, JsonNode> kind :
+                Json.tree(health.get().toCompletableFuture().join()).properties()) {
+            Map<String, String> labels = new LinkedHashMap<>();
+            labels.put("kind", kind.getKey());
+            labels.put("source_id", controller.settings().nodeId());
+            text.add("ziti_unhealthy", labels, kind.getValue().path("unhealthy").numberValue());
+        }
+    }
+
+    /** @param nodes the id and name of each that could be a member */
+    private void addMembers(PrometheusText text, FleetNode.Type type, Stream<Map.Entry<String, String>> nodes) {
+        Set<String> members = controller.fabric().inActorCluster(type);
+        nodes.forEach(node -> {
+            Map<String, String> labels = labels(node.getKey(), node.getValue());
+            labels.put("type", type.role());
+            text.add("ziti_actor_cluster_member", labels, members.contains(node.getKey()) ? 1 : 0);
+        });
+    }
+
+    private Map<String, String> labels(String id, String name) {
+        Map<String, String> labels = new LinkedHashMap<>();
+        labels.put("source_id", controller.settings().nodeId());
+        labels.put("source_entity_id", id);
+        labels.put("name", name);
+        return labels;
     }
 
     @Override

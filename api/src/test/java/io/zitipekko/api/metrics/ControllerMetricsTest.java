@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.zitipekko.actors.controller.ControllerContext;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
+import io.zitipekko.actors.controller.diagnosis.Health;
 import io.zitipekko.actors.controller.event.Event;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
@@ -38,6 +39,12 @@ import org.junit.jupiter.api.Test;
 
 /** Each measurement that wakes somebody at night tells of a fault. */
 class ControllerMetricsTest {
+    private static final Health HEALTH = new Health(section(0), section(1), section(2), section(3), section(4));
+
+    private static Health.Section section(int unhealthy) {
+        return new Health.Section(9, unhealthy, List.of());
+    }
+
     private final WithoutLeader model = new WithoutLeader(InMemoryModel.create());
 
     private String scrape(Event... happened) {
@@ -54,6 +61,7 @@ class ControllerMetricsTest {
                         events,
                         History.OFF,
                         Clock.systemUTC()),
+                () -> HEALTH,
                 () -> Duration.ofDays(90),
                 () -> Duration.ofDays(900))) {
             List.of(happened).forEach(events::publish);
@@ -86,6 +94,18 @@ class ControllerMetricsTest {
                 .asString()
                 .contains("name=\"lost\"")
                 .endsWith(" 0");
+    }
+
+    @Test
+    void eachKindOfStatusHasItsCount() {
+        assertThat(scrape().lines().filter(line -> line.startsWith("ziti_unhealthy{")))
+                .hasSameSizeAs(Health.class.getRecordComponents())
+                .contains(
+                        "ziti_unhealthy{kind=\"controllers\",source_id=\"ctrl-1\"} 0",
+                        "ziti_unhealthy{kind=\"routers\",source_id=\"ctrl-1\"} 1",
+                        "ziti_unhealthy{kind=\"services\",source_id=\"ctrl-1\"} 2",
+                        "ziti_unhealthy{kind=\"certificates\",source_id=\"ctrl-1\"} 3",
+                        "ziti_unhealthy{kind=\"webhooks\",source_id=\"ctrl-1\"} 4");
     }
 
     @Test

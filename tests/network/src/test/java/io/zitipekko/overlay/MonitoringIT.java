@@ -75,6 +75,7 @@ final class MonitoringIT {
                 """
                       - binding: metrics
                       - binding: health-checks
+                maxStaleness: 1h
                 events:
                   log:
                     subscriptions: [{type: usage, version: 3}, {type: metrics, metricFilter: edge.connections}, {type: entityCount, interval: 1s}]

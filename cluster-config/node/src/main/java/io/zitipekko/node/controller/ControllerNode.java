@@ -310,7 +310,10 @@ public final class ControllerNode {
             return Optional.empty();
         }
         ControllerMetrics metrics = ControllerMetrics.start(
-                controller.running().context(), certificates::remaining, certificates::remainingOfSigner);
+                controller.running().context(),
+                controller.running().diagnosis()::counts,
+                certificates::remaining,
+                certificates::remainingOfSigner);
         controller.system().getWhenTerminated().whenComplete((done, failure) -> metrics.close());
         return Optional.of(metrics);
     }
