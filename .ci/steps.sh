@@ -149,6 +149,14 @@ from_conda() { # PROGRAM PACKAGE
   export PATH=$work/bin:$PATH
 }
 
+# Puts the programs of a Debian package on the PATH unless this one is there. Does not install it, which could start a service.
+from_debian() { # PROGRAM PACKAGE
+  command -v "$1" >/dev/null && return
+  mkdir -p "$work/$2"
+  (cd "$work/$2" && apt-get download -qq -o APT::Sandbox::User=root "$2" && dpkg -x ./*.deb .) >"$work/apt.log" 2>&1 || return
+  export PATH=$work/$2/usr/bin:$PATH
+}
+
 # A copy of the sources as they are now, without anything that was built.
 copy_sources() { # FOLDER
   mkdir "$1"
