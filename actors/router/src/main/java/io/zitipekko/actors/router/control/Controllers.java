@@ -185,6 +185,8 @@ public final class Controllers extends AbstractBehavior<Controllers.Command> {
                     c.getId().isEmpty() ? Optional.empty() : connections.addressOf(new ControllerId(c.getId()));
             if (inUse.isPresent()) {
                 announced.add(inUse.get());
+                // Its actor may have been stopped while it dialed.
+                connect(inUse.get(), Optional.of(new ControllerId(c.getId())));
                 continue;
             }
             for (CtrlEndpoint e : c.getEndpointsList()) {

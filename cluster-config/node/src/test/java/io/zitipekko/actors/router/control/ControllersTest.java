@@ -146,6 +146,38 @@ final class ControllersTest {
         assertThat(remembered.receiveMessage(Duration.ofSeconds(60))).containsExactlyInAnyOrder(FIRST, next);
     }
 
+    /** Its dial was on its way when an announcement dropped the address. A second channel would close both. */
+    @Test
+    void dialsNoControllerThatIsConnectedAtAnAddressThatItHasDropped() {
+        TestProbe<TransportAddress> dials = kit.createTestProbe();
+        TransportAddress dropped = TransportAddress.tls("localhost", 2);
+        connections.add(CONTROLLER, channel, dropped);
+        kit.spawn(Controllers.create(
+                List.of(FIRST),
+                address -> {
+                    dials.ref().tell(address);
+                    return null;
+                },
+                connections,
+                messages,
+                addresses -> remembered.ref().tell(addresses),
+                (dial, handler) -> new CompletableFuture<>()));
+        dials.expectMessage(Duration.ofSeconds(60), FIRST);
+
+        messages.dispatch(
+                new ControlMessages.From(CONTROLLER, channel),
+                ControlMessages.of(
+                        ControlContentType.UPDATE_CTRL_ADDRESSES,
+                        UpdateCtrlAddresses.newBuilder()
+                                .setIsLeader(true)
+                                .setIndex(1)
+                                .addControllers(CtrlDetail.newBuilder().setId(CONTROLLER.value()))
+                                .build()));
+
+        assertThat(remembered.receiveMessage(Duration.ofSeconds(60))).containsExactly(dropped);
+        dials.expectNoMessage(Duration.ofMillis(300));
+    }
+
     @Test
     void anAddressMayComeBackAtOnce() throws Exception {
         startAt(List.of(FIRST));
