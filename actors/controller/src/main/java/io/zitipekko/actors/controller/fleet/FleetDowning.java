@@ -31,13 +31,14 @@ import org.slf4j.LoggerFactory;
 final class FleetDowning extends AbstractBehavior<FleetDowning.Command> {
     private static final Logger LOG = LoggerFactory.getLogger(FleetDowning.class);
     private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration COUNT_EVERY = Duration.ofSeconds(1);
 
     /** Messages of this actor. */
     sealed interface Command {}
 
     private record Changed(ClusterEvent.ReachabilityEvent event) implements Command {}
 
-    private record Joined(Member member) implements Command {}
+    private record Count() implements Command {}
 
     private record Overdue(UniqueAddress member) implements Command {}
 
@@ -54,10 +55,8 @@ final class FleetDowning extends AbstractBehavior<FleetDowning.Command> {
                 .tell(Subscribe.create(
                         context.messageAdapter(ClusterEvent.ReachabilityEvent.class, Changed::new),
                         ClusterEvent.ReachabilityEvent.class));
-        cluster.subscriptions()
-                .tell(Subscribe.create(
-                        context.messageAdapter(ClusterEvent.MemberUp.class, up -> new Joined(up.member())),
-                        ClusterEvent.MemberUp.class));
+        // Not at each join, because the cluster's state lags behind its events.
+        timers.startTimerWithFixedDelay(new Count(), COUNT_EVERY);
         cluster.state().getUnreachable().forEach(member -> await(member.uniqueAddress()));
     }
 
@@ -71,7 +70,7 @@ final class FleetDowning extends AbstractBehavior<FleetDowning.Command> {
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
                 .onMessage(Changed.class, this::onChanged)
-                .onMessage(Joined.class, this::onJoined)
+                .onMessage(Count.class, m -> onCount())
                 .onMessage(Overdue.class, this::onOverdue)
                 .build();
     }
@@ -91,15 +90,14 @@ final class FleetDowning extends AbstractBehavior<FleetDowning.Command> {
     }
 
     /** Several routers may have been invited to the last place at once. The one that is removed asks again, and hears why. */
-    private Behavior<Command> onJoined(Joined m) {
+    private Behavior<Command> onCount() {
         CurrentClusterState state = cluster.state();
         Set<Member> silent = state.getUnreachable();
-        String router = FleetNode.Type.ROUTER.role();
-        long older = reachable(state, silent, router)
-                .filter(member -> !member.equals(m.member()) && member.isOlderThan(m.member()))
-                .count();
-        if (m.member().hasRole(router) && older >= mostRouters && decides(state, silent)) {
-            cluster.manager().tell(new Down(m.member().address()));
+        if (decides(state, silent)) {
+            reachable(state, silent, FleetNode.Type.ROUTER.role())
+                    .sorted(Member.ageOrdering())
+                    .skip(mostRouters)
+                    .forEach(youngest -> cluster.manager().tell(new Down(youngest.address())));
         }
         return this;
     }
