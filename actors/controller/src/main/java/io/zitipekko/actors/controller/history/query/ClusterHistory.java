@@ -167,6 +167,12 @@ public final class ClusterHistory {
             boolean more = page.size() < all.size()
                     || found.stream().anyMatch(share -> share.page().more());
             Round round = first.after(found);
+            OptionalLong next = more ? OptionalLong.of(end) : OptionalLong.empty();
+            // The last member of a cluster may have taken over another's parts, but a standalone controller has none.
+            if (round.members().stream().allMatch(member -> member.address().isEmpty())) {
+                return CompletableFuture.completedStage(new Answer(
+                        page.stream().map(Part::record).toList(), next, coverage(round, found, query), namesakes));
+            }
             Instant since = query.since();
             CompletionStage<List<Share>> known = otherParts(round, page, null);
             // Only its own controller knows whether a part without an end overlaps the period.
@@ -180,7 +186,7 @@ public final class ClusterHistory {
                                 .flatMap(connections::whole)
                                 .filter(record -> !hasEndedBefore(record, since))
                                 .toList(),
-                        more ? OptionalLong.of(end) : OptionalLong.empty(),
+                        next,
                         coverage(round.after(others).after(selected), found, query),
                         namesakes);
             });
@@ -214,14 +220,10 @@ public final class ClusterHistory {
                 .map(part -> part.record().sharedId())
                 .distinct()
                 .toList();
-        List<ClusterMember> replying = round.replying();
-        // The last member of a cluster may have taken over another's parts.
         return connections.isEmpty()
-                        || round.members().stream()
-                                .allMatch(member -> member.address().isEmpty())
                 ? CompletableFuture.completedStage(List.of())
                 : shares.of(
-                        replying,
+                        round.replying(),
                         HistoryQueryBuilder.builder()
                                 .connections(connections)
                                 .since(since)

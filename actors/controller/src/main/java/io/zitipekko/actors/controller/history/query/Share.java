@@ -4,7 +4,6 @@ import io.zitipekko.actors.controller.history.HistoryPage;
 import io.zitipekko.actors.controller.history.HistoryRecord;
 import io.zitipekko.actors.controller.history.Named;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * What one controller contributes to an answer.
@@ -34,24 +33,21 @@ public record Share(String controller, HistoryPage page, String problem) {
     }
 
     private static long size(HistoryRecord record) {
-        return FIXED_SIZE
+        long size = FIXED_SIZE
+                + size(record.person())
+                + size(record.device())
+                + size(record.otherPerson())
+                + size(record.otherDevice())
+                + size(record.service())
+                + size(record.host())
                 + record.detail().length()
-                + record.connectionId().length()
-                + Stream.of(
-                                record.person(),
-                                record.device(),
-                                record.otherPerson(),
-                                record.otherDevice(),
-                                record.service(),
-                                record.host())
-                        .mapToLong(Share::size)
-                        .sum()
-                + record.allowedBy().stream()
-                        .mapToLong(permit -> (long) PERMIT_SIZE
-                                + permit.id().length()
-                                + permit.name().length()
-                                + permit.reason().length())
-                        .sum();
+                + record.sharedId().length();
+        for (HistoryRecord.Permit permit : record.allowedBy()) {
+            size += PERMIT_SIZE
+                    + size(new Named(permit.id(), permit.name()))
+                    + permit.reason().length();
+        }
+        return size;
     }
 
     private static long size(Named named) {

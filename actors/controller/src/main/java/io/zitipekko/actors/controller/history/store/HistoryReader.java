@@ -93,13 +93,22 @@ final class HistoryReader {
         } else {
             searches.add(newest("records " + index() + " WHERE position >= " + earliest, values));
         }
-        if (earliest > 0 && query.admitsConnections()) {
-            searches.add(newest(
-                    Span.LENGTHS + " CROSS JOIN records INDEXED BY lasting WHERE " + Span.IS_LONG + " AND "
-                            + Span.DIGITS + " IS column1 AND position >= " + since + " - column2",
-                    earliest,
+        List<HistoryRecord> records = read(searches, values);
+        // The long connections from before are older than all of those, so only the last pages need to search them.
+        if (records.size() <= query.limit() && earliest > 0 && query.admitsConnections()) {
+            values.clear();
+            records.addAll(read(
+                    List.of(newest(
+                            Span.LENGTHS + " CROSS JOIN records INDEXED BY lasting WHERE " + Span.IS_LONG + " AND "
+                                    + Span.DIGITS + " IS column1 AND position >= " + since + " - column2",
+                            earliest,
+                            values)),
                     values));
         }
+        return records;
+    }
+
+    private List<HistoryRecord> read(List<String> searches, List<@Nullable Object> values) throws SQLException {
         return sql.rows(
                 "SELECT position, kind, result, p.ref, p.name, d.ref, d.name, s.ref, s.name, h.ref, h.name, a.ref,"
                         + " connection, millis, sent, received, verified, count, detail,"
