@@ -79,19 +79,27 @@ final class ReplacedServersIT {
         run(1, "request db --for 1h --reason pending -i " + identity("bob"));
         join(2, 1);
         join(3, 1);
-        for (String name : List.of("alice", "db1")) {
+        for (String name : List.of("alice", "db1", "bob")) {
             await(name)
                     .atMost(PATIENCE)
                     .until(() ->
                             ZitiIdentityFile.read(identity(name)).controllers().size() == 3);
         }
         followersStreamGrants();
+        String before = Files.readString(identity("bob"));
+        run(7, "login -f " + identity("bob"));
         assertThat(cli(2).attempt("status").out()).doesNotContain("settings");
 
         // The first one has signed the tokens of both ends, and still runs.
         assertThat(replace(1, traffic)).isEmpty();
+        // Neither needs the first server, nor the right to list controllers.
+        run(7, "login token");
+        run(8, "login -f " + Files.writeString(folder.resolve("copy.json"), before));
         assertThat(run(2, "history --kind connection --service db")).contains("alice");
         servers.remove(2).close();
+        await().atMost(PATIENCE).until(() -> run(3, "ops cluster list").contains("unreachable"));
+        await().atMost(PATIENCE)
+                .until(() -> cli(3).refusal("ops", "cluster", "remove", id(4)).contains("would have no quorum"));
         assertThat(replace(2, traffic)).contains("loses the connections and logins");
         assertThat(replace(3, traffic)).isEmpty();
 

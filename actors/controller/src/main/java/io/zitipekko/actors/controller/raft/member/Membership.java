@@ -504,6 +504,32 @@ final class Membership {
                     .thenCompose(done -> anotherLeads(nodeId))
                     .thenCompose(done -> atLeader(change));
         }
+        // Soon after a start, this controller may not have heard the others yet.
+        return until(() -> !present.get().voter() || haveQuorumWithout(nodeId), () -> noQuorumWithout(nodeId), ELECTION)
+                .thenCompose(safe -> takeOut(nodeId));
+    }
+
+    private boolean haveQuorumWithout(String nodeId) {
+        return 2 * awayBesides(nodeId).size()
+                < othersThan(nodeId).filter(Member::voter).count();
+    }
+
+    private List<String> awayBesides(String nodeId) {
+        return othersThan(nodeId)
+                .filter(Member::voter)
+                .map(Member::nodeId)
+                .filter(id -> !id.equals(cluster.self()) && !cluster.reachable(id))
+                .toList();
+    }
+
+    private ModelException noQuorumWithout(String nodeId) {
+        return new ModelException(
+                ModelException.Kind.INVALID,
+                "without controller '" + nodeId + "' the cluster would have no quorum, so it was not removed:"
+                        + " first start or remove the unreachable " + String.join(", ", awayBesides(nodeId)));
+    }
+
+    private CompletionStage<Void> takeOut(String nodeId) {
         // Afterwards it is no member, and nothing is known of it.
         boolean reachable = cluster.reachable(nodeId);
         return replace(nodeId, Stream.empty())
