@@ -102,7 +102,10 @@ final class HistoryExchangeTest {
         }
 
         List<String> details() {
-            return page().records().stream().map(HistoryRecord::detail).toList();
+            return page().records().stream()
+                    .map(HistoryRecord::detail)
+                    .filter(detail -> !detail.contains(" controller "))
+                    .toList();
         }
     }
 
@@ -149,7 +152,9 @@ final class HistoryExchangeTest {
         List<HistoryRecord> records = new ArrayList<>();
         while (true) {
             ClusterHistory.Answer page = done(at.all.forAdministrator(query.build()));
-            records.addAll(page.records());
+            page.records().stream()
+                    .filter(record -> !record.detail().contains(" controller "))
+                    .forEach(records::add);
             if (page.next().isEmpty()) {
                 return records;
             }
@@ -249,6 +254,7 @@ final class HistoryExchangeTest {
         late.copying();
 
         await().atMost(PATIENCE).untilAsserted(() -> assertThat(late.page().records())
+                .filteredOn(record -> record.detail().contains("service"))
                 .extracting(HistoryRecord::at)
                 .containsExactly(now));
     }
@@ -268,12 +274,14 @@ final class HistoryExchangeTest {
         await().atMost(PATIENCE).until(() -> done(heir.handover.of("a")).done());
 
         assertThat(leaver.details()).containsExactly("created service 'x'");
-        assertThat(heir.page().gaps()).containsExactly(crash);
+        assertThat(heir.page().gaps())
+                .containsExactly(new HistoryPage.Gap(crash.from(), now, HistoryPage.Cause.INHERITED, Named.NONE, 0));
         assertThat(allPages(heir, HistoryQueryBuilder.builder().kinds(Kind.LOCAL)))
                 .hasSize(2500)
                 .allMatch(record -> Long.valueOf(7).equals(record.sent()));
         now = now.plusSeconds(1);
         remove("a");
+        assertThat(heir.page().records().get(0).detail()).isEqualTo("deleted controller 'a'");
         assertThat(gaps(Set.of())).containsExactly(handedOver + " " + now.plusSeconds(2));
         assertThat(gaps(Set.of(Kind.CHANGE))).isEmpty();
     }

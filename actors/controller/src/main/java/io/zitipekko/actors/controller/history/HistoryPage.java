@@ -45,7 +45,9 @@ public record HistoryPage(
         SIZE_LIMIT("the history was full, and these records took the most room"),
         DAMAGED("the history's file was damaged"),
         /** Never stored or sent: the model tells of it. */
-        REMOVED("the controller was removed, with the records that only it had");
+        REMOVED("the controller was removed, with the records that only it had"),
+        /** Comes with a handover, so only after all controllers know it. */
+        INHERITED("a controller that has since been removed was stopped, or had crashed");
 
         private final String text;
 

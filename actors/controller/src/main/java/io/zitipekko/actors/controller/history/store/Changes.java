@@ -6,11 +6,13 @@ import io.zitipekko.actors.controller.event.EntityChangeEvent;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.AccessRequest;
 import io.zitipekko.actors.model.entity.Authenticator;
+import io.zitipekko.actors.model.entity.Controller;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Mfa;
+import io.zitipekko.actors.model.entity.OwnEnd;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.Revocation;
 import io.zitipekko.actors.model.entity.ServicePolicy;
@@ -46,12 +48,13 @@ final class Changes {
 
     private Changes() {}
 
-    /** Leaves out logouts, requests, and grants with their policies, which have records of their own. */
+    /** Leaves out logouts, the marks of own ends, requests, and grants with their policies, which have records of their own. */
     static boolean isRecorded(EntityChangeEvent change) {
         Entity entity = entity(change);
         return !(entity instanceof Grant
                         || entity instanceof AccessRequest
                         || entity instanceof Revocation
+                        || entity instanceof OwnEnd
                         || entity instanceof SpentToken
                         || (entity instanceof ServicePolicy policy && Grants.owns(policy)))
                 && (isAdministrator(change.author()) || changesAccess(change));
@@ -74,6 +77,9 @@ final class Changes {
             return change.before() == null
                     ? !change.author().type().equals("person")
                     : differs(change, Identity.class, identity -> identity.disabledAt() != null);
+        }
+        if (entity instanceof Controller) {
+            return change.before() == null || change.after() == null;
         }
         return entity instanceof Person
                 || entity instanceof StrictMode

@@ -2,6 +2,7 @@ package io.zitipekko.actors.controller.history.store;
 
 import io.zitipekko.actors.controller.history.Custody.Loss;
 import io.zitipekko.actors.controller.history.Custody.Parcel;
+import io.zitipekko.actors.controller.history.HistoryPage.Cause;
 import io.zitipekko.actors.controller.history.HistoryPage.Gap;
 import io.zitipekko.actors.controller.history.HistoryRecord;
 import io.zitipekko.actors.controller.history.HistoryRecord.Kind;
@@ -38,7 +39,8 @@ record Copies(HistoryFile file) {
                 added++;
             }
         }
-        for (Loss loss : parcel.gaps()) {
+        for (Loss sent : parcel.gaps()) {
+            Loss loss = inherited(sent);
             if (file.sql
                     .number("SELECT 1 FROM gaps WHERE " + IS_GAP, keyOf(loss))
                     .isEmpty()) {
@@ -46,6 +48,14 @@ record Copies(HistoryFile file) {
             }
         }
         return added;
+    }
+
+    /** Answers would otherwise say that this controller was down. */
+    private static Loss inherited(Loss loss) {
+        Gap gap = loss.gap();
+        return gap.cause() == Cause.STOPPED || gap.cause() == Cause.CRASHED
+                ? new Loss(new Gap(gap.from(), gap.to(), Cause.INHERITED, gap.device(), gap.lost()), loss.person())
+                : loss;
     }
 
     /** Finds an earlier copy, and an original that has no id. */

@@ -198,7 +198,7 @@ public final class HistoryFile implements AutoCloseable {
         // The controller ran between two stops, and the size limit takes a device's oldest records again and again.
         long joinsAfter =
                 switch (gap.cause()) {
-                    case STOPPED, CRASHED -> Long.MAX_VALUE;
+                    case STOPPED, CRASHED, INHERITED -> Long.MAX_VALUE;
                     case SIZE_LIMIT -> 0;
                     default -> from - JOIN_GAPS_WITHIN;
                 };
