@@ -367,6 +367,7 @@ public final class ControllerNode {
         } catch (Exception e) {
             LOG.warn("{}", Explanation.of(e));
         }
+        events.forEach(EventOutput::controllerStops);
         agent.close();
         process.ifPresent(ProcessSocket::close);
         return listeners

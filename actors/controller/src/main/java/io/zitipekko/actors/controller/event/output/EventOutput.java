@@ -50,6 +50,7 @@ public final class EventOutput implements AutoCloseable {
     private final AtomicLong dropped = new AtomicLong();
     private final EventBus.Subscription subscription;
     private final Thread writer;
+    private volatile boolean stopping;
     private volatile boolean closing;
     /** Cleared when writing works again. */
     private final LogOnce failure = new LogOnce();
@@ -132,12 +133,20 @@ public final class EventOutput implements AutoCloseable {
         if (settings.subscriptions().stream().noneMatch(s -> s.wants(event)) || !own.test(event)) {
             return;
         }
+        if (stopping && lines instanceof Webhook && isSeenByAll(event)) {
+            return;
+        }
         if (!waiting.take(event)) {
             dropped.incrementAndGet();
         } else if (!queue.offer(event)) {
             waiting.give(event);
             dropped.incrementAndGet();
         }
+    }
+
+    /** A controller that stops loses all routers, but they are not offline for the network. Its files still tell of it. */
+    public void controllerStops() {
+        stopping = true;
     }
 
     /** Empty unless this output is one. */

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.X509TrustManager;
@@ -131,13 +132,19 @@ final class WebhookTest {
     }
 
     private EventBus controller(String id, boolean leads) throws IOException {
+        return controller(id, leads, output -> {});
+    }
+
+    private EventBus controller(String id, boolean leads, Consumer<EventOutput> prepare) throws IOException {
         EventBus bus = new EventBus();
         List<EventSubscription> wanted = Stream.of("router", "accessRefused")
                 .map(type -> new EventSubscription(
                         type, Set.of(), 2, Optional.empty(), Optional.empty(), false, Duration.ofMinutes(5)))
                 .toList();
         var settings = new EventOutputSettings("audit", wanted, settings("127.0.0.1", LOOPBACK, Duration.ofMinutes(1)));
-        closers.add(EventOutput.start(settings, id, bus, InstantSource.system(), () -> leads, Optional::empty)::close);
+        EventOutput output = EventOutput.start(settings, id, bus, InstantSource.system(), () -> leads, Optional::empty);
+        closers.add(output::close);
+        prepare.accept(output);
         return bus;
     }
 
@@ -178,6 +185,16 @@ final class WebhookTest {
 
         controller("leader", true).publish(offline);
         assertThat(receiver.next().json().at("/data/event_src_id").asText()).isEqualTo("leader");
+    }
+
+    @Test
+    void aControllerThatStopsCallsNoRouterOffline() throws Exception {
+        EventBus leader = controller("leader", true, EventOutput::controllerStops);
+
+        leader.publish(new RouterEvent(Instant.EPOCH, "router-offline", new RouterId("r1"), "r1", "closed"));
+        leader.publish(refusal("still sent"));
+
+        assertThat(receiver.next().json().path("type").asText()).isEqualTo("accessRefused.api");
     }
 
     @Test
