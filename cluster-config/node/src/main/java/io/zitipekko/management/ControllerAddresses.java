@@ -26,6 +26,7 @@ final class ControllerAddresses {
     private final List<String> all;
     private final Consumer<String> moved;
     private volatile int current;
+    private volatile boolean answered;
 
     /**
      * @param all URLs of the controllers, the preferred one first
@@ -45,11 +46,16 @@ final class ControllerAddresses {
 
     /** This controller has answered. */
     void use(String url) {
+        answered = true;
         int index = all.indexOf(url);
         if (index != current) {
             current = index;
             moved.accept(url);
         }
+    }
+
+    boolean hasAnswered() {
+        return answered;
     }
 
     /** Whether another controller may get the request after this failure of a connection. */

@@ -29,6 +29,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
@@ -61,6 +64,8 @@ public final class ManagementClient {
             "revocations",
             "sessions",
             "terminators");
+
+    private static final Duration HANDSHAKE_WITHIN = Duration.ofSeconds(10);
 
     private static final Pattern NOT_IN_URL = Pattern.compile("[^\\w.~!$&'()*+,;=:@/?%-]|%(?!\\p{XDigit}{2})");
 
@@ -326,10 +331,12 @@ public final class ManagementClient {
         if (urls.size() > 1) {
             for (String url : urls) {
                 try {
-                    http.handshakeAndWait(URI.create(url));
+                    http.handshake(URI.create(url))
+                            .toCompletableFuture()
+                            .get(HANDSHAKE_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
                     controllers.use(url);
                     return url;
-                } catch (IOException e) {
+                } catch (ExecutionException | TimeoutException e) {
                     LOG.debug("{} cannot be reached: {}", url, e.getMessage());
                 } catch (InterruptedException e) {
                     throw interrupted(e);
@@ -341,9 +348,23 @@ public final class ManagementClient {
 
     /** The URLs of all controllers' management APIs, without {@code /edge/management/v1}. Leaves out addresses that cannot be used here. */
     public List<String> controllers() {
+        try {
+            return addresses(get("controllers"), "edge-management");
+        } catch (ManagementException e) {
+            if (e.status() != 401) {
+                throw e;
+            }
+            // Every identity may list the client APIs. If this controller has both at one address, the others likely do
+            // too.
+            List<String> urls = addresses(send("GET", "/edge/client/v1/controllers", null), "edge-client");
+            return urls.contains(controllers.inTurn().get(0)) ? urls : List.of();
+        }
+    }
+
+    private static List<String> addresses(JsonNode controllers, String api) {
         List<String> urls = new ArrayList<>();
-        for (JsonNode controller : get("controllers")) {
-            for (JsonNode address : controller.path("apiAddresses").path("edge-management")) {
+        for (JsonNode controller : controllers) {
+            for (JsonNode address : controller.path("apiAddresses").path(api)) {
                 try {
                     urls.add(ControllerUrl.base(address.path("url").asText()).toString());
                 } catch (IllegalArgumentException e) {
@@ -522,6 +543,12 @@ public final class ManagementClient {
         }
         List<Map.Entry<String, String>> headers = new ArrayList<>(credentials);
         headers.addAll(more.entrySet());
+        // A frozen controller accepts connections. Such a request could not be repeated elsewhere, or only after
+        // minutes.
+        if (!controllers.hasAnswered()
+                && (!method.equals("GET") || settings.timeout().compareTo(RequestSettings.DEFAULTS.timeout()) > 0)) {
+            reachable();
+        }
         ManagementException failure = null;
         for (String url : controllers.inTurn()) {
             try {

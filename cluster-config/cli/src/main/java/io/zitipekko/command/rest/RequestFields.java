@@ -65,7 +65,8 @@ final class RequestFields {
     private static Field field(String text, boolean typed) {
         String[] parts = text.split("=", 2);
         if (!KEY.matcher(parts[0]).matches() || (parts.length == 1 && !text.endsWith(LIST))) {
-            throw new IllegalArgumentException("a field is not KEY=VALUE, KEY[NAME]=VALUE or KEY[]=VALUE");
+            throw new IllegalArgumentException(
+                    "a field is not KEY=VALUE, KEY[NAME]=VALUE or KEY[]=VALUE: for a list of objects, use --input");
         }
         if (parts.length == 1) {
             return new Field(text, JsonNodeFactory.instance.missingNode());

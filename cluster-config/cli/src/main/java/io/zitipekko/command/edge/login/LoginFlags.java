@@ -2,6 +2,7 @@ package io.zitipekko.command.edge.login;
 
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
+import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.management.ManagementException;
@@ -103,7 +104,26 @@ public final class LoginFlags {
     /** Logs in, and saves nothing. A blank host means the usual one. */
     public Session logIn(String host) {
         Optional<ZitiIdentityFile> file = identityFile();
-        String address = address(host, file);
+        List<URI> known =
+                host.isBlank() ? file.map(ZitiIdentityFile::controllers).orElse(List.of()) : List.of();
+        for (URI controller : known.subList(0, Math.max(0, known.size() - 1))) {
+            try {
+                return logIn(controller.toString(), file);
+            } catch (CommandFailure | ManagementException e) {
+                if (!isUnreachable(e)) {
+                    throw e;
+                }
+                Invocation.err().println(TerminalText.line("warning: " + e.getMessage()));
+            }
+        }
+        return logIn(
+                known.isEmpty()
+                        ? address(host, file)
+                        : known.get(known.size() - 1).toString(),
+                file);
+    }
+
+    private Session logIn(String address, Optional<ZitiIdentityFile> file) {
         URI base = ControllerUrl.base(address);
         KeyFiles keys = keys();
         if (!hasCredentials()) {

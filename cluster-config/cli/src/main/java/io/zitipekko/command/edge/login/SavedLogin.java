@@ -168,8 +168,8 @@ public record SavedLogin(
             Throwable cause = ZitiException.unwrapped(e);
             throw new CommandFailure(
                     cause instanceof IOException
-                            ? "cannot reach the controller at " + url + ": " + Explanation.of(cause)
-                                    + ". Is the server running?"
+                            ? "cannot reach the controller at " + url + ": "
+                                    + Explanation.of(cause).replaceFirst("[^?]$", "$0.") + " Is the server running?"
                             : "cannot log in with " + keys.identity() + ": " + Explanation.of(cause),
                     e);
         }
