@@ -71,6 +71,7 @@ tests:
       - {series: 'ziti_logins_total{source_id="a",method="updb",result="fail"}', values: 0+120x15}
       - {series: 'ziti_link_latency_bucket{source_entity_id="l",le="0.5"}', values: 600000000x15}
       - {series: 'ziti_forwarder_dropped_msgs{source_id="r"}', values: 11x15}
+      - {series: 'ziti_actor_cluster_member{source_id="a",name="b",type="controller"}', values: 0x15}
       - {series: 'ziti_history_writable{source_id="a"}', values: 0x15}
       - {series: 'jvm_memory_used_bytes{source_id="a",area="heap"}', values: 99x15}
       - {series: 'jvm_memory_max_bytes{source_id="a",area="heap"}', values: 100x15}
@@ -94,4 +95,5 @@ tests:
           - {labels: '{alertname="ZitiPayloadsDropped"}', value: 1}
           - {labels: '{alertname="ZitiHistoryNotRecorded"}', value: 1}
           - {labels: '{alertname="ZitiHistoryLost"}', value: 1}
+          - {labels: '{alertname="ZitiOutsideActorCluster"}', value: 1}
           - {labels: '{alertname="ZitiMemoryFull"}', value: 1}

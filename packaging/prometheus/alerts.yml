@@ -112,6 +112,14 @@ groups:
         annotations:
           summary: "controller {{ $labels.source_id }} records no history"
           description: "Its log and 'ziti-pekko status' say why."
+      # The routers then lose what they gain from it, and nothing else fails.
+      - alert: ZitiOutsideActorCluster
+        expr: min by (name) (ziti_actor_cluster_member{type="controller"}) == 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "controller {{ $labels.name }} is not in the actor cluster"
+          description: "The fleet ports of all members must reach each other."
       - alert: ZitiHistoryLost
         expr: increase(ziti_history_lost_total[1h]) > 0
         for: 1m
