@@ -73,6 +73,7 @@ public final class OpenApi {
         components.set("securitySchemes", credentials);
         components.set("responses", api.errors);
         components.set("schemas", api.schemas.components());
+        api.schemas.admitNull(out);
         return out;
     }
 

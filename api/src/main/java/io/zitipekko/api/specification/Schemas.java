@@ -184,6 +184,32 @@ final class Schemas {
         return extensible(schema).put("nullable", true);
     }
 
+    /**
+     * In OpenAPI 3.0, {@code nullable} widens only the {@code type} beside it. So an enum must list null, and a reference needs a
+     * schema of its own.
+     */
+    void admitNull(JsonNode node) {
+        for (JsonNode child : node.valueStream().toList()) {
+            admitNull(child);
+        }
+        if (!(node instanceof ObjectNode schema) || !schema.path("nullable").booleanValue()) {
+            return;
+        }
+        if (schema.get("enum") instanceof ArrayNode words && words.valueStream().noneMatch(JsonNode::isNull)) {
+            words.addNull();
+        }
+        if (schema.has("allOf")) {
+            String name = schema.at("/allOf/0/$ref").asText().substring(REFERENCE.length());
+            ObjectNode reference = named(name + "OrNull", () -> {
+                ObjectNode copy = nullable(components.required(name).deepCopy());
+                admitNull(copy);
+                return copy;
+            });
+            schema.putArray("allOf").add(reference);
+            schema.remove("nullable");
+        }
+    }
+
     /** OpenAPI 3.0 ignores whatever stands beside a reference. */
     private static ObjectNode extensible(ObjectNode schema) {
         return schema.has("$ref") ? Json.object().set("allOf", Json.array().add(schema)) : schema;

@@ -49,6 +49,8 @@ public final class SpecificationRoutes {
         SpecificationRoutes specifications =
                 new SpecificationRoutes(context.clock().instant());
         String version = context.settings().version();
+        // The version is OpenZiti's, for its clients. The revision has this product's.
+        String release = context.settings().revision().replaceFirst("^ziti-pekko-(\\d+(\\.\\d+)+).*", "$1");
         List<ApiRoutes> described = new ArrayList<>(apis);
         for (String path : List.of("/edge/client/v1", "/edge/management/v1", "/fabric/v1")) {
             if (apis.stream().noneMatch(api -> api.basePath().equals(path))) {
@@ -62,7 +64,7 @@ public final class SpecificationRoutes {
                                     200,
                                     ApiResponse.JSON,
                                     specifications.bytes(
-                                            path, () -> OpenApi.of(path, version, operations(described, path))))));
+                                            path, () -> OpenApi.of(path, release, operations(described, path))))));
             if (path.startsWith("/edge/")) {
                 String id = "edge-" + path.split("/", -1)[2];
                 specifications.documents.put(

@@ -81,7 +81,7 @@ function elements({ controllers, routers, links }, chosen, width) {
   return [
     ...controllers.map((each) => ({
       data: { id: `c:${each.name}`, label: short(each.name) + (each.leader && controllers.length > 1 ? ' (leader)' : '') },
-      classes: `controller ${each.problem ? 'bad' : 'accent'}`,
+      classes: `controller ${each.problem === 'is unreachable' ? 'bad' : each.problem ? 'warn' : 'accent'}`,
     })),
     ...routers.map((each) => ({
       data: { id: `r:${each.name}`, router: each.name, label: short(each.name) },

@@ -95,6 +95,21 @@ class SpecificationRoutesTest {
     }
 
     @Test
+    void nullIsAdmittedOnlyInTheWayThatOpenApiDefines() {
+        for (String base : List.of("/edge/management/v1", "/edge/client/v1", "/fabric/v1")) {
+            assertThat(openApi(base).findParents("nullable")).isNotEmpty().allSatisfy(schema -> {
+                assertThat(schema.has("allOf") || schema.has("oneOf"))
+                        .as("%s", schema)
+                        .isFalse();
+                assertThat(!schema.has("enum")
+                                || schema.get("enum").valueStream().anyMatch(JsonNode::isNull))
+                        .as("%s", schema)
+                        .isTrue();
+            });
+        }
+    }
+
+    @Test
     void anOperationNamesOnlyPermissionsThatCanBeGiven() {
         JsonNode paths = openApi("/edge/management/v1").get("paths");
 

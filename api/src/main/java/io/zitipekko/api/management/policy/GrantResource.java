@@ -121,10 +121,10 @@ public final class GrantResource extends EntityResource<Grant> {
     @Override
     protected Grant read(Fields<Grant> fields, String id, Instant now) {
         if (fields.has("personId") == fields.has("identityId")) {
-            throw ApiErrors.couldNotValidate("personId", "either personId or identityId is required", null);
+            throw ApiErrors.couldNotValidate("personId", "give either personId or identityId", null);
         }
         if (fields.has(DURATION) == fields.has("expiresAt")) {
-            throw ApiErrors.couldNotValidate(DURATION, "either " + DURATION + " or expiresAt is required", null);
+            throw ApiErrors.couldNotValidate(DURATION, "give either " + DURATION + " or expiresAt", null);
         }
         return new Grant(
                 new GrantId(id),
