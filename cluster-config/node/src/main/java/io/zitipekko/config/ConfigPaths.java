@@ -44,18 +44,24 @@ public final class ConfigPaths {
             Comparator.comparing((ScalarNode value) -> value.getStartMark().getIndex())
                     .reversed());
 
+    /** Those of the values that name a file to which events are written. */
+    private final Set<Node> logs = Collections.newSetFromMap(new IdentityHashMap<>());
+
     private ConfigPaths() {}
 
     /**
      * The text of a config file with other paths.
      *
      * @param move gets each path with its variables replaced, and returns the new one; empty leaves it
+     * @param moveLog the same for the files to which events are written
      */
-    public static String moved(Path file, Function<Path, Optional<String>> move) {
+    public static String moved(
+            Path file, Function<Path, Optional<String>> move, Function<Path, Optional<String>> moveLog) {
         StringBuilder text = new StringBuilder(YamlDialect.repaired(YamlFile.text(file)));
-        for (ScalarNode value : found(file, text.toString())) {
+        ConfigPaths found = found(file, text.toString());
+        for (ScalarNode value : found.values) {
             path(value)
-                    .flatMap(move)
+                    .flatMap(found.logs.contains(value) ? moveLog : move)
                     .ifPresent(path -> text.replace(
                             text.offsetByCodePoints(0, value.getStartMark().getIndex()),
                             text.offsetByCodePoints(0, value.getEndMark().getIndex()),
@@ -66,23 +72,25 @@ public final class ConfigPaths {
 
     /** What a config file gives for its keys, certificates and data, with the variables replaced. */
     public static List<String> values(Path file) {
-        return found(file, YamlDialect.repaired(YamlFile.text(file))).stream()
+        ConfigPaths found = found(file, YamlDialect.repaired(YamlFile.text(file)));
+        return found.values.stream()
+                .filter(value -> !found.logs.contains(value))
                 .map(value -> YamlFile.expanded(value.getValue(), System::getenv))
                 .toList();
     }
 
-    private static Set<ScalarNode> found(Path file, String text) {
+    private static ConfigPaths found(Path file, String text) {
         ConfigPaths found = new ConfigPaths();
         try {
             Iterator<Node> documents =
                     new Yaml().composeAll(new StringReader(text)).iterator();
             if (documents.hasNext()) {
-                found.collect(documents.next());
+                found.collect("", documents.next());
             }
         } catch (YAMLException e) {
             throw YamlFile.invalid(file, text, e);
         }
-        return found.values;
+        return found;
     }
 
     /** The place of a value includes its anchor, and the line break after a block. */
@@ -102,20 +110,23 @@ public final class ConfigPaths {
         }
     }
 
-    private void collect(Node node) {
+    private void collect(String section, Node node) {
         if (!visited.add(node)) {
             return;
         }
         if (node instanceof SequenceNode list) {
-            list.getValue().forEach(this::collect);
+            list.getValue().forEach(entry -> collect("", entry));
         } else if (node instanceof MappingNode map) {
             for (NodeTuple entry : map.getValue()) {
-                if (entry.getKeyNode() instanceof ScalarNode key
-                        && KEYS.contains(key.getValue())
-                        && entry.getValueNode() instanceof ScalarNode value) {
+                String key = entry.getKeyNode() instanceof ScalarNode name ? name.getValue() : "";
+                boolean isLog = section.equals("handler") && key.equals("path");
+                if ((isLog || KEYS.contains(key)) && entry.getValueNode() instanceof ScalarNode value) {
                     values.add(value);
+                    if (isLog) {
+                        logs.add(value);
+                    }
                 } else {
-                    collect(entry.getValueNode());
+                    collect(key, entry.getValueNode());
                 }
             }
         }

@@ -117,6 +117,15 @@ public record SharedSettings(Map<String, Object> values, Map<String, String> fil
                 .toList();
     }
 
+    /** The files in a joining server's home to which events are written. */
+    public List<Path> logs(Path home) {
+        return map(values.get("events")).values().stream()
+                .map(output -> String.valueOf(map(map(output).get("handler")).get("path")))
+                .filter(path -> path.startsWith(HOME))
+                .map(path -> Path.of(unpacked("path", path, home)))
+                .toList();
+    }
+
     /** The environment variables that a joining server needs. */
     public Set<String> variables() {
         Set<String> names = new TreeSet<>();

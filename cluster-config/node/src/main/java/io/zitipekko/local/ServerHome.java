@@ -165,6 +165,13 @@ public record ServerHome(Path folder) {
         String controller =
                 MinimalConfigs.controller(folder.resolve("pki"), name, folder.resolve(name + "-data"), address, member);
         shared.files().forEach((path, content) -> PkiFolder.write(inside(path), content, "rw-------"));
+        for (Path log : shared.logs(folder)) {
+            try {
+                Files.createDirectories(log.resolveSibling(""));
+            } catch (IOException e) {
+                throw new NodeException("cannot create the folder of " + log + ": " + Explanation.of(e), e);
+            }
+        }
         PkiFolder.write(controllerFile(), shared.addedTo(controller, folder, address.host()), "rw-------");
     }
 

@@ -93,6 +93,7 @@ final class SharedSettingsTest {
                 .containsExactly(new ControllerConfig.BindPoint("127.0.0.1", 9090, "net2.example.com:9090"));
         assertThat(((EventOutputSettings.LogFile) config.events().get(1).target()).path())
                 .isEqualTo(second.folder().resolve("logs/audit.log"));
+        assertThat(second.folder().resolve("logs")).isDirectory();
         assertThat(Files.readString(second.controllerFile())).doesNotContain(SECRET);
         assertThat(PeerList.set(Files.readString(second.controllerFile()), List.of()))
                 .contains("peers: []");

@@ -58,13 +58,13 @@ public final class NetworkBackup {
 
     public NetworkBackup(Path controllerFile) {
         data = absolute(ControllerConfigReader.readOnce(controllerFile).dataDir());
-        configs.put(CONTROLLER_FILE, ConfigPaths.moved(controllerFile, this::include));
+        configs.put(CONTROLLER_FILE, ConfigPaths.moved(controllerFile, this::include, this::nameOfLog));
         configFiles.add(controllerFile);
     }
 
     /** Adds the router that runs beside the controller. */
     public void addRouter(Path routerFile) {
-        configs.put(ROUTER_FILE, ConfigPaths.moved(routerFile, this::include));
+        configs.put(ROUTER_FILE, ConfigPaths.moved(routerFile, this::include, this::nameOfLog));
         configFiles.add(routerFile);
     }
 
@@ -134,6 +134,13 @@ public final class NetworkBackup {
         return Files.notExists(path) && path.startsWith(data.resolveSibling(""))
                 ? Optional.of(name(path))
                 : Optional.empty();
+    }
+
+    /** The archive does not get the file, but a restored controller must be able to write it. */
+    private Optional<String> nameOfLog(Path log) {
+        return Optional.of(log)
+                .filter(path -> path.normalize().startsWith(data.resolveSibling("")))
+                .map(path -> name(path.normalize()));
     }
 
     /** Renewals and further controllers need the whole PKI folder, although the config file names only some of its files. */

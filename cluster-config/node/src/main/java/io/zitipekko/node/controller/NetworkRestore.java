@@ -12,6 +12,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -96,11 +97,28 @@ public final class NetworkRestore {
     }
 
     private static void point(Path config, Path target) throws IOException {
-        if (Files.exists(config)) {
-            WholeFile.replace(config, ConfigPaths.moved(config, path -> Optional.of(path)
-                    .filter(relative -> !relative.isAbsolute()
-                            && Files.isDirectory(config.resolveSibling(relative).resolveSibling("")))
-                    .map(relative -> target.resolve(relative).toString())));
+        if (!Files.exists(config)) {
+            return;
+        }
+        List<Path> logs = new ArrayList<>();
+        WholeFile.replace(
+                config,
+                ConfigPaths.moved(
+                        config,
+                        path -> Optional.of(path)
+                                .filter(relative -> !relative.isAbsolute()
+                                        && Files.isDirectory(
+                                                config.resolveSibling(relative).resolveSibling("")))
+                                .map(relative -> target.resolve(relative).toString()),
+                        log -> {
+                            if (log.isAbsolute() || log.normalize().startsWith("..")) {
+                                return Optional.empty();
+                            }
+                            logs.add(log);
+                            return Optional.of(target.resolve(log).toString());
+                        }));
+        for (Path log : logs) {
+            Files.createDirectories(config.resolveSibling(log).resolveSibling(""), WorkFolder.mode("rwx------"));
         }
     }
 

@@ -18,6 +18,7 @@ import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.KeyPair;
 import java.time.Instant;
 import java.util.List;
@@ -106,6 +107,23 @@ class NetworkBackupTest {
             assertThat(Files.readString(target.resolve("ctrl1-data/history/history.db"), ISO_8859_1))
                     .contains("incident 412");
         }
+    }
+
+    @Test
+    void aFileOfEventsIsLeftOutButTheRestoredControllerCanWriteIt() throws IOException {
+        Path log = Files.createFile(Files.createDirectory(home.resolve("logs")).resolve("events.json"));
+        Files.writeString(
+                config,
+                "events: {all: {subscriptions: [{type: grant}], handler: {type: file, format: json, path: %s}}}\n"
+                        .formatted(log),
+                StandardOpenOption.APPEND);
+        new NetworkBackup(config).writeTo(archive, Optional.of(recipients));
+
+        Path restored = NetworkRestore.restore(archive, keys, target);
+
+        assertThat(Files.readString(restored))
+                .contains(target.resolve("logs/events.json").toString());
+        assertThat(target.resolve("logs")).isEmptyDirectory();
     }
 
     @Test
