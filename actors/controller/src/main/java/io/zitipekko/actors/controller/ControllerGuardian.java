@@ -217,7 +217,8 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
                             shares,
                             cluster,
                             (id, level) -> Controllers.has(model.view(), id, level),
-                            new RemovalGaps(model::view, settings.history().maxAge(), clock)),
+                            new RemovalGaps(
+                                    model::view, cluster, settings.history().maxAge(), clock)),
                     new HistoryHandover(custody, shares, model, cluster, clock),
                     control,
                     watchParts(sessions.identities().supervisor()));

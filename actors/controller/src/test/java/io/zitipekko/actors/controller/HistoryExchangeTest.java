@@ -87,7 +87,7 @@ final class HistoryExchangeTest {
                     time);
             shares = new Shares(own, place, other -> true, PATIENCE, ForkJoinPool.commonPool());
             all = new ClusterHistory(
-                    shares, place, (other, level) -> true, new RemovalGaps(model::view, MAX_AGE, clock));
+                    shares, place, (other, level) -> true, new RemovalGaps(model::view, place, MAX_AGE, clock));
             handover = new HistoryHandover(Optional.of(own), shares, model, place, clock);
             members.add(this);
         }
@@ -287,7 +287,7 @@ final class HistoryExchangeTest {
     }
 
     private List<String> gaps(Set<Kind> kinds) {
-        return new RemovalGaps(model::view, MAX_AGE, clock)
+        return new RemovalGaps(model::view, members.get(0).place, MAX_AGE, clock)
                 .apply(HistoryQueryBuilder.builder().kinds(kinds).build()).getOrDefault("a", List.of()).stream()
                         .map(gap -> gap.from() + " " + gap.to())
                         .toList();
@@ -329,6 +329,14 @@ final class HistoryExchangeTest {
         assertThat(gaps(Set.of(Kind.CHANGE))).containsExactly(now.minus(MAX_AGE) + " " + now.plusSeconds(2));
         now = now.plus(MAX_AGE).plusSeconds(3);
         assertThat(gaps(Set.of())).isEmpty();
+    }
+
+    @Test
+    void aMemberThatARecoveryHasDroppedIsAGapBeforeTheModelKnows() {
+        member("b");
+        describe("a", CapabilityLevel.CURRENT);
+
+        assertThat(gaps(Set.of())).hasSize(1);
     }
 
     @Test

@@ -44,31 +44,40 @@ public final class HistoryLosses {
 
     /** Empty while a controller does not know this type. */
     static Optional<Change> ofRemoved(Controller controller, Entities entities, Instant now) {
-        if (!Controllers.allHave(entities, TYPE.since())) {
-            return Optional.empty();
-        }
+        return Controllers.allHave(entities, TYPE.since())
+                ? Optional.of(new Change.Put<>(TYPE, of(controller, now), null))
+                : Optional.empty();
+    }
+
+    private static HistoryLoss of(Controller controller, Instant now) {
         String name = controller.id().value();
         Instant handedOver = Optional.ofNullable(controller.meta().tags().get(HANDED_OVER))
                 .map(text -> Instant.parse(text.toString()))
                 .filter(at -> at.plus(HANDOVER_COUNTS_FOR).isAfter(now))
                 .orElse(null);
         String id = now.toEpochMilli() + "-" + name;
-        HistoryLoss loss = new HistoryLoss(
+        return new HistoryLoss(
                 new ControllerId(id.substring(0, Math.min(id.length(), EntityId.MAX_LENGTH))),
                 Entity.Meta.created(now, Map.of()),
                 name,
                 handedOver);
-        return Optional.of(new Change.Put<>(TYPE, loss, null));
     }
 
-    /** Also those of the controllers that were removed before this type existed. */
-    public static List<HistoryLoss> all(Entities entities) {
+    /**
+     * Also those of the controllers that were removed before this type existed.
+     *
+     * @param members of the Raft log. The model learns of a removal some seconds later, also after a recovery
+     */
+    public static List<HistoryLoss> all(Entities entities, Set<String> members, Instant now) {
         List<HistoryLoss> losses = new ArrayList<>(entities.all(TYPE));
         Set<String> named = losses.stream().map(HistoryLoss::controller).collect(Collectors.toSet());
         entities.all(RemovedControllers.TYPE).stream()
                 .filter(removed -> !named.contains(removed.id().value()))
                 .forEach(removed -> losses.add(new HistoryLoss(
                         removed.id(), removed.meta(), removed.id().value(), null)));
+        entities.all(Controllers.TYPE).stream()
+                .filter(controller -> !members.contains(controller.id().value()))
+                .forEach(controller -> losses.add(of(controller, now)));
         return losses;
     }
 }

@@ -1,5 +1,7 @@
 package io.zitipekko.actors.controller.history.query;
 
+import io.zitipekko.actors.controller.cluster.ClusterMember;
+import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.history.HistoryPage;
 import io.zitipekko.actors.controller.history.HistoryQuery;
 import io.zitipekko.actors.controller.history.HistoryRecord;
@@ -15,15 +17,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The gaps that removed controllers have left, by controller. The model tells of them, so they outlast every history file.
  *
  * @param maxAge how long records are kept, and so how far back a controller may have had some
  */
-public record RemovalGaps(Supplier<ModelView> model, Duration maxAge, InstantSource clock)
+public record RemovalGaps(Supplier<ModelView> model, ControllerCluster cluster, Duration maxAge, InstantSource clock)
         implements Function<HistoryQuery, Map<String, List<HistoryPage.Gap>>> {
 
     /** A removed controller goes on serving until it has heard of its removal and stopped. */
@@ -33,8 +37,9 @@ public record RemovalGaps(Supplier<ModelView> model, Duration maxAge, InstantSou
     public Map<String, List<HistoryPage.Gap>> apply(HistoryQuery query) {
         Instant kept = clock.instant().minus(maxAge);
         Instant since = query.since() == null || query.since().isBefore(kept) ? kept : query.since();
+        Set<String> members = cluster.members().stream().map(ClusterMember::id).collect(Collectors.toSet());
         Map<String, List<HistoryPage.Gap>> gaps = new HashMap<>();
-        for (HistoryLoss loss : HistoryLosses.all(model.get())) {
+        for (HistoryLoss loss : HistoryLosses.all(model.get(), members, clock.instant())) {
             Instant from = Objects.requireNonNullElse(loss.handedOverAt(), kept);
             Instant to = loss.meta().createdAt().plus(STOPS_WITHIN);
             // After a handover, the others have the whole audit trail.

@@ -252,6 +252,10 @@ public final class HistoryFile implements AutoCloseable {
                 throw new IOException("a copy of the history needs " + (needed >> 20) + " MiB free beside " + file);
             }
             sql.change("VACUUM INTO ?", to.toString());
+            try (Sql copy = new Sql(to, false)) {
+                // Otherwise a restored controller would report a crash.
+                copy.script("UPDATE run SET stopped = 1");
+            }
         } catch (SQLException e) {
             throw new IOException("the history in " + file + " cannot be copied: " + e.getMessage(), e);
         }
