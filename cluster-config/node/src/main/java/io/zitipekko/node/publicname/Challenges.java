@@ -1,9 +1,9 @@
 package io.zitipekko.node.publicname;
 
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
-import io.zitipekko.actors.controller.cluster.ControllerMessage;
+import io.zitipekko.actors.controller.cluster.PublicMessages.Challenge;
+import io.zitipekko.actors.controller.cluster.PublicMessages.Ready;
 import io.zitipekko.actors.controller.cluster.Questions;
-import io.zitipekko.actors.controller.cluster.WireName;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.ServerChain;
 import io.zitipekko.transport.identity.TrustAnchors;
@@ -19,19 +19,6 @@ import java.util.concurrent.CompletableFuture;
 final class Challenges {
 
     private static final Duration PATIENCE = Duration.ofSeconds(5);
-
-    /** @param pem the key and the certificate; empty when the validation is over */
-    @WireName("Public$Challenge")
-    record Challenge(long number, String host, String pem) implements ControllerMessage {
-
-        @Override
-        public String toString() {
-            return "Challenge[" + host + "]";
-        }
-    }
-
-    @WireName("Public$Ready")
-    record Ready(long number) implements ControllerMessage {}
 
     private final String host;
     private final ControllerCluster cluster;

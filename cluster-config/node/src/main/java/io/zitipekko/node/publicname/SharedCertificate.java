@@ -2,8 +2,7 @@ package io.zitipekko.node.publicname;
 
 import io.zitipekko.actors.controller.cluster.ClusterMember;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
-import io.zitipekko.actors.controller.cluster.ControllerMessage;
-import io.zitipekko.actors.controller.cluster.WireName;
+import io.zitipekko.actors.controller.cluster.PublicMessages.State;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.text.Explanation;
@@ -32,21 +31,6 @@ final class SharedCertificate implements PublicCertificate {
     private static final Duration REPLIES_WITHIN = Duration.ofSeconds(10);
 
     private static final Duration LOOK_EVERY = Duration.ofSeconds(5);
-
-    /**
-     * @param subject the name and the CA
-     * @param pem the key and the chain; empty if the sender has none
-     * @param failure of the sender's last order; empty if there is none
-     * @param asks whether the sender wants the receiver's state in return
-     */
-    @WireName("Public$State")
-    record State(String subject, String pem, String failure, boolean asks) implements ControllerMessage {
-
-        @Override
-        public String toString() {
-            return "State[" + subject + "]";
-        }
-    }
 
     private final AcmeCertificate own;
     private final ControllerCluster cluster;
