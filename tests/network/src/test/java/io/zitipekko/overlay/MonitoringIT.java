@@ -76,12 +76,13 @@ final class MonitoringIT {
                       - binding: metrics
                       - binding: health-checks
                 maxStaleness: 1h
+                fleet: {host: 127.0.0.1, port: %d}
                 events:
                   log:
                     subscriptions: [{type: usage, version: 3}, {type: metrics, metricFilter: edge.connections}, {type: entityCount, interval: 1s}]
                     handler: {type: file, format: json, path: "%s"}
                 """
-                        .formatted(events));
+                        .formatted(FreePorts.neighbors(1), events));
         for (int i = 0; i < 2; i++) {
             append(
                     home.routerFile(i),

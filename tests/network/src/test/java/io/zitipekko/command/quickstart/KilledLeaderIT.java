@@ -175,9 +175,7 @@ final class KilledLeaderIT {
         change(others);
         appliesEnrollsAndExplains(home.apiAddress((killed + 1) % CONTROLLERS), loggedIn((killed + 1) % CONTROLLERS));
 
-        // The leader records all changes, so a follower gets these from it.
         assertThat(history(others.get(0)).findValuesAsText("name")).containsAll(acknowledged);
-        List<String> ofFirstLeader = List.copyOf(acknowledged);
 
         CompletableFuture<Void> kill =
                 CompletableFuture.runAsync(() -> network.processes().kill(leader));
@@ -206,8 +204,8 @@ final class KilledLeaderIT {
                 .extracting(controller -> controller.path("id").asText())
                 .containsExactly(leader);
         assertThat(history.findValuesAsText("name"))
-                .contains(acknowledged.get(acknowledged.size() - 1))
-                .doesNotContain(ofFirstLeader.get(0));
+                .as("also the changes of the killed leader's time")
+                .containsOnlyOnceElementsOf(acknowledged);
         assertThat(others.get(1).get("history?kind=connection&result=ok").findValuesAsText("name"))
                 .contains("client", SERVICE);
 
@@ -223,11 +221,11 @@ final class KilledLeaderIT {
                 .hasSize(CONTROLLERS)
                 .allMatch(member -> member.path("connected").asBoolean()
                         && member.path("address").asText().startsWith("tls:localhost:")));
-        await("the history has its records again, and a gap for its crash")
+        await("the history still has each change once, and a gap for its crash")
                 .atMost(PATIENCE)
                 .untilAsserted(() -> {
                     JsonNode whole = history(others.get(0));
-                    assertThat(whole.findValuesAsText("name")).containsAll(ofFirstLeader);
+                    assertThat(whole.findValuesAsText("name")).containsOnlyOnceElementsOf(acknowledged);
                     assertThat(whole.findValuesAsText("cause")).contains("crashed");
                 });
         await("the restarted controller leads again")
