@@ -92,8 +92,9 @@ public record SharedSettings(Map<String, Object> values, Map<String, String> fil
         if (text.contains("$") || !(FILE_KEYS.contains(key) || key.equals("path"))) {
             return text;
         }
+        // A server reads a relative path from its working directory.
         Path named = IdentityConfig.file(text)
-                .map(home::resolve)
+                .map(path -> key.equals("path") ? home.resolve(path) : path.toAbsolutePath())
                 .map(Path::normalize)
                 .orElse(null);
         if (named == null || key.equals("path")) {
@@ -105,7 +106,8 @@ public record SharedSettings(Map<String, Object> values, Map<String, String> fil
         } catch (IOException e) {
             // The exception quotes the path, which may be a secret under the wrong key.
             throw new ConfigException("the file in the setting '" + key
-                    + "' cannot be read, and the new servers need it: check its path and its permissions");
+                    + "' cannot be read, and the new servers need it: check its path and its permissions."
+                    + " For a relative path, run this command in the server's working directory");
         }
         return HOME + name;
     }

@@ -58,6 +58,17 @@ final class SharedSettingsTest {
     }
 
     @Test
+    void aRelativePathCountsFromTheWorkingDirectoryAsForTheServer() throws IOException {
+        Path certificate = first.folder().resolve("pki/root-ca/certs/root-ca.chain.pem");
+        Path near = Files.createTempFile(Path.of("target"), "scraper", ".pem");
+        Files.write(near, Files.readAllBytes(certificate));
+        append("      - binding: metrics\n        options: {scrapeCert: " + near + "}\n");
+
+        assertThat(SharedSettings.of(first.controllerFile()).files().values())
+                .containsExactly(Files.readString(certificate));
+    }
+
+    @Test
     void itGetsWebhooksEventsMetricsAndThePublicNameWithTheirFiles() throws IOException {
         Files.writeString(first.folder().resolve("hook"), SECRET);
         append(
