@@ -43,7 +43,8 @@ final class EdgeWorld implements AutoCloseable {
 
     final ActorTestKit kit = ActorTestKit.create();
     final MovableClock clock = new MovableClock();
-    final ScheduledThreadPoolExecutor timers = new ScheduledThreadPoolExecutor(1);
+    final ScheduledThreadPoolExecutor timers =
+            new ScheduledThreadPoolExecutor(1, new ThreadPoolExecutor.DiscardPolicy());
     /** Connections that close with the world still send, and nobody needs that. */
     final ExecutorService threads = new ThreadPoolExecutor(
             0,
