@@ -26,6 +26,7 @@
     <module>actors</module>
     <module>api</module>
     <module>sdk</module>
+    <module>gateway</module>
     <module>cluster-config</module>
     <module>spring-boot-starter</module>
     <module>bench</module>
@@ -141,6 +142,7 @@
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-router</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-sdk</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-cli</artifactId><version>${project.version}</version></dependency>
       <!-- Fixtures that tests of other modules use. -->

@@ -4,8 +4,8 @@
 #   packaging/release/data-fixture.sh [LAUNCHER]      default: the build of this checkout
 #
 # The folder has every entity type that ReleasedDataFoldersTest does not excuse, a snapshot, log entries after it, a host, an open circuit and a history.
-# It holds no private key; its passwords and tokens belong to a network that is deleted when this script exits.
-# That test also demands a line "# Stores:" for each type that no release has yet. Uses PORT_BASE and the next 6 ports.
+# Its passwords, its tokens and the key of its web app belong to a network that is deleted when this script exits.
+# That test also demands a line "# Stores:" for each type that no release has yet. Uses PORT_BASE and the next 7 ports.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 ziti=$(readlink -f "${1:-$root/ziti-pekko}")
@@ -55,11 +55,14 @@ as_text() { jq -Rs . "$1"; }
 
 "$ziti" pki create root --pki-root pki --trust-domain fixture >/dev/null
 "$ziti" pki create intermediate --pki-root pki --trust-domain fixture >/dev/null
+openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=public -days 1 -keyout public.key -out public.pem \
+  -addext 'subjectAltName=DNS:net.example.net,DNS:*.net.example.net' -addext basicConstraints=CA:FALSE 2>/dev/null
 for n in 1 2; do
   "$ziti" pki create node --pki-root pki --name ctrl$n --dns localhost --spiffe-id spiffe://fixture/controller/ctrl$n >/dev/null
   "$ziti" create config controller --name ctrl$n --address localhost:$((base + 2 * n - 2)) \
     --cluster-address 127.0.0.1:$((base + 2 * n - 1)) -o ctrl$n.yml >/dev/null
   printf '\nhistory:\n  enabled: true\n' >>ctrl$n.yml
+  [ $n = 2 ] || echo "public: {address: 'net.example.net:$((base + 7))', cert: public.pem, key: public.key}" >>ctrl$n.yml
   start ctrl$n "$ziti" controller run ctrl$n.yml
 done
 for n in 1 2; do await "ctrl$n starts" grep -E 'waits|waiting' ctrl$n.log; done
@@ -134,12 +137,15 @@ await "the provider answers" curl -sSf "$issuer/.well-known/openid-configuration
 # Stores: sso-providers scim-tokens groups
 company=$(create sso-providers '{"name":"company","issuer":"'"$issuer"'","clientId":"ziti","domains":["example.net"]}')
 manage PUT "sso-providers/$company/scim" '{}' >scim.json
-curl -sS --fail -o /dev/null --cacert pki/root-ca/certs/root-ca.chain.pem "$(jq -er .data.url scim.json)/Groups" \
+curl -sS --fail -o /dev/null --cacert public.pem --connect-to ::127.0.0.1 "$(jq -er .data.url scim.json)/Groups" \
   -H "Authorization: Bearer $(jq -er .data.token scim.json)" -H 'Content-Type: application/scim+json' \
   -d '{"schemas":["urn:ietf:params:scim:schemas:core:2.0:Group"],"displayName":"oncall"}'
 # Stores: people devices own-ends
 "$ziti" invite --person carol --group engineering 2>&1 | grep -oE 'ey[A-Za-z0-9_.-]{100,}' | head -n 1 >carol.jwt
 "$ziti" up carol.jwt --home "$work/carol" --enroll-only >carol.enroll 2>&1
+# Stores: web-keys
+"$ziti" expose wiki --on server --to 8080 --web --verified=false >/dev/null
+await "the web app has its key" curl -sSf --cacert public.pem --connect-to ::127.0.0.1 "https://wiki.net.example.net:$((base + 7))/.ziti/jwks.json"
 # Stores: former-names
 "$ziti" invite --person dave >/dev/null 2>&1
 "$ziti" delete person dave >/dev/null

@@ -42,6 +42,12 @@ public final class TunnelerView {
         return context.tunnelerView();
     }
 
+    /** A context whose dials report no posture, because this machine is not the person's. */
+    public static CompletionStage<ZitiContext> connectForBrowser(
+            ClassicActorSystemProvider system, ZitiIdentityFile identity, ZitiOptions options) {
+        return ZitiContext.connectForBrowser(system, identity, options);
+    }
+
     /** For requests to this identity's controllers before its login. Presents no certificate. Blocks. */
     public static SSLContext controllerTls(ZitiIdentityFile identity) {
         return SslContexts.anonymousClientOfControllers(

@@ -6,6 +6,7 @@ import io.zitipekko.sdk.auth.ApiSession;
 import io.zitipekko.sdk.auth.Credentials;
 import io.zitipekko.sdk.auth.EdgeRouterDetail;
 import io.zitipekko.sdk.auth.ServiceDetail;
+import io.zitipekko.sdk.device.Posture;
 import io.zitipekko.sdk.device.PostureReporter;
 import io.zitipekko.sdk.dial.DialOptions;
 import io.zitipekko.sdk.dial.Dialer;
@@ -106,7 +107,8 @@ public final class ZitiContext {
             Credentials credentials,
             TrustAnchors anchors,
             ZitiOptions options,
-            Consumer<List<URI>> controllers) {
+            Consumer<List<URI>> controllers,
+            boolean ofThisMachine) {
         this.controllerCheck = file.controllerCheck();
         SSLContext tls = credentials instanceof Credentials.Certificate certificate
                 ? tls(certificate.identity())
@@ -133,7 +135,7 @@ public final class ZitiContext {
         this.catalog = new ServiceCatalog(client, keeper, channels.peers()::routers);
         this.posture = new PostureReporter(system, client, keeper, codes, options.clock());
         LocalEnd local = PeerQueries.localEnd(system, client, keeper);
-        this.dialer = new Dialer(keeper, catalog, channels, posture, local);
+        this.dialer = new Dialer(keeper, catalog, channels, ofThisMachine ? posture : Posture.SILENT, local);
         this.dialers = new HostingEnd(local);
         this.watches = new Watches(system, keeper, catalog, channels);
         channels.listen(new Paths());
@@ -351,7 +353,23 @@ public final class ZitiContext {
                 new Credentials.Certificate(loaded),
                 loaded.anchors(),
                 options,
-                controllers);
+                controllers,
+                true);
+    }
+
+    /** See {@link TunnelerView#connectForBrowser}. */
+    static CompletionStage<ZitiContext> connectForBrowser(
+            ClassicActorSystemProvider system, ZitiIdentityFile identity, ZitiOptions options) {
+        Identity loaded = loaded(identity, options);
+        return new ZitiContext(
+                        system.classicSystem(),
+                        identity,
+                        new Credentials.Certificate(loaded),
+                        loaded.anchors(),
+                        options,
+                        present -> {},
+                        false)
+                .started();
     }
 
     /**
@@ -397,7 +415,7 @@ public final class ZitiContext {
         TrustAnchors anchors = credentials instanceof Credentials.Certificate certificate
                 ? certificate.identity().anchors()
                 : identity.trust().with(retired);
-        return new ZitiContext(system.classicSystem(), identity, credentials, anchors, options, present -> {})
+        return new ZitiContext(system.classicSystem(), identity, credentials, anchors, options, present -> {}, true)
                 .started();
     }
 

@@ -47,7 +47,13 @@ public final class DashboardRoutes {
         this.contacts = new Contacts(api.model(), api.clock().instant());
         api.events().subscribe(contacts::on);
         this.snapshot = SharedResult.of(() -> new Snapshot(
-                api.model().view(), fabric, api.cluster(), diagnosis.health(Integer.MAX_VALUE), traffic, unmeasured));
+                api.model().view(),
+                fabric,
+                api.cluster(),
+                diagnosis.health(Integer.MAX_VALUE),
+                traffic,
+                unmeasured,
+                api.settings().webDomain()));
     }
 
     /** @param unmeasured the latency that a link has until it is measured */

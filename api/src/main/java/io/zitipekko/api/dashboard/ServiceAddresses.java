@@ -38,6 +38,11 @@ public record ServiceAddresses(List<String> dialed, List<String> targets) {
                         .toList());
     }
 
+    /** With a web app's URL first. */
+    ServiceAddresses with(Optional<String> url) {
+        return new ServiceAddresses(Stream.concat(url.stream(), dialed.stream()).toList(), targets);
+    }
+
     /** Tunnelers prefer the types in this order. */
     private static Optional<JsonNode> first(Entities entities, List<Config> configs, String... types) {
         for (String type : types) {

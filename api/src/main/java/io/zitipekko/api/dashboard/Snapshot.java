@@ -28,6 +28,8 @@ import io.zitipekko.actors.model.type.people.DeviceNames;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.SsoAdministrators;
+import io.zitipekko.actors.model.type.web.WebApps;
+import io.zitipekko.actors.model.type.web.WebDomain;
 import io.zitipekko.api.http.answer.ApiErrors;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.tls.stage.NegotiatedTls;
@@ -144,6 +146,7 @@ final class Snapshot {
     final long peopleOnline;
 
     private final FabricDirectory fabric;
+    private final Optional<WebDomain> webDomain;
     private final Map<ServiceId, ServiceAddresses> addresses = new ConcurrentHashMap<>();
 
     /**
@@ -156,7 +159,9 @@ final class Snapshot {
             ControllerCluster cluster,
             Health health,
             Traffic traffic,
-            Duration unmeasured) {
+            Duration unmeasured,
+            Optional<WebDomain> webDomain) {
+        this.webDomain = webDomain;
         this.view = view;
         this.fabric = fabric;
         this.health = health;
@@ -278,7 +283,8 @@ final class Snapshot {
 
     /** Read when they are first needed, because only a search needs those of all services. */
     ServiceAddresses addresses(Service service) {
-        return addresses.computeIfAbsent(service.id(), first -> ServiceAddresses.of(view, service));
+        return addresses.computeIfAbsent(service.id(), first -> ServiceAddresses.of(view, service)
+                .with(webDomain.flatMap(domain -> WebApps.of(view, service).map(app -> domain.origin(app.name())))));
     }
 
     String state(Owner owner, Instant now) {

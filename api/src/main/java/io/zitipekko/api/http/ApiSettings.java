@@ -1,5 +1,7 @@
 package io.zitipekko.api.http;
 
+import io.zitipekko.actors.controller.settings.PublicName;
+import io.zitipekko.actors.model.type.web.WebDomain;
 import io.zitipekko.api.http.server.HttpLimits;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +21,7 @@ import java.util.UUID;
  * @param capabilities only {@code OIDC_AUTH} and {@code HA_CONTROLLER} are allowed: the Java SDK refuses others
  * @param instanceId random for each process
  * @param newAddresses host:port to which an address will move, by the old host:port. Clients that call there learn it
- * @param publicUrl that of the name with a public certificate, without a slash at its end
+ * @param publicName the name with a public certificate
  */
 public record ApiSettings(
         String version,
@@ -32,7 +34,7 @@ public record ApiSettings(
         String instanceId,
         HttpLimits limits,
         Map<String, String> newAddresses,
-        Optional<String> publicUrl) {
+        Optional<PublicName> publicName) {
     /** The base path of each binding's API. Answers list the bindings in this order. */
     private static final Map<String, String> PATHS = new LinkedHashMap<>();
 
@@ -84,9 +86,18 @@ public record ApiSettings(
      */
     public record Offer(String binding, String path, List<String> urls) {}
 
+    /** Without a slash at its end. */
+    public Optional<String> publicUrl() {
+        return publicName.map(PublicName::url);
+    }
+
+    public Optional<WebDomain> webDomain() {
+        return publicName.map(name -> name.gateway().domain());
+    }
+
     /** The network's URL, which leads to the portal. */
     public String portalUrl() {
-        return publicUrl.orElse("https://" + edgeApiAddress);
+        return publicUrl().orElse("https://" + edgeApiAddress);
     }
 
     /** The APIs with at least one address. */

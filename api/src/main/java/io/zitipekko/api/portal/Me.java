@@ -2,6 +2,7 @@ package io.zitipekko.api.portal;
 
 import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.type.access.RequestPolicies;
+import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.people.DeviceInvitations;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.SsoProviders;
@@ -24,7 +25,8 @@ record Me(String name, boolean approver, boolean joined, String url, String sign
                 visit.person().name(),
                 RequestPolicies.hasApprover(visit.view(), visit.decider()),
                 Devices.ends(visit.view(), visit.person().id()).stream()
-                        .anyMatch(device -> !DeviceInvitations.isInvited(visit.view(), device)),
+                        .anyMatch(device ->
+                                !BrowserDevices.isOne(device) && !DeviceInvitations.isInvited(visit.view(), device)),
                 url(context),
                 visit.view().count(SsoProviders.TYPE) > 1 ? provider.name() : "",
                 provider.allowsApps());

@@ -6,6 +6,7 @@ import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.RoleExpression;
 import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.policy.UnprovenDevices;
 import io.zitipekko.actors.model.type.Identities;
@@ -14,8 +15,11 @@ import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.access.RequestPolicies;
 import io.zitipekko.actors.model.type.people.Apps;
+import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.people.DeviceNames;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
+import io.zitipekko.actors.model.type.web.WebApps;
+import io.zitipekko.actors.model.type.web.WebDomain;
 import io.zitipekko.api.dashboard.Names;
 import io.zitipekko.api.dashboard.Search.Found;
 import io.zitipekko.api.dashboard.ServiceAddresses;
@@ -24,9 +28,13 @@ import io.zitipekko.transport.text.DayDuration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What a person may reach, and may ask for. No row tells where a service is hosted, or who else may use it. */
@@ -35,8 +43,10 @@ final class OwnAccess {
      * @param only the devices that may dial it; empty if all may
      * @param checked whether a device must pass posture checks
      * @param refused the devices that may dial it, but cannot give the proof that its hosts or the provider demand
+     * @param url where the person's browser may open it; empty if it may not
      */
-    record ServiceRow(String name, Names addresses, List<String> only, boolean checked, List<String> refused) {}
+    record ServiceRow(
+            String name, Names addresses, List<String> only, boolean checked, List<String> refused, String url) {}
 
     /** @param device empty for a grant to the person */
     record GrantRow(String service, String device, Instant expiresAt, String reason, String grantedBy) {}
@@ -48,30 +58,45 @@ final class OwnAccess {
 
     private OwnAccess() {}
 
-    static Found<ServiceRow> services(Visit visit) {
+    static Found<ServiceRow> services(Visit visit, Optional<WebDomain> domain) {
         ModelView view = visit.view();
-        List<Identity> devices = visit.devices();
+        List<Identity> devices = visit.devices().stream()
+                .filter(device -> !BrowserDevices.isOne(view, device.id()))
+                .toList();
         UnprovenDevices unproven = new UnprovenDevices(view);
+        Set<ServiceId> ofBrowser = !WebApps.exist(view)
+                ? Set.of()
+                : ofAFirstDevice(visit, policy -> view.policies()
+                                .selectedPostureChecks(policy.id())
+                                .isEmpty())
+                        .collect(Collectors.toSet());
+        Map<ServiceId, String> urls = new HashMap<>();
+        domain.ifPresent(own -> new WebApps(view, domain)
+                .served().stream()
+                        .filter(app -> ofBrowser.contains(app.service().id()))
+                        .forEach(app -> urls.put(app.service().id(), own.origin(app.name()))));
         Stream<ServiceId> allowed = devices.isEmpty()
-                ? ofAFirstDevice(visit)
+                ? ofAFirstDevice(visit, policy -> true)
                 : devices.stream().flatMap(device -> view.policies().services(device.id(), PolicyType.DIAL).stream());
         return visit.search()
                 .in(
                         byName(allowed.distinct().flatMap(id -> view.get(Services.TYPE, id).stream())),
                         service -> Stream.concat(Stream.of(service.name()), addresses(view, service)),
-                        service -> row(visit, devices, service, unproven));
+                        service -> row(visit, devices, service, unproven, urls.getOrDefault(service.id(), "")));
     }
 
     /** The policy index knows only identities. */
-    private static Stream<ServiceId> ofAFirstDevice(Visit visit) {
+    private static Stream<ServiceId> ofAFirstDevice(Visit visit, Predicate<ServicePolicy> counts) {
         Set<String> attributes = ReservedAttributes.of(visit.person());
         return visit.view().all(ServicePolicies.TYPE).stream()
                 .filter(policy -> policy.type() == PolicyType.DIAL
                         && RoleExpression.selects(policy.identityRoles(), policy.semantic(), attributes))
+                .filter(counts)
                 .flatMap(policy -> visit.view().policies().selectedServices(policy.id()).stream());
     }
 
-    private static ServiceRow row(Visit visit, List<Identity> devices, Service service, UnprovenDevices unproven) {
+    private static ServiceRow row(
+            Visit visit, List<Identity> devices, Service service, UnprovenDevices unproven, String url) {
         ModelView view = visit.view();
         List<Identity> allowed = devices.stream()
                 .filter(device -> view.policies().allows(device.id(), service.id(), PolicyType.DIAL))
@@ -88,7 +113,8 @@ final class OwnAccess {
                         allowed.stream()
                                 .filter(device -> refused.contains(device)
                                         || Apps.forbiddenBy(view, device.id()).isPresent())
-                                .toList()));
+                                .toList()),
+                url);
     }
 
     private static List<String> hosts(Visit visit, List<Identity> devices) {

@@ -9,6 +9,7 @@ import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.people.Apps;
+import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.people.DeviceInvitations;
 import io.zitipekko.actors.model.type.people.DeviceNames;
 import io.zitipekko.actors.model.type.people.Devices;
@@ -74,16 +75,21 @@ final class OwnDevices {
     private Row row(Visit visit, Identity identity) {
         ModelView view = visit.view();
         String hindrance = hindrance(view, identity, visit.now());
-        Instant end =
-                hindrance.isEmpty() ? LoginPeriods.end(view, identity.id()).orElse(null) : null;
+        // A browser logs in again by itself, so its period needs no attention.
+        boolean browser = BrowserDevices.isOne(view, identity.id());
+        Instant end = hindrance.isEmpty() && !browser
+                ? LoginPeriods.end(view, identity.id()).orElse(null)
+                : null;
         Instant soon = visit.now().plus(LoginPeriods.notice(visit.session().provider()));
         return new Row(
                 identity.id().value(),
                 DeviceNames.host(view, identity, visit.person()),
-                ReportedHost.of(identity).system(),
+                browser
+                        ? "Your browsers in web apps"
+                        : ReportedHost.of(identity).system(),
                 !hindrance.isEmpty()
                         ? hindrance
-                        : LoginPeriods.isOver(view, identity.id(), visit.now())
+                        : !browser && LoginPeriods.isOver(view, identity.id(), visit.now())
                                 ? "expired"
                                 : context.fabric().isOnline(identity.id()) ? "online" : "offline",
                 identity.meta().createdAt(),
@@ -163,7 +169,7 @@ final class OwnDevices {
     }
 
     /** SCIM may have begun since the login. No deactivation would find this person, so they get no further period. */
-    private static void checkProvisioned(Visit visit) {
+    static void checkProvisioned(Visit visit) {
         if (!visit.person().provisioned()
                 && ScimTokens.provisions(
                         visit.view(), visit.session().provider().id())) {

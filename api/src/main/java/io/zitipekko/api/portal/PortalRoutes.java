@@ -25,7 +25,7 @@ import java.util.function.Function;
 
 /**
  * The portal's files, and below {@code data/} all that a person's browser can read and do. That JSON is private to the
- * page. The session is a bearer token, never a cookie, so no other site can make a browser use it.
+ * page. The session is a bearer token, never a cookie, so no other site can make a browser use it. {@link OwnApps} has a cookie of its own.
  */
 public final class PortalRoutes {
     /** The first segment of all its paths. */
@@ -41,11 +41,13 @@ public final class PortalRoutes {
 
     private final ClientContext context;
     private final PortalSessions sessions;
+    private final OwnApps apps;
     private final RateLimit<PersonId> changes;
 
     private PortalRoutes(ClientContext context) {
         this.context = context;
         this.sessions = context.sessions().portal();
+        this.apps = new OwnApps(context);
         this.changes =
                 new RateLimit<>(CHANGES_AT_ONCE, CHANGE_INTERVAL, context.api().clock());
     }
@@ -60,7 +62,11 @@ public final class PortalRoutes {
         return PageFiles.under(PATH, PortalRoutes.class)
                 .post("data/session", OWN_CHECK, this::logIn)
                 .get("data/me", OWN_CHECK, reading(visit -> Me.of(visit, context)))
-                .get("data/services", OWN_CHECK, reading(OwnAccess::services))
+                .get(
+                        "data/services",
+                        OWN_CHECK,
+                        reading(visit -> OwnAccess.services(
+                                visit, context.api().settings().webDomain())))
                 .get("data/grants", OWN_CHECK, reading(OwnAccess::grants))
                 .get("data/askable", OWN_CHECK, reading(OwnAccess::askable))
                 .get("data/askable/{id}", OWN_CHECK, reading(OwnAccess::oneAskable))
@@ -75,13 +81,29 @@ public final class PortalRoutes {
                 .post("data/devices", OWN_CHECK, changing(devices::invite))
                 .post("data/devices/{id}/renew", OWN_CHECK, changing(devices::renew))
                 .delete("data/devices/{id}", OWN_CHECK, changing(devices::remove))
+                .open("GET", "apps/open", ApiHandler.direct(apps::open))
+                .get("data/apps/{name}", OWN_CHECK, reading(apps::one))
+                .post("data/apps/{name}/login", OWN_CHECK, request -> apps.logIn(limited(request))
+                        .thenApply(PortalRoutes::setting))
+                .post("data/logout", OWN_CHECK, request -> apps.logOut(request).thenApply(PortalRoutes::setting))
                 .build();
+    }
+
+    private static ApiResponse setting(String cookie) {
+        return answer(Map.of()).withHeader("Set-Cookie", cookie);
     }
 
     private CompletionStage<ApiResponse> logIn(RequestContext request) {
         String idToken = request.bearers().stream().findFirst().orElseThrow(() -> ApiErrors.required("Authorization"));
         return sessions.open(idToken, request.source())
-                .thenApply(token -> answer(Map.of("token", token)))
+                .thenCompose(token -> {
+                    PersonId person = sessions.find(token)
+                            .orElseThrow(ApiErrors::unauthorized)
+                            .person()
+                            .id();
+                    return apps.endSessionOfOther(request, person)
+                            .thenApply(ended -> answer(Map.of("token", token, "person", person.value())));
+                })
                 .exceptionallyCompose(failure -> CompletableFuture.failedStage(refusal(Cause.of(failure))));
     }
 
@@ -98,14 +120,16 @@ public final class PortalRoutes {
     }
 
     private ApiHandler changing(Function<Visit, CompletionStage<?>> change) {
-        return request -> {
-            Visit visit = visit(request);
-            if (!changes.take(visit.person().id())) {
-                throw ApiErrors.tooManyRequests()
-                        .because("UNHANDLED", "you have made too many changes: try again in a minute");
-            }
-            return change.apply(visit).thenApply(PortalRoutes::answer);
-        };
+        return request -> change.apply(limited(request)).thenApply(PortalRoutes::answer);
+    }
+
+    private Visit limited(RequestContext request) {
+        Visit visit = visit(request);
+        if (!changes.take(visit.person().id())) {
+            throw ApiErrors.tooManyRequests()
+                    .because("UNHANDLED", "you have made too many changes: try again in a minute");
+        }
+        return visit;
     }
 
     private Visit visit(RequestContext request) {

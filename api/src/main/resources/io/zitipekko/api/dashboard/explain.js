@@ -11,7 +11,7 @@ const LOGIN_STEPS = { enrollment: 'Enrollment', login: 'Login', mfa: 'MFA' };
 
 /** @type {Record<string, string>} */
 const STEPS = {
-  ...LOGIN_STEPS, 'address': 'Address', 'client': 'Client',
+  ...LOGIN_STEPS, 'address': 'Address', 'client': 'Client', 'web': 'Web',
   'dial-policy': 'Dial policy', 'posture': 'Posture', 'routers': 'Routers', 'bind-policy': 'Bind policy',
   'host': 'Host', 'path': 'Path', 'target': 'Target',
 };

@@ -3,10 +3,11 @@ import { hasStatus } from '../dashboard/api.js';
 import { address, button, el, update } from '../dashboard/dom.js';
 import * as sso from '../dashboard/sso.js';
 import { add, forgetInvitation } from './add.js';
+import { adoptQuery, app } from './app.js';
 import { device, devices } from './devices.js';
 import { approvals, request } from './requests.js';
 import { ask, services } from './services.js';
-import { forget, hasSession, open, reason, send } from './session.js';
+import { PERSON, forget, hasSession, open, reason, send } from './session.js';
 
 const POLL_MILLIS = 5000;
 
@@ -15,6 +16,8 @@ const [main, nav, approver, account, user, logout, notice] = ['main', 'nav', '#a
 
 /** @type {import('../dashboard/table.js').Part[]} */
 let parts = [];
+/** Until a request has worked. A session that fails at once must not lead to the provider again and again. */
+let justLoggedIn = false;
 
 /** @type {(error: unknown) => HTMLElement} */
 const problem = (error) => el('p', { class: 'error', role: 'alert' }, reason(error));
@@ -30,8 +33,11 @@ function replace(next) {
   main.classList.remove('missing');
 }
 
-/** @param {HTMLElement} why */
-function logIn(why) {
+/**
+ * @param {HTMLElement} why
+ * @param {boolean} [unasked] whether a web app's only provider needs no click
+ */
+function logIn(why, unasked = false) {
   replace([]);
   forget();
   forgetInvitation();
@@ -44,8 +50,30 @@ function logIn(why) {
   const report = (error) => offers.append(problem(error));
   sso.providers().then((all) => {
     offers.append(...all.map((provider) => button(`Log in with ${provider.name}`, () => void sso.begin(provider, 'portal').catch(report))));
+    // After a logout the provider may still know the person, so the next login takes a click.
+    if (unasked && all.length === 1 && location.hash.startsWith('#/app?') && localStorage.getItem(PERSON) !== '') sso.begin(all[0], 'portal').catch(report);
     if (all.length === 0) report('This network has no SSO provider. Ask an administrator for an invitation.');
   }, report);
+}
+
+/** Ends the browser's session in all web apps, and that of each tab of the portal. */
+function logOut() {
+  localStorage.setItem(PERSON, '');
+  forget();
+  send('POST', 'logout', {}).then(() => {
+    history.replaceState(null, '', location.pathname);
+    logIn(note('You are logged out.'));
+  }, (error) => offerLogout(problem(`You are still logged in to web apps. ${reason(error)}`)));
+}
+
+/**
+ * Any page can link here, so it takes a click.
+ * @param {HTMLElement} why
+ */
+function offerLogout(why) {
+  replace([]);
+  nav.hidden = account.hidden = true;
+  main.replaceChildren(el('div', { class: 'card login' }, el('h1', {}, 'Log out'), why, button('Log out', logOut)));
 }
 
 /** @type {(me: import('./session.js').Me) => import('./parts.js').Page} */
@@ -57,6 +85,7 @@ function page(me) {
   if (name === '/devices') return devices();
   if (name === '/add') return add(me, parameters.get('system') ?? '');
   if (name === '/approvals') return approvals();
+  if (name === '/app' && /^[a-z0-9-]+$/.test(parameters.get('name') ?? '')) return app(`${parameters.get('name')}`, parameters.get('path') ?? '/');
   if (id && name === '/device') return device(id);
   if (id && name === '/ask') return ask(id);
   return id === name ? request(id) : services(me);
@@ -68,24 +97,27 @@ async function reported(work) {
   try {
     await work();
     if (asked !== parts) return;
+    justLoggedIn = false;
     update(notice);
     main.classList.remove('missing');
   } catch (error) {
     if (asked !== parts) return;
-    if (hasStatus(error, 401)) return logIn(note('Your session has ended. Log in again.'));
+    if (hasStatus(error, 401)) return logIn(note('Your session has ended. Log in again.'), !justLoggedIn);
     update(notice, reason(error));
     main.classList.toggle('missing', hasStatus(error, 404));
   }
 }
 
 function poll() {
-  if (document.hidden || !hasSession()) return;
+  // A web app also opens in a tab in the background.
+  if ((document.hidden && !location.hash.startsWith('#/app?')) || !hasSession() || location.hash === '#/logout') return;
   if (parts.length === 0) show();
   else void reported(() => Promise.all(parts.map((part) => part.refresh?.())));
 }
 
 function show() {
-  if (!hasSession()) return logIn(note('Log in to see your services and devices.'));
+  if (location.hash === '#/logout') return offerLogout(note('This logs this browser out of all web apps.'));
+  if (!hasSession()) return logIn(note(location.hash.startsWith('#/app?') ? 'Log in to open the app.' : 'Log in to see your services and devices.'), true);
   replace([]);
   const asked = parts;
   void reported(async () => {
@@ -107,8 +139,12 @@ function show() {
 }
 
 try {
+  adoptQuery();
   const token = await sso.returned();
-  if (token) await open(token);
+  if (token) {
+    await open(token);
+    justLoggedIn = true;
+  }
   show();
 } catch (error) {
   logIn(problem(error));
@@ -118,4 +154,5 @@ addEventListener('hashchange', show);
 addEventListener('refresh', poll);
 document.addEventListener('visibilitychange', poll);
 setInterval(poll, POLL_MILLIS);
-logout.addEventListener('click', () => logIn(note('You are logged out.')));
+logout.addEventListener('click', logOut);
+addEventListener('storage', ({ key }) => key === PERSON && !hasSession() && !account.hidden && logIn(note('You are logged out.')));

@@ -38,12 +38,13 @@ function connect(text) {
   return el('div', {}, shown, ...(CLIENTS[port] ? [el('pre', {}, CLIENTS[port](host))] : []));
 }
 
-/** @type {Column<{name: string, addresses: import('../dashboard/cells.js').Names, only: string[], checked: boolean, refused: string[]}>[]} */
+/** @type {Column<{name: string, addresses: import('../dashboard/cells.js').Names, only: string[], checked: boolean, refused: string[], url: string}>[]} */
 const SERVICES = [
   ['Service', (row) => lines(named(row.name), row.only.length > 0 ? whole(`Only on ${row.only.join(', ')}`) : '',
     row.checked ? 'Your device must pass posture checks.' : '',
     row.refused.length > 0 ? state('warn', `Does not work on ${row.refused.join(', ')}: it needs a device that runs ziti-pekko.`) : '')],
-  ['Connect', ({ addresses: { first, total } }) => el('div', {}, ...first.map(connect),
+  ['Connect', ({ addresses: { first, total }, url }) => el('div', {},
+    url ? el('div', {}, el('a', { href: `${url}/`, target: '_blank', rel: 'noreferrer' }, named(url, 'address')), muted(' in any browser')) : '', ...first.map(connect),
     total === 0 ? muted('No address: programs dial it by name.') : total > first.length ? muted(`and ${total - first.length} more`) : '')],
 ];
 
@@ -64,7 +65,7 @@ export const services = (me) => ({
   title: 'Your services',
   tab: 'services',
   parts: [
-    me.joined ? endingLogins() : { element: el('div', { class: 'card bar' }, el('p', {}, 'You reach services from a device that has joined.'), primary(action('Add a device', address('add')))) },
+    me.joined ? endingLogins() : { element: el('div', { class: 'card bar' }, el('p', {}, 'Web apps open in any browser. Other services need a device that has joined.'), primary(action('Add a device', address('add')))) },
     table({ title: 'You can reach', source: 'services', load, hint: 'Search', empty: 'No service is open to you yet.', columns: SERVICES }),
     table({ title: 'Your grants', source: 'grants', load, limit: 10, columns: GRANTS }),
     table({ title: 'You can ask for', source: 'askable', load, limit: 10, hint: 'Search', columns: ASKABLE }),
@@ -73,7 +74,10 @@ export const services = (me) => ({
 });
 
 /** @type {(id: string) => Page} */
-export function ask(id) {
+export const ask = (id) => ({ title: 'Ask for access', tab: 'services', parts: askForm(id, (request) => (location.hash = request)) });
+
+/** @type {(id: string, sent: (request: string) => unknown) => import('../dashboard/table.js').Part[]} */
+export function askForm(id, sent) {
   const [name, warning] = [el('h2'), el('p', { class: 'warning' })];
   const duration = el('select', { name: 'duration' });
   const reason = el('input', { name: 'reason', required: '', maxlength: '500', autocomplete: 'off' });
@@ -83,7 +87,7 @@ export function ask(id) {
   form.addEventListener('submit', (event) => {
     event.preventDefault();
     void outcome.run(async () => {
-      location.hash = (await send('POST', 'requests', { service: id, durationSeconds: Number(duration.value), reason: reason.value })).id;
+      sent((await send('POST', 'requests', { service: id, durationSeconds: Number(duration.value), reason: reason.value })).id);
       return '';
     });
   });
@@ -98,5 +102,5 @@ export function ask(id) {
     if (form.hidden) duration.value = `${Math.min(USUAL_SECONDS, service.longestSeconds)}`;
     form.hidden = false;
   }
-  return { title: 'Ask for access', tab: 'services', parts: [{ element: form, refresh }, outcome] };
+  return [{ element: form, refresh }, outcome];
 }

@@ -5,7 +5,10 @@ import { Refused, call, describe } from '../dashboard/api.js';
 
 const KEY = 'ziti-pekko-portal';
 
-export const hasSession = () => sessionStorage.getItem(KEY) !== null;
+/** Who has logged in last in any tab; empty after a logout. A tab that shows a web app meanwhile must not bring its session back. */
+export const PERSON = 'ziti-pekko-person';
+
+export const hasSession = () => sessionStorage.getItem(KEY) !== null && sessionStorage.getItem(PERSON) === localStorage.getItem(PERSON);
 
 export const forget = () => sessionStorage.removeItem(KEY);
 
@@ -16,7 +19,11 @@ export const send = (method, path, body, token = sessionStorage.getItem(KEY)) =>
 export const load = (path, parameters) => send('GET', `${path}?${new URLSearchParams(parameters)}`);
 
 /** @type {(idToken: string) => Promise<void>} */
-export const open = async (idToken) => sessionStorage.setItem(KEY, (await send('POST', 'session', {}, idToken)).token);
+export async function open(idToken) {
+  const { token, person } = await send('POST', 'session', {}, idToken);
+  sessionStorage.setItem(KEY, token);
+  for (const storage of [sessionStorage, localStorage]) storage.setItem(PERSON, person);
+}
 
 /**
  * Without the status, which tells these readers nothing.

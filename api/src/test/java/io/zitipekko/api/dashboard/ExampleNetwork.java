@@ -43,6 +43,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** A network without nodes, of any size. Ids equal names, but those of people and identities end in {@code -id}. */
@@ -178,6 +179,7 @@ final class ExampleNetwork {
     Snapshot snapshot(Health.Problem... ofRouters) {
         Health.Section fine = new Health.Section(0, 0, List.of());
         Health health = new Health(fine, new Health.Section(0, ofRouters.length, List.of(ofRouters)), fine, fine, fine);
-        return new Snapshot(model.view(), fabric, ControllerCluster.alone("c"), health, traffic, UNMEASURED);
+        return new Snapshot(
+                model.view(), fabric, ControllerCluster.alone("c"), health, traffic, UNMEASURED, Optional.empty());
     }
 }

@@ -44,6 +44,7 @@ class LauncherTest {
                 "actors/router",
                 "api",
                 "sdk",
+                "gateway",
                 "cluster-config/node",
                 "cluster-config/cli")) {
             Files.createDirectories(folder.resolve("tree").resolve(module).resolve("src/main"));

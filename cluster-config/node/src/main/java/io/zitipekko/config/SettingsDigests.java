@@ -27,6 +27,15 @@ public final class SettingsDigests {
                             ? config.settings().history().maxAge()
                             : "off",
             "public", config -> config.settings().publicName().map(PublicName::address),
+            "gateway",
+                    config -> config.settings()
+                            .publicName()
+                            .map(name -> name.gateway().domain().name())
+                            .filter(domain -> !domain.equals(config.settings()
+                                    .publicName()
+                                    .orElseThrow()
+                                    .address()
+                                    .host())),
             "maxStaleness", config -> config.settings().maxStaleness()));
 
     private SettingsDigests() {}

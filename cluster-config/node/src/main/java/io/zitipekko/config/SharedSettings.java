@@ -40,6 +40,7 @@ public record SharedSettings(Map<String, Object> values, Map<String, String> fil
             "public.acme",
             "public.cert",
             "public.key",
+            "gateway",
             "maxStaleness",
             "network",
             "tls",

@@ -61,6 +61,7 @@ final class ConfigurationReferenceTest {
                 ctrl: {listener: "tls:localhost:1280", options: {}}
                 history: {}
                 public: {address: net.example.com, acme: {}}
+                gateway: {}
                 healthChecks: {}
                 network: {smart: {}}
                 edge:

@@ -2,6 +2,7 @@ package io.zitipekko.sdk.edge;
 
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.auth.ApiSession;
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.channel.Channel;
 import io.zitipekko.transport.channel.ChannelDial;
@@ -10,6 +11,7 @@ import io.zitipekko.transport.channel.ChannelKind;
 import io.zitipekko.transport.channel.ChannelOptions;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.dial.HttpProxy;
+import io.zitipekko.transport.dial.OwnRouters;
 import io.zitipekko.transport.dial.TcpConnection;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.text.Explanation;
@@ -49,6 +51,8 @@ final class ChannelAttempt {
         String host = known.filter(ip -> !HttpProxy.isUsed(system, address.host(), address.port()))
                 .map(InetAddress::getHostAddress)
                 .orElse(address.host());
+        HostPort socket = OwnRouters.socket(system, new HostPort(address.host(), address.port()))
+                .orElse(new HostPort(host, address.port()));
         opened = ChannelDialer.dial(
                         system,
                         dial,
@@ -58,7 +62,8 @@ final class ChannelAttempt {
                                 dial.identity(),
                                 dial.alpn(),
                                 timeout,
-                                watched(HttpProxy.dial(system, host, address.port(), timeout, Optional.empty()))),
+                                watched(HttpProxy.dial(
+                                        system, socket.host(), socket.port(), timeout, Optional.empty()))),
                         channel -> {
                             made.complete(factory.apply(channel));
                             return made.join();

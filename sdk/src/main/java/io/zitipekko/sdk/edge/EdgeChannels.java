@@ -5,9 +5,11 @@ import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.ZitiOptions;
 import io.zitipekko.sdk.auth.ApiSession;
 import io.zitipekko.sdk.auth.EdgeRouterDetail;
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.channel.Channel;
 import io.zitipekko.transport.control.LimitQuestion;
+import io.zitipekko.transport.dial.OwnRouters;
 import io.zitipekko.transport.trace.Tracer;
 import io.zitipekko.transport.xgress.end.CircuitTimer;
 import java.time.Duration;
@@ -18,7 +20,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -48,6 +49,9 @@ public final class EdgeChannels {
     /** Time that these have before the next ones are dialed, too. A firewall may drop the packets to them. */
     private static final Duration HEAD_START = Duration.ofSeconds(1);
 
+    /** One for the process, because a gateway has a context for each person. */
+    private static final CircuitTimer TIMER = CircuitTimer.on(CircuitTimer.thread("ziti-sdk-circuit-time"));
+
     private enum Use {
         DIALING,
         HOSTING
@@ -62,8 +66,6 @@ public final class EdgeChannels {
     private final Peers peers = new Peers();
     private final Set<PathListener> listeners = ConcurrentHashMap.newKeySet();
     private final RouterPath.Shared shared;
-    private final ScheduledExecutorService circuitTime = CircuitTimer.thread("ziti-sdk-circuit-time");
-    private final CircuitTimer timer = CircuitTimer.on(circuitTime);
     private final RouterNews news;
     /** The latest state of each API session that has received a further token, by session id. */
     private final ConcurrentHashMap<String, ApiSession> latest = new ConcurrentHashMap<>();
@@ -80,7 +82,7 @@ public final class EdgeChannels {
     public EdgeChannels(ActorSystem system, ZitiOptions options) {
         this.system = system;
         this.options = options;
-        this.news = new RouterNews(options.resumeTimeout(), timer);
+        this.news = new RouterNews(options.resumeTimeout(), TIMER);
         this.tracer = Tracer.ofApplication(system, options.openTelemetry());
         this.shared = new RouterPath.Shared(
                 system, options, peers, event -> listeners.forEach(event), new PathWatch(system, this::look)::start);
@@ -158,10 +160,22 @@ public final class EdgeChannels {
      * it may have lost them, or they may have restarted. So is one that drains.
      */
     public CompletionStage<EdgeChannel> best(ApiSession session, List<EdgeRouterDetail> routers) {
-        return choose(session, routers).thenApply(channel -> {
+        // A gateway keeps to its own server's router, so that no other server's failure concerns it.
+        List<EdgeRouterDetail> own = OwnRouters.areWanted(system)
+                ? serving(session, routers).stream()
+                        .filter(this::isOfThisProcess)
+                        .toList()
+                : List.of();
+        return choose(session, own.isEmpty() ? routers : own).thenApply(channel -> {
             channel.succession().chosen();
             return channel;
         });
+    }
+
+    private boolean isOfThisProcess(EdgeRouterDetail router) {
+        return router.address()
+                .flatMap(at -> OwnRouters.socket(system, new HostPort(at.host(), at.port())))
+                .isPresent();
     }
 
     private CompletionStage<EdgeChannel> choose(ApiSession session, List<EdgeRouterDetail> routers) {
@@ -351,7 +365,7 @@ public final class EdgeChannels {
                 key.router(),
                 key.session(),
                 channel,
-                timer,
+                TIMER,
                 (ids, retirements) -> onControllers.accept(ids, retirements));
         edge.limits = question -> limits.apply(question);
         edge.news = news;
@@ -423,7 +437,6 @@ public final class EdgeChannels {
                 .map(channel ->
                         channel.closeWhenDrained("the ziti context is closed").toCompletableFuture())
                 .toArray(CompletableFuture[]::new);
-        // Circuits need no timer after their channels have closed.
-        return CompletableFuture.allOf(channelsClosed).thenRun(circuitTime::shutdown);
+        return CompletableFuture.allOf(channelsClosed);
     }
 }

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import javax.net.ssl.SNIHostName;
@@ -165,6 +166,46 @@ class SharedPortTest {
         assertThat(List.of(ask(link, "x"), certificateOf(link))).containsExactly("Lx", "router");
         assertThat(ask(dial(MEMBER, "ziti-edge"), "x")).isEqualTo("Ex");
         assertThat(ask(dial(ANONYMOUS, "h2", "http/1.1"), MARKER)).isEqualTo("H" + MARKER);
+    }
+
+    @Test
+    void aGatewayTakesOnlyItsPresentHostsAndALoneControllerAllElse() throws IOException {
+        assertThat(SharedPort.openForGateway(new HostPort("127.0.0.1", number), PATIENT))
+                .isEmpty();
+        close();
+        port = SharedPort.openForGateway(new HostPort("127.0.0.1", number), PATIENT)
+                .orElseThrow();
+        Set<String> hosts = ConcurrentHashMap.newKeySet();
+        List<TlsServerProtocol> ofApp =
+                List.of(TlsServerProtocol.https(() -> PUBLIC, TlsVersions.BOTH, answering("G")));
+        router = await(SharedTlsListener.bindForHosts(
+                system, new HostPort("127.0.0.1", number), host -> hosts.contains(host) ? ofApp : List.of(), PATIENT));
+        controller = bind(
+                PATIENT,
+                new TlsServerProtocol(
+                        Set.of("", "http/1.1"),
+                        () -> PUBLIC,
+                        ClientAuth.NONE,
+                        TlsServerProtocol::admitEveryone,
+                        answering("P"),
+                        TlsVersions.BOTH,
+                        Optional.of("public.test")));
+
+        assertThat(ask(dial(ANONYMOUS), "x"))
+                .as("a health check without SNI and ALPN")
+                .isEqualTo("Px");
+        assertThat(ask(toApp("http/1.1"), "x")).isEqualTo("Px");
+        hosts.add("app.test");
+        assertThat(ask(toApp("http/1.1"), "x")).isEqualTo("Gx");
+        assertThat(ask(toApp("ziti-edge"), "x")).isEmpty();
+    }
+
+    private SSLSocket toApp(String alpn) throws IOException {
+        SSLSocket socket = dial(MEMBER, alpn);
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setServerNames(List.of(new SNIHostName("app.test")));
+        socket.setSSLParameters(parameters);
+        return socket;
     }
 
     @Test

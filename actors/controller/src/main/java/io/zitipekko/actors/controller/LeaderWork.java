@@ -60,17 +60,18 @@ public final class LeaderWork extends AbstractBehavior<LeaderWork.Command> {
             SessionServices sessions,
             Duration longestToken,
             Clock clock) {
-        Map<String, Behavior<?>> work = Map.of(
-                "sweeper", sessions.identities().sweeper(),
-                "revocations", RevocationReaper.create(model, longestToken, clock),
-                "ephemeral", EphemeralReaper.create(model, cluster, sessions.presence(), clock),
-                "jobs", ExpiryReaper.ofJobs(model, clock),
-                "grants", ExpiryReaper.ofGrants(model, clock),
-                "spent-tokens", ExpiryReaper.ofSpentTokens(model, clock),
-                "requests", ExpiryReaper.ofRequests(model, clock),
-                "invitations", ExpiryReaper.ofInvitations(model, clock),
-                "logins", ExpiryReaper.ofLogins(model, clock),
-                "orphans", OrphanReaper.create(model));
+        Map<String, Behavior<?>> work = Map.ofEntries(
+                Map.entry("sweeper", sessions.identities().sweeper()),
+                Map.entry("revocations", RevocationReaper.create(model, longestToken, clock)),
+                Map.entry("ephemeral", EphemeralReaper.create(model, cluster, sessions.presence(), clock)),
+                Map.entry("jobs", ExpiryReaper.ofJobs(model, clock)),
+                Map.entry("grants", ExpiryReaper.ofGrants(model, clock)),
+                Map.entry("spent-tokens", ExpiryReaper.ofSpentTokens(model, clock)),
+                Map.entry("requests", ExpiryReaper.ofRequests(model, clock)),
+                Map.entry("invitations", ExpiryReaper.ofInvitations(model, clock)),
+                Map.entry("logins", ExpiryReaper.ofLogins(model, clock)),
+                Map.entry("orphans", OrphanReaper.create(model)),
+                Map.entry("browsers", ExpiryReaper.ofBrowserCertificates(model, clock)));
         system.systemActorOf(create(cluster, work), "ziti-leader-work", Props.empty());
     }
 

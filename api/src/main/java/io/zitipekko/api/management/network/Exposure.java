@@ -12,6 +12,7 @@ import io.zitipekko.actors.model.entity.ServiceEdgeRouterPolicy;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.type.ExposedParts;
+import io.zitipekko.actors.model.type.web.WebApps;
 import io.zitipekko.api.entity.Shapes;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.transport.verified.Verification;
@@ -29,19 +30,27 @@ import java.util.Optional;
  * @param fields checked by their {@link Shape}
  * @param addresses under which clients reach the service
  * @param ports that clients use
+ * @param web the config of a web app
  */
-record Exposure(String service, ObjectNode fields, Target target, List<String> addresses, List<Target.Ports> ports) {
+record Exposure(
+        String service,
+        ObjectNode fields,
+        Target target,
+        List<String> addresses,
+        List<Target.Ports> ports,
+        Optional<ObjectNode> web) {
     static final Shape SHAPE = Shape.FILE.member(NetworkFile.EXPOSE).member("");
     static final String INTERCEPT = ExposedParts.INTERCEPT;
     static final String HOST = ExposedParts.HOST;
     static final String VERIFIED = ExposedParts.VERIFIED;
+    static final String WEB = ExposedParts.WEB;
     static final String BIND = ExposedParts.BIND;
     static final String DIAL = ExposedParts.DIAL;
     static final String ROUTERS = ExposedParts.ROUTERS;
     static final String REQUESTS = ExposedParts.REQUESTS;
 
     /** The most entities that one service has. */
-    static final int PARTS = 9;
+    static final int PARTS = 10;
 
     static Place place(String service) {
         return Place.FILE.key(NetworkFile.EXPOSE).key(service);
@@ -51,7 +60,7 @@ record Exposure(String service, ObjectNode fields, Target target, List<String> a
     static boolean hasPart(String service, Entity entity) {
         return entity instanceof Service same && same.name().equals(service)
                 || entity instanceof Config config
-                        && List.of(service + INTERCEPT, service + HOST, service + VERIFIED)
+                        && List.of(service + INTERCEPT, service + HOST, service + VERIFIED, service + WEB)
                                 .contains(config.name())
                 || entity instanceof ServicePolicy access
                         && List.of(service + BIND, service + DIAL).contains(access.name())
@@ -75,13 +84,14 @@ record Exposure(String service, ObjectNode fields, Target target, List<String> a
         }
         String key = "to";
         try {
-            Target target = Target.parse(fields.path(key).asText());
+            Target target = Target.parse(WebExposure.target(fields.path(key).asText()));
             key = "port";
             List<Target.Ports> ports = ports(fields.path(key), target);
             key = "name";
             List<String> addresses = addresses(service, texts(fields.path(key)), target);
+            Optional<ObjectNode> web = WebExposure.config(service, fields, target, findings);
             return findings.count() == before
-                    ? Optional.of(new Exposure(service, fields, target, addresses, ports))
+                    ? Optional.of(new Exposure(service, fields, target, addresses, ports, web))
                     : Optional.empty();
         } catch (IllegalArgumentException e) {
             findings.problem(at.key(key), String.valueOf(e.getMessage()));
@@ -133,6 +143,7 @@ record Exposure(String service, ObjectNode fields, Target target, List<String> a
         if (verified) {
             configs.add("@" + service + VERIFIED);
         }
+        web.ifPresent(data -> configs.add("@" + service + WEB));
         configs.addAll(list("configs"));
         ObjectNode intercept = Json.object();
         intercept.set("protocols", Shapes.texts(target.protocols()));
@@ -145,6 +156,7 @@ record Exposure(String service, ObjectNode fields, Target target, List<String> a
         if (verified) {
             parts.add(config(VERIFIED, Verification.CONFIG_TYPE, Json.object()));
         }
+        web.ifPresent(data -> parts.add(config(WEB, WebApps.CONFIG_TYPE, data)));
         ObjectNode values = lists(Map.of("configs", configs, "roleAttributes", list("roleAttributes")));
         if (fields.path("verified").isBoolean() && !verified) {
             values.putObject("tags").put(AutoVerification.TAG, AutoVerification.OFF);

@@ -16,6 +16,7 @@ import io.zitipekko.actors.model.type.EdgeRouterPolicies;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.RequestPolicies;
+import io.zitipekko.actors.model.type.web.WebApps;
 import io.zitipekko.api.entity.Shapes;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.transport.text.DayDuration;
@@ -119,9 +120,9 @@ final class Exposures {
                         .orElse(List.of()));
         set(out, "posture", names(Sections.POSTURE_CHECKS, dial.postureCheckRoles()));
         set(out, "roleAttributes", List.copyOf(service.roleAttributes()));
-        Optional<ConfigId> verified = entities.find(Configs.TYPE, Configs.BY_NAME, name + Exposure.VERIFIED)
-                .filter(config -> name.equals(Ownership.exposed(config)))
-                .map(Config::id);
+        Optional<ConfigId> web = ownConfig(name, Exposure.WEB);
+        web.flatMap(any -> WebApps.of(entities, service)).ifPresent(app -> WebExposure.describe(app, out));
+        Optional<ConfigId> verified = ownConfig(name, Exposure.VERIFIED);
         if (verified.isPresent() || AutoVerification.isOff(service)) {
             out.put("verified", verified.isPresent());
         }
@@ -131,11 +132,18 @@ final class Exposures {
                 service.configs().stream()
                         .filter(id -> !id.equals(host.id())
                                 && !id.equals(intercept.id())
-                                && !verified.equals(Optional.of(id)))
+                                && !verified.equals(Optional.of(id))
+                                && !web.equals(Optional.of(id)))
                         .map(id -> References.written(
                                 sections.get(Sections.CONFIGS).nameOf(entities, id.value())))
                         .toList());
         return Optional.of(out);
+    }
+
+    private Optional<ConfigId> ownConfig(String service, String suffix) {
+        return entities.find(Configs.TYPE, Configs.BY_NAME, service + suffix)
+                .filter(config -> service.equals(Ownership.exposed(config)))
+                .map(Config::id);
     }
 
     private void addRequests(ObjectNode out, RequestPolicy policy) {

@@ -95,6 +95,9 @@ final class Planner {
 
         ObjectNode report = Json.object();
         if (findings.count() == 0) {
+            WebExposure.check(exposed, reading.view(), draft.entities(), sections.settings.webDomain(), findings);
+        }
+        if (findings.count() == 0) {
             new Warnings(sections, draft.entities(), reading.fabric(), findings).check(file, exposed);
             describe(report, tests, exposed);
             kept.addTo(report, request);
@@ -422,7 +425,9 @@ final class Planner {
                         request.all(),
                         time);
         if (exposed.size() == 1) {
-            report.set("exposed", ChangeList.reach(exposed.get(0), after));
+            ObjectNode reach = ChangeList.reach(exposed.get(0), after);
+            WebExposure.report(exposed.get(0), sections.settings.publicName(), reach);
+            report.set("exposed", reach);
         }
     }
 }

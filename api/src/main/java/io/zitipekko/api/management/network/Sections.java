@@ -14,6 +14,7 @@ import io.zitipekko.actors.model.entity.RequestPolicy;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServiceEdgeRouterPolicy;
 import io.zitipekko.actors.model.entity.ServicePolicy;
+import io.zitipekko.api.http.ApiSettings;
 import io.zitipekko.api.management.ca.CaResource;
 import io.zitipekko.api.management.entity.EntityResource;
 import io.zitipekko.api.management.entity.ManagementContext;
@@ -51,7 +52,11 @@ final class Sections {
 
     private final Map<String, Section<?>> byKey = new LinkedHashMap<>();
 
+    /** Of the controller that plans. */
+    final ApiSettings settings;
+
     Sections(ManagementContext context) {
+        this.settings = context.api().settings();
         add("certificateAuthorities", "ca", new CaResource(context), Ca::name);
         add("configTypes", "config-type", new ConfigTypeResource(context), ConfigType::name);
         add(CONFIGS, "config", new ConfigResource(context), Config::name);

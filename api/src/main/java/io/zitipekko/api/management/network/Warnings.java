@@ -68,6 +68,7 @@ final class Warnings {
                 findings.warning(at.key("on"), "is empty, so it allows nobody to host '" + exposure.service() + "'");
             }
             if (exposure.list("name").isEmpty()
+                    && exposure.web().isEmpty()
                     && !exposure.target().hasManyAddresses()
                     && exposure.target().protocols().contains("tcp")
                     && Stream.concat(exposure.ports().stream(), exposure.target().ports().stream())
@@ -77,6 +78,15 @@ final class Warnings {
                         "is not set, so HTTPS clients need "
                                 + exposure.addresses().get(0)
                                 + " in the server's certificate: set it to a name that the certificate has");
+            }
+            if (exposure.web()
+                            .filter(data -> data.path("target").asText().startsWith("http:"))
+                            .isPresent()
+                    && TlsPorts.isHttps(exposure.target().ports().get(0).low())) {
+                findings.warning(
+                        at.key("to"),
+                        "has a port of HTTPS, but gets plain HTTP: if the app speaks HTTPS, write https://"
+                                + exposure.target());
             }
             if (restricted && !exposure.fields().has("via")) {
                 findings.warning(

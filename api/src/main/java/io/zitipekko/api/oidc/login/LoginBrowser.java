@@ -76,7 +76,7 @@ public final class LoginBrowser {
     }
 
     /** Refuses requests from pages of other sites, for a credential that browsers add by themselves. @throws ApiError 403 */
-    static void checkOwnSite(RequestContext request) {
+    public static void checkOwnSite(RequestContext request) {
         Optional<String> site = request.header("sec-fetch-site");
         boolean own = site.isPresent()
                 ? site.get().equals("same-origin") || site.get().equals("none")

@@ -5,6 +5,13 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.RoleAttributes;
+import io.zitipekko.transport.identity.InvalidIdentityException;
+import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.text.SavedText;
+import java.io.IOException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -37,7 +44,7 @@ public final class ExposeCommand extends ServiceCommand {
             names = "--to",
             paramLabel = "TARGET",
             description = "Where the hosts connect to: 5432, 10.0.0.5:5432, udp:10.0.0.2:53, tcp+udp:nas.lan:8000-8100,"
-                    + " or a subnet such as 10.0.0.0/24.")
+                    + " a subnet such as 10.0.0.0/24, or for a web app https://nas.lan:8443.")
     @Nullable
     String to;
 
@@ -115,6 +122,37 @@ public final class ExposeCommand extends ServiceCommand {
     @Option(names = "--no-verified", description = "The same as --verified=false.")
     boolean unverified;
 
+    @Option(
+            names = "--web",
+            negatable = true,
+            description =
+                    "Also let browsers reach it, at https://SERVICE.PUBLIC-NAME after an SSO login. The controller then sees its plain text.")
+    @Nullable
+    Boolean web;
+
+    @Option(
+            names = "--web-name",
+            paramLabel = "LABEL",
+            description = "The first label of the web app's name (default: SERVICE).")
+    @Nullable
+    String webName;
+
+    @Option(
+            names = "--web-origin",
+            split = ",",
+            paramLabel = "ORIGIN",
+            description = "Other origins whose pages may send requests to the web app, such as its own SSO provider.")
+    @Nullable
+    List<String> webOrigins;
+
+    @Option(
+            names = "--web-ca",
+            paramLabel = "FILE",
+            description =
+                    "The CA of a web app that speaks HTTPS, or its own certificate (default: the server's system CAs).")
+    @Nullable
+    String webCa;
+
     /** Keeps {@code expose --verified db} from taking the service for a value. */
     static final class WithoutValue implements IParameterPreprocessor {
         @Override
@@ -163,6 +201,16 @@ public final class ExposeCommand extends ServiceCommand {
         put(fields, "posture", posture);
         put(fields, "configs", configs);
         put(fields, "roleAttributes", attributes.given());
+        put(fields, "webOrigins", webOrigins);
+        if (web != null) {
+            fields.put("web", web);
+        }
+        if (webName != null) {
+            fields.put("webName", webName);
+        }
+        if (webCa != null) {
+            fields.put("webCa", webCa.isEmpty() ? "" : certificates(webCa));
+        }
         if (unverified && verified != null) {
             throw new CommandFailure("--verified and --no-verified contradict each other: leave one out");
         }
@@ -183,6 +231,15 @@ public final class ExposeCommand extends ServiceCommand {
         return request;
     }
 
+    /** Only they are sent, because the file may have the app's key too. */
+    private static String certificates(String file) {
+        try {
+            return Pem.write(Pem.certificates(SavedText.readAscii(Path.of(file), 1 << 20)));
+        } catch (IOException | InvalidIdentityException | InvalidPathException e) {
+            throw new CommandFailure("--web-ca " + file + ": " + Explanation.of(e), e);
+        }
+    }
+
     private static void put(ObjectNode fields, String key, @Nullable List<String> values) {
         if (values != null) {
             ArrayNode list = fields.putArray(key);
@@ -201,6 +258,15 @@ public final class ExposeCommand extends ServiceCommand {
         String ports = joined(exposed.path("ports"), ",");
         PlanOutput.println("Clients reach " + current + " at " + joined(exposed.path("addresses"), " and ")
                 + (ports.matches("\\d+") ? ", port " : ", ports ") + ports + ".");
+        JsonNode app = exposed.path("web");
+        if (app.isObject()) {
+            PlanOutput.println("Browsers open it at " + app.path("url").asText() + ", once the DNS record *."
+                    + app.path("domain").asText() + " leads to this network's servers.");
+        }
+        if (app.path("acme").asBoolean()) {
+            PlanOutput.println(
+                    "It gets a certificate within seconds; 'status' shows any failure. A public CA publishes the name in certificate transparency logs.");
+        }
         if (!current.equals(service) && joined(exposed.path("addresses"), ",").equalsIgnoreCase(service + ".ziti")) {
             PlanOutput.println("To move it to " + current.toLowerCase(Locale.ROOT) + ".ziti: "
                     + PlanOutput.command("expose", current, "--name", ""));

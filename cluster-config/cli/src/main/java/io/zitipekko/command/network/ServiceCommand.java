@@ -7,6 +7,7 @@ import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.edge.login.SavedLogin;
 import java.io.PrintWriter;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +69,13 @@ abstract class ServiceCommand implements Runnable {
     /** The keys of the short form are the options, e.g. {@code /expose/db/on}. */
     private static String text(JsonNode finding) {
         String[] steps = finding.path("pointer").asText().split("/", -1);
-        String option = steps.length < 4 ? "" : "--" + steps[3].replace("roleAttributes", "role-attributes") + " ";
+        String option = steps.length < 4
+                ? ""
+                : "--"
+                        + steps[3].replace("webOrigins", "webOrigin")
+                                .replaceAll("(?=[A-Z])", "-")
+                                .toLowerCase(Locale.ROOT)
+                        + " ";
         String message = finding.path("message").asText();
         return TerminalText.line(
                 (option.isEmpty() || message.startsWith("is ") ? option : option.strip() + ": ") + message);

@@ -1,18 +1,24 @@
 package io.zitipekko.config.section;
 
+import io.zitipekko.actors.controller.settings.GatewaySettings;
 import io.zitipekko.actors.controller.settings.PublicName;
+import io.zitipekko.actors.model.type.web.WebDomain;
 import io.zitipekko.config.ConfigException;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.transport.address.HostPort;
+import io.zitipekko.transport.text.GoDuration;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads a controller's section {@code public}. It opens no file that the section names, so that none can stop the network. */
+/** Reads a controller's sections {@code public} and {@code gateway}. It opens no file that they name, so that none can stop the network. */
 public final class PublicSection {
     public static final String ADDRESS =
             "a DNS name without a wildcard, such as net.example.com, and optionally a port";
@@ -47,8 +53,45 @@ public final class PublicSection {
                                     .map(HostPort::parse),
                             Stream.of(advertised).filter(any -> control.equals(bind)))
                     .forEach(own -> requireOtherHost(address, own.host()));
-            return new PublicName(address, bind, source(section));
+            Set<String> ownHosts = Stream.concat(
+                            points.stream()
+                                    .flatMap(point ->
+                                            Stream.concat(Stream.of(point.address()), point.newAddress().stream()))
+                                    .map(HostPort::parse),
+                            Stream.of(address, advertised))
+                    .map(own -> own.host().toLowerCase(Locale.ROOT))
+                    .collect(Collectors.toSet());
+            return new PublicName(address, bind, source(section), gateway(root.section("gateway"), address, ownHosts));
         });
+    }
+
+    private static GatewaySettings gateway(Optional<Section> section, HostPort address, Set<String> ownHosts) {
+        String domain = section.flatMap(keys -> keys.parsed(
+                        "domain",
+                        "a DNS name without a wildcard or a port, such as apps.example.net",
+                        PublicSection::domain))
+                .orElse(address.host());
+        GatewaySettings usual = GatewaySettings.of(new WebDomain(domain, address.port(), ownHosts));
+        return section.map(keys -> new GatewaySettings(
+                        usual.domain(),
+                        keys.integer("maxConnections", 1, 1_000_000).orElse(usual.maxConnections()),
+                        keys.integer("maxPeople", 1, 1_000_000).orElse(usual.maxPeople()),
+                        keys.parsed("idleTimeout", "a duration of at least 1s, such as 1h", PublicSection::idleTimeout)
+                                .orElse(usual.idleTimeout())))
+                .orElse(usual);
+    }
+
+    private static String domain(String text) {
+        if (text.contains(":")) {
+            throw new IllegalArgumentException();
+        }
+        return address(text).host();
+    }
+
+    private static Duration idleTimeout(String text) {
+        return Optional.of(GoDuration.parse(text))
+                .filter(time -> time.toSeconds() >= 1)
+                .orElseThrow(IllegalArgumentException::new);
     }
 
     /** @param own a name by which the network's members reach the same socket */

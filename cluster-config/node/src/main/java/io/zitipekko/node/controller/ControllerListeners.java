@@ -16,6 +16,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +29,8 @@ final class ControllerListeners {
     private final List<SharedTlsListener> bound = new ArrayList<>();
 
     private final Map<HostPort, String> failures = new HashMap<>();
+
+    private volatile Supplier<CompletionStage<Done>> gateway = () -> CompletableFuture.completedStage(Done.done());
 
     private ControllerListeners() {}
 
@@ -95,6 +99,11 @@ final class ControllerListeners {
                 .thenCompose(stage -> stage);
     }
 
+    /** @param stop ends the web gateway, which shares one of the sockets */
+    void closeWith(Supplier<CompletionStage<Done>> stop) {
+        gateway = stop;
+    }
+
     /** Why this address could not be bound. */
     Optional<String> failureAt(HostPort address) {
         return Optional.ofNullable(failures.get(address));
@@ -105,6 +114,7 @@ final class ControllerListeners {
         return CompletableFuture.allOf(bound.stream()
                         .map(listener -> listener.close().toCompletableFuture())
                         .toArray(CompletableFuture[]::new))
+                .thenCombine(gateway.get(), (closed, stopped) -> closed)
                 .handle((done, failure) -> null);
     }
 }

@@ -283,24 +283,45 @@ public final class ControllerNode {
         Optional<PublicSite> site = file.settings()
                 .publicName()
                 .map(name -> new PublicSite(name, file.dataDir(), context.cluster(), context.clock()));
-        return ControllerListeners.bind(
+        CompletionStage<Optional<GatewayNode>> started = site.isEmpty()
+                ? CompletableFuture.completedStage(Optional.empty())
+                : CompletableFuture.supplyAsync(
+                        () -> Optional.of(new GatewayNode(file, context, site.get())),
+                        controller.system().dispatchers().lookup(DispatcherSelector.blocking()));
+        return started.thenCompose(gateway -> ControllerListeners.bind(
                         controller.system(),
                         file,
                         control,
                         web -> http(file, web, controller, member, metrics, snapshots),
                         web -> site.orElseThrow().protocols(web),
                         address -> ConnectionRefusals.at(address, context.events(), context.clock()))
-                .thenApply(listeners -> {
-                    site.ifPresent(one -> open(one, file.settings().publicName().orElseThrow(), controller, listeners));
-                    return listeners;
-                });
+                .handle((listeners, failure) -> {
+                    if (failure != null) {
+                        return gateway.map(GatewayNode::stop)
+                                .orElseGet(() -> CompletableFuture.completedStage(Done.done()))
+                                .thenCompose(stopped -> CompletableFuture.<ControllerListeners>failedStage(failure));
+                    }
+                    gateway.ifPresent(own -> open(site.orElseThrow(), own, file, controller, listeners));
+                    return CompletableFuture.completedStage(listeners);
+                })
+                .thenCompose(stage -> stage));
     }
 
     private static void open(
-            PublicSite site, PublicName name, ControllerSystem controller, ControllerListeners listeners) {
+            PublicSite site,
+            GatewayNode gateway,
+            ControllerConfig file,
+            ControllerSystem controller,
+            ControllerListeners listeners) {
         controller.running().diagnosis().watchPublicName(site::problem);
-        site.start(listeners.failureAt(name.bind()));
-        controller.system().getWhenTerminated().whenComplete((done, failure) -> site.close());
+        site.start(
+                listeners.failureAt(file.settings().publicName().orElseThrow().bind()));
+        controller.running().diagnosis().watchWebApps(gateway::problem);
+        listeners.closeWith(gateway::stop);
+        controller.system().getWhenTerminated().whenComplete((done, failure) -> {
+            site.close();
+            gateway.stop();
+        });
     }
 
     /** Measures nothing if no web server offers it. */
@@ -431,7 +452,7 @@ public final class ControllerNode {
                                 web.timeouts().idle(),
                                 HttpLimits.DEFAULT.handlerTimeout()),
                         newAddresses(web),
-                        settings.publicName().map(PublicName::url)),
+                        settings.publicName()),
                 c.model(),
                 c.cluster(),
                 new SessionCallers(c.sessions()),

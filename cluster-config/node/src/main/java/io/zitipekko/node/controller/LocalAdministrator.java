@@ -55,7 +55,10 @@ public record LocalAdministrator(ControllerConfig config, Path file) {
 
     /** The management API, over loopback if possible: a machine behind NAT may not reach its public address. */
     public String url() {
-        ControllerConfig.WebServer web = management();
+        return url(management());
+    }
+
+    static String url(ControllerConfig.WebServer web) {
         ControllerConfig.BindPoint point = web.bindPoints().get(0);
         boolean loopback = Set.of("0.0.0.0", "::", "127.0.0.1", "localhost").contains(point.bindHost())
                 && web.identity().get().coversHost("localhost");
@@ -64,7 +67,11 @@ public record LocalAdministrator(ControllerConfig config, Path file) {
 
     /** The CA certificates by which a client verifies {@link #url}. */
     public String caPem() {
-        var served = management().identity().get();
+        return caPem(management());
+    }
+
+    static String caPem(ControllerConfig.WebServer web) {
+        var served = web.identity().get();
         String pem = Pem.write(served.anchors().certificates());
         return served.serverChains().stream().allMatch(chain -> ControllerCheck.namesController(chain.leaf()))
                 ? ControllerCheck.recordedIn(pem)

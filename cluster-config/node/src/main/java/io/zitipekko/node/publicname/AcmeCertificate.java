@@ -62,6 +62,12 @@ final class AcmeCertificate implements PublicCertificate {
     private volatile Optional<String> failure = Optional.empty();
 
     AcmeCertificate(String host, PublicName.Acme settings, Path folder, Issuer issuer, Clock clock) {
+        this(host, settings, folder, "backoff.json", issuer, clock);
+    }
+
+    /** @param backoffName each name in the folder needs its own */
+    AcmeCertificate(
+            String host, PublicName.Acme settings, Path folder, String backoffName, Issuer issuer, Clock clock) {
         this.host = host;
         this.settings = settings;
         this.issuer = issuer;
@@ -69,7 +75,7 @@ final class AcmeCertificate implements PublicCertificate {
         this.next = clock.instant();
         // A certificate of a staging server must not outlast the move to the real one.
         this.certificateFile = folder.resolve(UUID.nameUUIDFromBytes(name().getBytes(StandardCharsets.UTF_8)) + ".pem");
-        this.backoffFile = folder.resolve("backoff.json");
+        this.backoffFile = folder.resolve(backoffName);
         try {
             if (Files.exists(certificateFile)) {
                 String saved = SavedText.readAscii(certificateFile, MAX_FILE);

@@ -12,34 +12,36 @@ import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
-/** The certificate with which a CA validates a public name. The CA may reach any controller, so each gets it. Thread-safe. */
+/** The certificates with which a CA validates public names. The CA may reach any controller, so each gets them. Thread-safe. */
 final class Challenges {
 
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-    private final String host;
     private final ControllerCluster cluster;
     private final Questions<Boolean> others;
-    private volatile Optional<Identity> current = Optional.empty();
+    private final Map<String, Identity> current = new ConcurrentHashMap<>();
 
-    Challenges(String host, ControllerCluster cluster) {
-        this.host = host;
+    /** @param own whether this controller serves a name */
+    Challenges(Predicate<String> own, ControllerCluster cluster) {
         this.cluster = cluster;
         this.others = new Questions<>(cluster);
         cluster.receive(Challenge.class, (from, challenge) -> {
-            if (challenge.host().equals(host)) {
-                serve(challenge.pem());
+            if (challenge.pem().isEmpty() || own.test(challenge.host())) {
+                serve(challenge.host(), challenge.pem());
             }
             cluster.tell(from, new Ready(challenge.number()));
         });
         cluster.receive(Ready.class, (from, ready) -> others.replied(from, ready.number(), true));
     }
 
-    Optional<Identity> current() {
-        return current;
+    Optional<Identity> current(String host) {
+        return Optional.ofNullable(current.get(host));
     }
 
     /**
@@ -47,8 +49,8 @@ final class Challenges {
      *
      * @param pem empty when the validation is over
      */
-    void publish(String pem) {
-        serve(pem);
+    void publish(String host, String pem) {
+        serve(host, pem);
         CompletableFuture<Void> served = CompletableFuture.allOf(cluster.members().stream()
                 .filter(other -> other.connected() && !other.id().equals(cluster.self()))
                 .map(other -> others.ask(other.id(), number -> new Challenge(number, host, pem), PATIENCE, false))
@@ -58,14 +60,13 @@ final class Challenges {
         }
     }
 
-    private void serve(String pem) {
+    private void serve(String host, String pem) {
         if (pem.isEmpty()) {
-            current = Optional.empty();
+            current.remove(host);
             return;
         }
         List<X509Certificate> chain = Pem.certificates(pem);
         PrivateKey key = Pem.privateKey(pem);
-        current =
-                Optional.of(Identity.of(chain, key, List.of(new ServerChain(chain, key)), TrustAnchors.of(List.of())));
+        current.put(host, Identity.of(chain, key, List.of(new ServerChain(chain, key)), TrustAnchors.of(List.of())));
     }
 }

@@ -12,8 +12,11 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -25,7 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves a controller's public name, and keeps its certificate on a thread of its own. No failure here reaches the
+ * Serves a controller's public name, and keeps its certificate and those of the web apps on a thread of its own. No failure here reaches the
  * controller: {@link #problem} and the log tell of it. Thread-safe.
  */
 public final class PublicSite implements AutoCloseable {
@@ -40,6 +43,14 @@ public final class PublicSite implements AutoCloseable {
     private final Thread upkeep = new Thread(this::keep, "ziti-public-certificate");
     private final Semaphore news = new Semaphore(0);
     private final Challenges challenges;
+    private final SharedCertificate.Inbox inbox;
+    /** In the data directory, so that backups have the account's key. */
+    private final Path folder;
+
+    /** By host. Empty with a certificate from files, which must cover the apps too. */
+    private final Map<String, SharedCertificate> apps = new ConcurrentHashMap<>();
+
+    private volatile Set<String> appHosts = Set.of();
     private volatile Optional<String> notListening = Optional.empty();
 
     /** Reads the certificate that it has, if any. Blocks. */
@@ -47,27 +58,35 @@ public final class PublicSite implements AutoCloseable {
         this.name = name;
         this.clock = clock;
         String host = name.address().host();
-        // In the data directory, so that backups have the account's key.
-        Path folder = dataDir.resolve("acme");
-        this.challenges = new Challenges(host, cluster);
+        this.folder = dataDir.resolve("acme");
+        this.challenges = new Challenges(
+                other ->
+                        other.equals(host) || name.gateway().domain().app(other).isPresent(),
+                cluster);
+        this.inbox = new SharedCertificate.Inbox(cluster);
         this.certificate = name.source() instanceof PublicName.Acme acme
                 ? new SharedCertificate(
-                        new AcmeCertificate(
-                                host, acme, folder, new AcmeIssuer(host, acme, folder, challenges::publish), clock),
-                        cluster,
-                        clock,
-                        news::release)
+                        new AcmeCertificate(host, acme, folder, issuer(host, acme), clock), inbox, clock, news::release)
                 : new FileCertificate(host, (PublicName.Files) name.source());
         upkeep.setDaemon(true);
     }
 
+    private Issuer issuer(String host, PublicName.Acme acme) {
+        return new AcmeIssuer(host, acme, folder, pem -> challenges.publish(host, pem));
+    }
+
     /** @param web serves the requests. Its certificate stands in while there is no public one */
     public List<TlsServerProtocol> protocols(TlsServerProtocol web) {
-        Optional<String> host = Optional.of(name.address().host());
+        return protocols(name.address().host(), web);
+    }
+
+    /** The same for the public name or that of a web app. */
+    public List<TlsServerProtocol> protocols(String served, TlsServerProtocol web) {
+        Optional<String> host = Optional.of(served);
         List<TlsServerProtocol> protocols = new ArrayList<>();
         protocols.add(new TlsServerProtocol(
                 web.alpn(),
-                () -> certificate.current().orElseGet(web.identity()),
+                () -> certificateOf(served).flatMap(PublicCertificate::current).orElseGet(web.identity()),
                 // A browser would ask its user to choose one.
                 ClientAuth.NONE,
                 TlsServerProtocol::admitEveryone,
@@ -77,7 +96,7 @@ public final class PublicSite implements AutoCloseable {
         if (name.source() instanceof PublicName.Acme) {
             protocols.add(new TlsServerProtocol(
                     Set.of(VALIDATION),
-                    () -> challenges.current().orElseGet(web.identity()),
+                    () -> challenges.current(served).orElseGet(web.identity()),
                     ClientAuth.NONE,
                     TlsServerProtocol::admitEveryone,
                     peer -> Flow.fromSinkAndSource(Sink.cancelled(), Source.empty()),
@@ -85,6 +104,45 @@ public final class PublicSite implements AutoCloseable {
                     host));
         }
         return protocols;
+    }
+
+    private Optional<PublicCertificate> certificateOf(String host) {
+        return host.equals(name.address().host()) || name.source() instanceof PublicName.Files
+                ? Optional.of(certificate)
+                : Optional.ofNullable(apps.get(host));
+    }
+
+    /** Whether a certificate from files has this name, as a wildcard does. */
+    public boolean covers(String host) {
+        return name.source() instanceof PublicName.Files
+                && certificate.current().filter(own -> own.coversHost(host)).isPresent();
+    }
+
+    /** Keeps a certificate for each of these names from now on. The gateway must serve them already, or the CA's validation fails. */
+    public void keepFor(Set<String> hosts) {
+        appHosts = Set.copyOf(hosts);
+        news.release();
+    }
+
+    /** Reads the certificates that it has for the names of {@link #keepFor}. Blocks. */
+    public synchronized void followApps() {
+        if (!(name.source() instanceof PublicName.Acme acme)) {
+            return;
+        }
+        Set<String> wanted = appHosts;
+        apps.keySet().stream().filter(host -> !wanted.contains(host)).toList().forEach(host -> Objects.requireNonNull(
+                        apps.remove(host))
+                .close());
+        for (String host : wanted) {
+            apps.computeIfAbsent(host, added -> {
+                Issuer issuer = acme.directory().equals(PublicName.Acme.LETS_ENCRYPT)
+                        ? new NewNames(issuer(host, acme), folder.resolve("new-names"), clock)
+                        : issuer(host, acme);
+                String backoff = "backoff-" + host.substring(0, host.indexOf('.')) + ".json";
+                return new SharedCertificate(
+                        new AcmeCertificate(host, acme, folder, backoff, issuer, clock), inbox, clock, news::release);
+            });
+        }
     }
 
     /** @param unbound why its socket is not open; no CA could validate the name then */
@@ -104,6 +162,15 @@ public final class PublicSite implements AutoCloseable {
                         .ifPresentOrElse(
                                 text -> warning.log(LOG::warn, "the public name " + name.url() + " " + text),
                                 warning::clear);
+                followApps();
+                for (Map.Entry<String, SharedCertificate> app : apps.entrySet()) {
+                    Optional<String> before = app.getValue().failure();
+                    pause = AcmeCertificate.min(pause, app.getValue().look());
+                    app.getValue()
+                            .failure()
+                            .filter(now -> before.isEmpty())
+                            .ifPresent(text -> LOG.warn("the web app {}: {}", app.getKey(), text));
+                }
                 long millis =
                         Math.max(1, AcmeCertificate.min(pause, LONGEST_SLEEP).toMillis());
                 if (news.tryAcquire(millis, TimeUnit.MILLISECONDS)) {
@@ -117,12 +184,22 @@ public final class PublicSite implements AutoCloseable {
 
     /** What is wrong, as the rest of a sentence about the name. */
     public Optional<String> problem() {
+        return problem(name.address().host());
+    }
+
+    /** The same for the public name or that of a web app. */
+    public Optional<String> problem(String host) {
         if (notListening.isPresent()) {
             return notListening.map(reason -> "is not served: " + reason);
         }
-        Optional<X509Certificate> leaf =
-                certificate.current().map(identity -> identity.clientChain().get(0));
-        Optional<String> failure = certificate.failure();
+        if (name.source() instanceof PublicName.Files && certificate.current().isPresent() && !covers(host)) {
+            return Optional.of("is not in the certificate of public.cert: get one that also has *."
+                    + name.gateway().domain().name());
+        }
+        Optional<X509Certificate> leaf = certificateOf(host)
+                .flatMap(PublicCertificate::current)
+                .map(identity -> identity.clientChain().get(0));
+        Optional<String> failure = certificateOf(host).flatMap(PublicCertificate::failure);
         if (leaf.isPresent() && failure.isEmpty() && !AcmeCertificate.endsSoon(leaf.get(), clock.instant())) {
             return Optional.empty();
         }

@@ -3,6 +3,7 @@ package io.zitipekko.node.publicname;
 import io.zitipekko.actors.controller.cluster.ClusterMember;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.PublicMessages.State;
+import io.zitipekko.actors.model.Model;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.text.Explanation;
@@ -33,6 +34,7 @@ final class SharedCertificate implements PublicCertificate {
     private static final Duration LOOK_EVERY = Duration.ofSeconds(5);
 
     private final AcmeCertificate own;
+    private final Inbox inbox;
     private final ControllerCluster cluster;
     private final Clock clock;
     private final Runnable wake;
@@ -47,20 +49,38 @@ final class SharedCertificate implements PublicCertificate {
 
     private volatile Instant askedAt;
 
+    private Model.@Nullable Subscription reachable;
+
+    /** Passes the other controllers' states to the certificates that they are about. One for each controller. */
+    static final class Inbox {
+        private final ControllerCluster cluster;
+        private final Map<String, SharedCertificate> bySubject = new ConcurrentHashMap<>();
+
+        Inbox(ControllerCluster cluster) {
+            this.cluster = cluster;
+            cluster.receive(State.class, (from, state) -> Optional.ofNullable(bySubject.get(state.subject()))
+                    .ifPresent(own -> own.heard(from, state)));
+        }
+    }
+
     /** @param wake brings the next look forward */
-    SharedCertificate(AcmeCertificate own, ControllerCluster cluster, Clock clock, Runnable wake) {
+    SharedCertificate(AcmeCertificate own, Inbox inbox, Clock clock, Runnable wake) {
         this.own = own;
-        this.cluster = cluster;
+        this.inbox = inbox;
+        this.cluster = inbox.cluster;
         this.clock = clock;
         this.wake = wake;
         this.askedAt = clock.instant();
-        cluster.receive(State.class, this::heard);
+        inbox.bySubject.put(own.name(), this);
+    }
+
+    /** Its file stays, so that the name needs no new certificate if it comes back. */
+    void close() {
+        inbox.bySubject.remove(own.name(), this);
+        Optional.ofNullable(reachable).ifPresent(Model.Subscription::close);
     }
 
     private void heard(String from, State state) {
-        if (!state.subject().equals(own.name())) {
-            return;
-        }
         // The offer first, so that nobody who knows of this controller orders without having seen it.
         if (!state.pem().isEmpty()) {
             offers.put(from, state.pem());
@@ -88,7 +108,7 @@ final class SharedCertificate implements PublicCertificate {
     public Duration look() throws InterruptedException {
         if (told == null) {
             told = state(false);
-            cluster.onReachable(this::ask);
+            reachable = cluster.onReachable(this::ask);
         }
         boolean knowsAll = cluster.members().stream()
                         .allMatch(one -> one.id().equals(cluster.self()) || states.containsKey(one.id()))

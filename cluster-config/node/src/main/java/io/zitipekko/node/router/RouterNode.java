@@ -11,8 +11,10 @@ import io.zitipekko.node.agent.ProcessSocket;
 import io.zitipekko.node.agent.RouterAgent;
 import io.zitipekko.node.logging.LogNames;
 import io.zitipekko.node.trace.TracedSystem;
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.dial.HttpProxy;
+import io.zitipekko.transport.dial.OwnRouters;
 import io.zitipekko.transport.identity.ReloadingIdentity;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.engine.NativeTls;
@@ -103,6 +105,7 @@ public final class RouterNode {
         return started.thenCompose(running -> RouterWeb.start(system, settings, running, clock)
                         .thenApply(open -> {
                             answerAgents(settings, system);
+                            offerShortcuts(settings, system);
                             return new RouterNode(system, running);
                         }))
                 .exceptionallyCompose(failure -> {
@@ -115,6 +118,17 @@ public final class RouterNode {
         return ActorSystemSetup.create(
                 BootstrapSetup.create(LocalSystem.config("ziti-router-node")),
                 settings.controllers().proxy().map(HttpProxy.Choice::new).orElseGet(HttpProxy.Choice::ofTheJvm));
+    }
+
+    private static void offerShortcuts(RouterSettings settings, ActorSystem<?> system) {
+        settings.edge().stream()
+                .flatMap(edge -> edge.listeners().stream())
+                .map(listener -> OwnRouters.add(
+                        new HostPort(
+                                listener.advertise().host(),
+                                listener.advertise().port()),
+                        new HostPort(listener.bind().host(), listener.bind().port())))
+                .forEach(remove -> system.classicSystem().registerOnTermination(remove));
     }
 
     /** Lets OpenZiti's command line find this process. */

@@ -5,7 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.MemoryCluster;
+import io.zitipekko.actors.controller.settings.GatewaySettings;
 import io.zitipekko.actors.controller.settings.PublicName;
+import io.zitipekko.actors.model.type.web.WebDomain;
 import io.zitipekko.api.query.Window;
 import io.zitipekko.overlay.TestClock;
 import io.zitipekko.transport.address.HostPort;
@@ -30,6 +32,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.pekko.stream.javadsl.Flow;
@@ -98,7 +101,7 @@ final class PublicCertificateTest {
     private SharedCertificate member(MemoryCluster cluster, String id) {
         return new SharedCertificate(
                 new AcmeCertificate(HOST, STAGING, folder.resolve(id), issuer, clock),
-                cluster.join(id),
+                new SharedCertificate.Inbox(cluster.join(id)),
                 clock,
                 () -> {});
     }
@@ -156,18 +159,35 @@ final class PublicCertificateTest {
     @Test
     void everyMemberWithTheNameServesAChallengeBeforeTheCaIsAsked() {
         try (MemoryCluster cluster = new MemoryCluster()) {
-            Challenges orderer = new Challenges(HOST, cluster.join("a"));
-            Challenges same = new Challenges(HOST, cluster.join("b"));
-            Challenges other = new Challenges("other.example.com", cluster.join("c"));
+            Challenges orderer = new Challenges(HOST::equals, cluster.join("a"));
+            Challenges same = new Challenges(HOST::equals, cluster.join("b"));
+            Challenges other = new Challenges("other.example.com"::equals, cluster.join("c"));
             KeyPair keys = KeyPairs.p256();
 
-            orderer.publish(Pem.write(keys.getPrivate()) + Pem.write(chain(keys)));
+            orderer.publish(HOST, Pem.write(keys.getPrivate()) + Pem.write(chain(keys)));
 
-            assertThat(same.current().orElseThrow().clientKey()).isEqualTo(keys.getPrivate());
-            assertThat(other.current()).isEmpty();
-            orderer.publish("");
-            await().until(() -> same.current().isEmpty());
+            assertThat(same.current(HOST).orElseThrow().clientKey()).isEqualTo(keys.getPrivate());
+            assertThat(other.current(HOST)).isEmpty();
+            orderer.publish(HOST, "");
+            await().until(() -> same.current(HOST).isEmpty());
         }
+    }
+
+    @Test
+    void onlySomeNewNamesAreOrderedInAWeekButEveryRenewal() throws IOException, InterruptedException {
+        Path file = folder.resolve("new-names");
+        for (int name = 0; name < NewNames.IN_A_WEEK; name++) {
+            new NewNames(issuer, file, clock).issue(KeyPairs.p256(), Optional.empty());
+        }
+        AcmeCertificate further = new AcmeCertificate(HOST, STAGING, folder, new NewNames(issuer, file, clock), clock);
+
+        runUntil(Duration.ofDays(6), further);
+        new NewNames(issuer, file, clock).issue(KeyPairs.p256(), Optional.of(PKI.root.certificate()));
+        assertThat(orders).hasSize(NewNames.IN_A_WEEK + 1);
+        assertThat(further.failure().orElseThrow()).contains("no order was sent", "wildcard");
+        runUntil(Duration.ofDays(8), further);
+
+        assertThat(further.current()).isPresent();
     }
 
     @Test
@@ -322,7 +342,10 @@ final class PublicCertificateTest {
         X509Certificate written = writeFiles();
         HostPort address = new HostPort(HOST, 443);
         PublicSite site = new PublicSite(
-                new PublicName(address, address, files()), folder, ControllerCluster.alone("ctrl1"), clock);
+                new PublicName(address, address, files(), GatewaySettings.of(new WebDomain(HOST, 443, Set.of(HOST)))),
+                folder,
+                ControllerCluster.alone("ctrl1"),
+                clock);
         Identity own = PKI.node("controller");
 
         List<TlsServerProtocol> protocols =

@@ -43,7 +43,9 @@ public enum CapabilityLevel {
     /** A controller knows requests without a device, and what a provider says about OpenZiti's apps. */
     PORTAL(8),
     /** Release 0.4.0. Controllers share a public certificate and their history, and tell each other their settings. */
-    SHARED(9);
+    SHARED(9),
+    /** A controller knows the keys of web apps. */
+    WEB(10);
 
     /** The level of this build. */
     public static final CapabilityLevel CURRENT = values()[values().length - 1];

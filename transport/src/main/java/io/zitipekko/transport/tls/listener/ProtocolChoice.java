@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Chooses one of the protocols on a socket for a client, by its SNI and the ALPN rules of protocol/01 section 2. */
 final class ProtocolChoice {
@@ -17,8 +19,17 @@ final class ProtocolChoice {
 
     private final Map<String, Map<String, TlsServerProtocol>> byHost = new HashMap<>();
 
+    /** Null unless the hosts change at run time. */
+    private final @Nullable Function<String, List<TlsServerProtocol>> changing;
+
+    /** @param ofHost gives nothing for a host that is not served. Clients without SNI get nothing either */
+    ProtocolChoice(Function<String, List<TlsServerProtocol>> ofHost) {
+        this.changing = ofHost;
+    }
+
     /** @throws IllegalArgumentException when a name is registered twice */
     ProtocolChoice(List<TlsServerProtocol> protocols) {
+        this.changing = null;
         for (TlsServerProtocol protocol : protocols) {
             Map<String, TlsServerProtocol> byName = protocol.serverName()
                     .map(host -> byHost.computeIfAbsent(host, same -> new HashMap<>()))
@@ -64,7 +75,13 @@ final class ProtocolChoice {
 
     /** Whether the client names a host that has protocols of its own. */
     boolean hasOwnProtocolsFor(ClientHello hello) {
-        return hello.serverName().filter(byHost::containsKey).isPresent();
+        return changing != null
+                ? serves(hello)
+                : hello.serverName().filter(byHost::containsKey).isPresent();
+    }
+
+    boolean hasChangingHosts() {
+        return changing != null;
     }
 
     Optional<TlsServerProtocol> claimingNoAlpn() {
@@ -79,6 +96,12 @@ final class ProtocolChoice {
     }
 
     private Map<String, TlsServerProtocol> offeredTo(ClientHello hello) {
+        if (changing != null) {
+            Map<String, TlsServerProtocol> byName = new HashMap<>();
+            hello.serverName().map(changing).orElse(List.of()).forEach(protocol -> protocol.alpn()
+                    .forEach(name -> byName.put(name, protocol)));
+            return byName;
+        }
         return hello.serverName().map(byHost::get).orElse(general);
     }
 

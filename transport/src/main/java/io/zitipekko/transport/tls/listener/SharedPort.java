@@ -22,7 +22,7 @@ import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One socket for a controller and a router of the same process. While it is open, a {@link SharedTlsListener} that binds
+ * One socket for a controller, its web gateway and a router of the same process. While it is open, a {@link SharedTlsListener} that binds
  * its address joins it. Each connection goes to the listener that serves its ClientHello, and runs there as if that
  * listener had accepted it. So each node keeps its own threads and {@link ListenerLimits}, and can restart alone.
  *
@@ -53,12 +53,16 @@ public final class SharedPort implements AutoCloseable {
 
     private final InetSocketAddress address;
     private final ListenerLimits limits;
+    /** How many listeners it has while none restarts, without the gateway's. */
+    private final int nodes;
+
     private final List<Member> members = new CopyOnWriteArrayList<>();
     private final HelloAcceptor acceptor;
     /** Outlasts its controller, so that an HTTP client never meets the router's certificate during a restart. */
     private volatile @Nullable TlsServerProtocol web;
 
-    private SharedPort(InetSocketAddress address, ListenerLimits limits) throws IOException {
+    private SharedPort(InetSocketAddress address, ListenerLimits limits, int nodes) throws IOException {
+        this.nodes = nodes;
         this.address = address;
         this.limits = limits;
         this.acceptor = new HelloAcceptor(address, limits, this::handOver);
@@ -71,8 +75,19 @@ public final class SharedPort implements AutoCloseable {
      * @throws TlsException when the address cannot be bound
      */
     public static SharedPort open(HostPort at, ListenerLimits limits) {
+        return open(at, limits, 2);
+    }
+
+    /** Like {@link #open}, for a controller and its gateway alone. Empty if the address is shared already. */
+    public static Optional<SharedPort> openForGateway(HostPort at, ListenerLimits limits) {
+        return at(new InetSocketAddress(at.host(), at.port())).isPresent()
+                ? Optional.empty()
+                : Optional.of(open(at, limits, 1));
+    }
+
+    private static SharedPort open(HostPort at, ListenerLimits limits, int nodes) {
         try {
-            SharedPort port = new SharedPort(new InetSocketAddress(at.host(), at.port()), limits);
+            SharedPort port = new SharedPort(new InetSocketAddress(at.host(), at.port()), limits, nodes);
             OPEN.put(port.address, port);
             port.acceptor.start();
             return port;
@@ -108,14 +123,18 @@ public final class SharedPort implements AutoCloseable {
     /** @param hello empty if the bytes are no acceptable ClientHello */
     private boolean handOver(SocketChannel channel, ByteString received, Optional<ClientHello> hello)
             throws IOException {
-        List<Member> present = List.copyOf(members);
-        Optional<Member> taker = hello.flatMap(one -> first(present, protocols -> protocols.hasOwnProtocolsFor(one)));
+        List<Member> all = List.copyOf(members);
+        List<Member> present = all.stream()
+                .filter(member -> !member.protocols().hasChangingHosts())
+                .toList();
+        Optional<Member> taker = hello.flatMap(one -> first(all, protocols -> protocols.hasOwnProtocolsFor(one)))
+                .or(() -> first(present, any -> nodes == 1));
         if (taker.isEmpty() && hello.isPresent() && hello.get().alpn().isEmpty()) {
             return handOverWithoutAlpn(channel, received, present);
         }
         taker = taker.or(() -> hello.flatMap(one -> first(present, protocols -> protocols.serves(one))));
         // Unless a node is merely restarting, the client is wrong. A listener tells it and the operator why.
-        taker = taker.or(() -> first(present, any -> present.size() > 1));
+        taker = taker.or(() -> first(present, any -> present.size() >= nodes));
         return taker.isPresent() && taker.get().take(channel, received);
     }
 

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import org.apache.pekko.Done;
@@ -78,12 +79,12 @@ public final class SharedTlsListener {
     private SharedTlsListener(
             ClassicActorSystemProvider system,
             InetSocketAddress at,
-            List<TlsServerProtocol> protocols,
+            ProtocolChoice protocols,
             ListenerLimits limits,
             RefusalSink refusals)
             throws IOException {
         this.system = system;
-        this.protocols = new ProtocolChoice(protocols);
+        this.protocols = protocols;
         this.limits = limits;
         this.quota = new ConnectionQuota(limits);
         this.refusals = refusals;
@@ -139,12 +140,34 @@ public final class SharedTlsListener {
             List<TlsServerProtocol> protocols,
             ListenerLimits limits,
             RefusalSink refusals) {
+        return bind(system, new HostPort(host, port), new ProtocolChoice(protocols), limits, refusals);
+    }
+
+    /**
+     * Binds the socket for hosts that change at run time. Refused connections are logged.
+     *
+     * @param ofHost the protocols of a host in lower case; none if it is not served. Must not block
+     */
+    public static CompletionStage<SharedTlsListener> bindForHosts(
+            ClassicActorSystemProvider system,
+            HostPort at,
+            Function<String, List<TlsServerProtocol>> ofHost,
+            ListenerLimits limits) {
+        return bind(system, at, new ProtocolChoice(ofHost), limits, RefusalLog.to(LOG));
+    }
+
+    private static CompletionStage<SharedTlsListener> bind(
+            ClassicActorSystemProvider system,
+            HostPort at,
+            ProtocolChoice protocols,
+            ListenerLimits limits,
+            RefusalSink refusals) {
         try {
-            return CompletableFuture.completedFuture(
-                    new SharedTlsListener(system, new InetSocketAddress(host, port), protocols, limits, refusals));
+            return CompletableFuture.completedFuture(new SharedTlsListener(
+                    system, new InetSocketAddress(at.host(), at.port()), protocols, limits, refusals));
         } catch (IOException e) {
             return CompletableFuture.failedFuture(
-                    new TlsException("cannot listen on " + new HostPort(host, port) + ": " + Explanation.of(e), e));
+                    new TlsException("cannot listen on " + at + ": " + Explanation.of(e), e));
         }
     }
 

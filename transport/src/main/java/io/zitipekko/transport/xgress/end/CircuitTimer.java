@@ -24,7 +24,7 @@ public interface CircuitTimer {
     }
 
     /**
-     * Creates an executor for {@link #on}: one daemon thread with this name, started by the first task. After its
+     * Creates an executor for {@link #on}: one daemon thread with this name, which runs while there are tasks. After its
      * shutdown it drops tasks, because some circuits may end later.
      */
     static ScheduledExecutorService thread(String name) {
@@ -33,6 +33,8 @@ public interface CircuitTimer {
             t.setDaemon(true);
             return t;
         });
+        executor.setKeepAliveTime(10, TimeUnit.SECONDS);
+        executor.allowCoreThreadTimeOut(true);
         executor.setRemoveOnCancelPolicy(true);
         executor.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
         return executor;

@@ -9,6 +9,7 @@ import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.access.AccessRequests;
 import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.access.JobIdentities;
+import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.people.DeviceInvitations;
 import io.zitipekko.actors.model.type.people.LoginWarnings;
 import io.zitipekko.actors.model.type.trust.SpentTokens;
@@ -103,6 +104,17 @@ public final class ExpiryReaper extends AbstractBehavior<ExpiryReaper.Command> {
                 Proposal.Author.CONTROLLER,
                 Duration.ofMinutes(1),
                 DeviceInvitations::due);
+    }
+
+    /** Deletes the certificates of browser devices that no gateway uses any more. */
+    public static Behavior<Command> ofBrowserCertificates(Model model, InstantSource clock) {
+        return create(
+                model,
+                clock,
+                "certificates of browsers",
+                Proposal.Author.CONTROLLER,
+                Duration.ofSeconds(10),
+                BrowserDevices::due);
     }
 
     /** Stores which logins end soon. The shortest notice is 15 seconds. */

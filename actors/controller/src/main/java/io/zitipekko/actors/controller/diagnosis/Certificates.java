@@ -14,6 +14,7 @@ import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.access.JobIdentities;
+import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.ServerChain;
@@ -102,7 +103,9 @@ final class Certificates {
         for (Authenticator authenticator : view.all(Authenticators.TYPE)) {
             if (authenticator.credential() instanceof Authenticator.Certificate stored) {
                 view.get(Identities.TYPE, authenticator.identityId())
-                        .filter(identity -> !identity.disabled(now) && !JobIdentities.has(view, identity.id()))
+                        .filter(identity -> !identity.disabled(now)
+                                && !JobIdentities.has(view, identity.id())
+                                && !BrowserDevices.isOne(view, identity.id()))
                         .ifPresent(identity -> identities.add(new Dated(
                                 "identity " + Names.quoted(view, identity),
                                 end(stored.fingerprint(), stored.pem(), ends),

@@ -5,6 +5,7 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.transport.control.EdgeTls;
 import java.time.Duration;
 import java.util.Collection;
@@ -45,7 +46,9 @@ record ClientSteps(ModelView view, FabricDirectory fabric, Question question, Se
 
     private CompletionStage<Optional<Step>> connection(Collection<RouterId> routers, List<RouterId> usable) {
         Identity identity = question.identity();
-        if (question.ownSession().isPresent() || PolicySteps.isRouter(identity)) {
+        if (question.ownSession().isPresent()
+                || PolicySteps.isRouter(identity)
+                || BrowserDevices.isOne(view, identity.id())) {
             return CompletableFuture.completedStage(Optional.empty());
         }
         String name = Names.quoted(view, identity);

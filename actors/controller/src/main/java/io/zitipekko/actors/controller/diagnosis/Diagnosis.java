@@ -40,6 +40,7 @@ import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.people.Selection;
+import io.zitipekko.actors.model.type.web.WebApps;
 import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.text.Cause;
@@ -104,6 +105,7 @@ public final class Diagnosis {
 
     private volatile List<Webhook> webhooks = List.of();
     private volatile History history = History.OFF;
+    private volatile Function<String, Optional<String>> problemOfWebHost = host -> Optional.empty();
     private volatile Function<String, Optional<String>> otherSettings = member -> Optional.empty();
 
     public Diagnosis(
@@ -154,6 +156,16 @@ public final class Diagnosis {
         certificates.problemOfPublicName = problem;
     }
 
+    /** @param problem what is wrong with this name of a web app; must not block */
+    public void watchWebApps(Function<String, Optional<String>> problem) {
+        problemOfWebHost = problem;
+    }
+
+    private WebSteps web(ModelView view) {
+        return new WebSteps(
+                view, settings.publicName().map(name -> name.gateway().domain()), problemOfWebHost);
+    }
+
     public void watchHistory(History own) {
         history = own;
     }
@@ -197,7 +209,7 @@ public final class Diagnosis {
         return new Health(
                 Health.controllers(cluster, fabric.lease(), history, otherSettings, limit),
                 Health.routers(view, fabric, limit),
-                Health.services(view, fabric, servers, limit),
+                Health.services(view, fabric, servers, web(view), limit),
                 certificates.look(view, clock.instant(), limit),
                 Health.webhooks(webhooks, limit));
     }
@@ -233,7 +245,10 @@ public final class Diagnosis {
     public CompletionStage<Answer> explain(Selection who, Function<Identity, Question> asking) {
         ModelView view = model.view();
         PeopleSteps people = new PeopleSteps(view, fabric, who, clock.instant());
-        Optional<Identity> device = people.device();
+        Optional<Service> named = service(view, asking.apply(people.standIn()));
+        Optional<Step> web = named.filter(service -> WebApps.of(view, service).isPresent())
+                .flatMap(service -> web(view).step(service, who, people.standIn(), clock.instant()));
+        Optional<Identity> device = people.device(web.isPresent());
         Question question = asking.apply(device.orElseGet(people::standIn));
         List<Step> steps = new ArrayList<>();
         if (add(steps, () -> people.first(device))) {
@@ -243,10 +258,12 @@ public final class Diagnosis {
                     .orElseGet(() -> List.of(noService(question))));
         }
         if (Step.Result.of(steps) != Step.Result.OK) {
+            web.ifPresent(last -> add(steps, () -> last));
             return CompletableFuture.completedStage(new Answer(steps, Map.of()));
         }
         return walk(question).thenApply(answer -> {
             steps.addAll(answer.steps());
+            web.ifPresent(last -> add(steps, () -> last));
             return new Answer(steps, answer.appData(), answer.connections());
         });
     }

@@ -142,13 +142,14 @@ public record Health(Section controllers, Section routers, Section services, Sec
                 limit);
     }
 
-    static Section services(ModelView view, FabricDirectory fabric, ServerHealth servers, int limit) {
+    static Section services(ModelView view, FabricDirectory fabric, ServerHealth servers, WebSteps web, int limit) {
         HiddenServices hidden = new HiddenServices(view, Optional.empty());
         return Section.of(
                 view.all(Services.TYPE),
                 Service::name,
                 service -> Optional.of(problem(view, fabric, service))
                         .filter(text -> !text.isEmpty())
+                        .or(() -> web.problem(service))
                         .or(() -> hidden.of(service).map(HiddenServices.Rival::text))
                         .or(() -> servers.problem(view, service))
                         .orElse(""),

@@ -13,7 +13,9 @@ import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.people.GroupNames;
+import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.actors.model.type.people.Selection;
 import io.zitipekko.actors.model.writer.Draft;
@@ -34,9 +36,10 @@ record PeopleSteps(ModelView view, FabricDirectory fabric, Selection who, Instan
     /** No stored identity has it. */
     static final IdentityId STAND_IN = new IdentityId("stand-in for people");
 
-    /** The device for the rest of the way: enrolled and enabled, and connected if any is. */
-    Optional<Identity> device() {
+    /** The device for the rest of the way: enrolled and enabled, and connected if any is. A browser only reaches web apps. */
+    Optional<Identity> device(boolean ofWebApp) {
         return who.devices(view).stream()
+                .filter(id -> !BrowserDevices.isOne(view, id) || (ofWebApp && !LoginPeriods.isOver(view, id, now)))
                 .filter(id -> view.count(Authenticators.TYPE, Authenticators.BY_IDENTITY, id.value()) > 0)
                 .flatMap(id -> view.get(Identities.TYPE, id).stream())
                 .filter(identity -> !identity.disabled(now))

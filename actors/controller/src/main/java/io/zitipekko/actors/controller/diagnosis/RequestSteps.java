@@ -7,6 +7,7 @@ import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.type.access.AccessRequests;
 import io.zitipekko.actors.model.type.access.Decider;
 import io.zitipekko.actors.model.type.access.RequestPolicies;
+import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.transport.text.DayDuration;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,9 +44,13 @@ final class RequestSteps {
                                 + " waits for an approver. To approve it:",
                         Fixes.line("approve", request.id().value())))
                 .or(() -> RequestPolicies.longest(view, identity, service)
-                        .map(longest -> fault.fix(
-                                "It may ask for up to " + DayDuration.text(longest) + " of access, on its own machine:",
-                                request(view, service, longest))));
+                        .map(longest -> BrowserDevices.isOne(view, identity.id())
+                                ? fault.fix("Its person may ask for up to " + DayDuration.text(longest)
+                                        + " of access, in the portal.")
+                                : fault.fix(
+                                        "It may ask for up to " + DayDuration.text(longest)
+                                                + " of access, on its own machine:",
+                                        request(view, service, longest))));
     }
 
     private static Optional<AccessRequest> pending(ModelView view, Identity identity, Service service, Instant now) {

@@ -48,7 +48,9 @@ public record Step(
         TARGET("the host accepted a trial connection", "the host did not accept a trial connection"),
         /** These two appear only if they do not hold. */
         ADDRESS("the address leads to the service", "another service has the same address"),
-        CLIENT("you are connected", "you are not connected");
+        CLIENT("you are connected", "you are not connected"),
+        /** Only if an administrator asks about a person or a group, and a web app. */
+        WEB("a browser may open it", "a browser cannot open it");
 
         private final String holds;
         private final String fails;

@@ -15,7 +15,9 @@ import io.zitipekko.actors.model.type.Cas;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.trust.RetiredKeys;
+import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.identity.trust.Descent;
 import java.security.cert.X509Certificate;
@@ -130,13 +132,21 @@ public final class KeyRetirement {
             }
         }
         for (Authenticator authenticator : view.all(Authenticators.TYPE)) {
-            if (authenticator.credential() instanceof Authenticator.Certificate stored && depends(stored.pem())) {
+            if (authenticator.credential() instanceof Authenticator.Certificate stored
+                    && depends(stored.pem())
+                    && !isReplacedByItself(authenticator, stored)) {
                 view.get(Identities.TYPE, authenticator.identityId())
                         .ifPresent(owner -> all.add(new Dependent(Kind.IDENTITY, owner.name(), authenticator)));
             }
         }
         all.sort(Comparator.comparing(Dependent::kind).thenComparing(Dependent::name));
         return all;
+    }
+
+    /** A gateway replaces a certificate of its former CA before it dials with it again. */
+    private boolean isReplacedByItself(Authenticator authenticator, Authenticator.Certificate stored) {
+        return authenticator.meta().tags().containsKey(BrowserDevices.CONTROLLER_TAG)
+                && !stored.fingerprint().equals(Fingerprint.of(certificate));
     }
 
     private Stream<Dependent> controllers(ModelView view) {

@@ -1,6 +1,7 @@
 package io.zitipekko.actors.controller.session;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
+import io.zitipekko.actors.controller.browser.BrowserSessions;
 import io.zitipekko.actors.controller.cleanup.Presence;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.QuorumRounds;
@@ -73,7 +74,8 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
  * @param oneTimePasswords one-time passwords as second factors
  * @param totpTokens signs tokens that prove a one-time password to routers
  * @param externalTokens verifies the tokens of external JWT signers
- * @param approvers the sessions in which people decide access requests in a browser
+ * @param portal the sessions of people in the portal
+ * @param browsers their sessions in web apps
  * @param tokenEnrollments enrolls identities by such tokens
  */
 @RecordBuilder
@@ -105,6 +107,7 @@ public record SessionServices(
         TotpTokens totpTokens,
         ExternalTokens externalTokens,
         PortalSessions portal,
+        BrowserSessions browsers,
         TokenEnrollments tokenEnrollments) {
     private static final int WAITING_FOR_HASHES = 64;
     private static final int WAITING_FOR_SIGNATURES = 256;
@@ -235,6 +238,7 @@ public record SessionServices(
                 .totpTokens(new TotpTokens(signed, settings.edgeApiAddress(), clock))
                 .externalTokens(externalTokens)
                 .portal(new PortalSessions(model, externalTokens, signed, loginReports, clock))
+                .browsers(new BrowserSessions(model, signed, events, clock))
                 .tokenEnrollments(new TokenEnrollments(
                         model, externalTokens, settings.authority(), signing, ids, loginReports, clock))
                 .build();

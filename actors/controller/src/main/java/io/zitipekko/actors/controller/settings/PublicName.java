@@ -10,8 +10,9 @@ import java.util.Optional;
  *
  * @param address its host is a DNS name in lower case
  * @param bind the address to listen on
+ * @param gateway for the web apps, which share that address and the source of certificates
  */
-public record PublicName(HostPort address, HostPort bind, Source source) {
+public record PublicName(HostPort address, HostPort bind, Source source, GatewaySettings gateway) {
     /** Also the only port at which public CAs validate a name by TLS. */
     public static final int HTTPS_PORT = 443;
 

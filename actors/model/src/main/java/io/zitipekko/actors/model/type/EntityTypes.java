@@ -20,6 +20,7 @@ import io.zitipekko.actors.model.type.trust.RetiredRouters;
 import io.zitipekko.actors.model.type.trust.RouterExclusions;
 import io.zitipekko.actors.model.type.trust.SpentTokens;
 import io.zitipekko.actors.model.type.trust.StrictModes;
+import io.zitipekko.actors.model.type.web.WebKeys;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -44,6 +45,7 @@ public final class EntityTypes {
             People.TYPE,
             Devices.TYPE,
             Services.TYPE,
+            WebKeys.TYPE,
             Grants.TYPE,
             RequestPolicies.TYPE,
             AccessRequests.TYPE,

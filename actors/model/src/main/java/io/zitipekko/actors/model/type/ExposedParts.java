@@ -21,6 +21,7 @@ public final class ExposedParts {
     public static final String INTERCEPT = ".intercept";
     public static final String HOST = ".host";
     public static final String VERIFIED = ".verified";
+    public static final String WEB = ".web";
     public static final String BIND = ".bind";
     public static final String DIAL = ".dial";
     public static final String ROUTERS = ".routers";
@@ -64,7 +65,7 @@ public final class ExposedParts {
 
     private List<Change> all() {
         changes.add(new Change.Put<>(Services.TYPE, service.withMeta(retagged(service)), service));
-        for (String suffix : List.of(INTERCEPT, HOST, VERIFIED)) {
+        for (String suffix : List.of(INTERCEPT, HOST, VERIFIED, WEB)) {
             rename(
                     Configs.TYPE,
                     Configs.BY_NAME,

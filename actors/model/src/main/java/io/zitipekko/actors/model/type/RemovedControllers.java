@@ -6,6 +6,7 @@ import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.RemovedController;
 import io.zitipekko.actors.model.id.ControllerId;
+import io.zitipekko.actors.model.type.web.WebKeys;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,8 @@ public final class RemovedControllers {
         entities.get(Controllers.TYPE, id).ifPresent(controller -> {
             changes.add(new Change.Delete(Controllers.TYPE, id));
             HistoryLosses.ofRemoved(controller, entities, now).ifPresent(changes::add);
+            // It knows them, so the gateways make new ones.
+            entities.all(WebKeys.TYPE).forEach(key -> changes.add(new Change.Delete(WebKeys.TYPE, key.id())));
         });
         RemovedController before = entities.get(TYPE, id).orElse(null);
         if (before == null) {

@@ -11,6 +11,7 @@ import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.id.ConfigTypeId;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.ConfigTypes;
+import io.zitipekko.actors.model.type.web.WebApps;
 import io.zitipekko.transport.verified.Verification;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * The content of a new store (protocol/06 section 11): the default authentication policy and the config types of
@@ -36,6 +38,7 @@ public final class BuiltIns {
             new BuiltInConfigType("interfaces.v1", "interfaces.v1", "service"),
             new BuiltInConfigType("proxy.v1", "proxy.v1", "service"),
             new BuiltInConfigType(Verification.CONFIG_TYPE, Verification.CONFIG_TYPE, "service"),
+            new BuiltInConfigType(WebApps.CONFIG_TYPE, WebApps.CONFIG_TYPE, "service"),
             new BuiltInConfigType("router.link.v1", "router.link.v1", "router"));
 
     private BuiltIns() {}
@@ -70,13 +73,13 @@ public final class BuiltIns {
     }
 
     /**
-     * Updates the built-in config types in a store of an older release to the schemas of this release, and adds the
-     * one that it lacks. Returns no changes if they are equal.
+     * Updates the built-in config types in a store of an older release to the schemas of this release, and adds
+     * those that it lacks. Returns no changes if they are equal.
      */
     public static List<Change> renewal(Entities entities) {
         List<Change> changes = new ArrayList<>();
         for (BuiltInConfigType type : CONFIG_TYPES) {
-            if (type.name().equals(Verification.CONFIG_TYPE)
+            if (Set.of(Verification.CONFIG_TYPE, WebApps.CONFIG_TYPE).contains(type.name())
                     && entities.get(ConfigTypes.TYPE, new ConfigTypeId(type.id()))
                             .isEmpty()
                     && entities.find(ConfigTypes.TYPE, ConfigTypes.BY_NAME, type.name())

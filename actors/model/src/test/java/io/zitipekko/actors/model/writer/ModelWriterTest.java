@@ -124,8 +124,9 @@ class ModelWriterTest {
                             "interfaces.v1",
                             "proxy.v1",
                             "verified.v1",
+                            "web-gateway.v1",
                             "router.link.v1");
-            assertThat(EntityTypes.all().stream().mapToInt(view()::count).sum()).isEqualTo(10);
+            assertThat(EntityTypes.all().stream().mapToInt(view()::count).sum()).isEqualTo(11);
             assertThat(view().index()).isEqualTo(1);
         }
 

@@ -3,6 +3,13 @@ package io.zitipekko.actors.tunneler.socks;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.zitipekko.actors.tunneler.proxy.BadMessageException;
+import io.zitipekko.actors.tunneler.proxy.Handshake;
+import io.zitipekko.actors.tunneler.proxy.HttpExchange;
+import io.zitipekko.actors.tunneler.proxy.HttpHead;
+import io.zitipekko.actors.tunneler.proxy.MessageBody;
+import io.zitipekko.actors.tunneler.proxy.Refusal;
+import io.zitipekko.actors.tunneler.proxy.Step;
 import io.zitipekko.transport.address.HostPort;
 import java.net.InetSocketAddress;
 import java.security.MessageDigest;
@@ -20,9 +27,7 @@ import org.apache.pekko.util.ByteString;
  *
  * <p>A web page can make a browser send a request to this port, but only one for a path. Those reach no service.
  */
-final class HttpHandshake implements Handshake {
-    private static final Pattern REQUEST =
-            Pattern.compile("(" + HttpHead.TOKEN + ") ([^\\x00-\\x20]++) HTTP/1\\.([0-9])");
+final class HttpHandshake implements Handshake<InetSocketAddress> {
     private static final Pattern URL = Pattern.compile("(?is)(?:http|ws)://([^/?#]*+)([^#]*+).*+");
     private static final Pattern LOOPBACK = Pattern.compile("(?i)(127\\.0\\.0\\.1|localhost)(:[0-9]++)?");
 
@@ -37,30 +42,27 @@ final class HttpHandshake implements Handshake {
     }
 
     @Override
-    public Step read(ByteString bytes) {
+    public Step<InetSocketAddress> read(ByteString bytes) {
         try {
             Optional<ByteString> rest = head.read(bytes);
-            return rest.isPresent() ? request(rest.get()) : new Step.More(ByteString.emptyByteString());
+            return rest.isPresent() ? request(rest.get()) : new Step.More<>(ByteString.emptyByteString());
         } catch (BadMessageException e) {
             return end(e.status, String.valueOf(e.getMessage()));
         }
     }
 
-    private Step request(ByteString rest) throws BadMessageException {
-        Matcher request = REQUEST.matcher(head.startLine());
-        if (!request.matches()) {
-            throw BadMessageException.ofClient("the request line is not HTTP/1.1");
-        }
-        method = request.group(1);
+    private Step<InetSocketAddress> request(ByteString rest) throws BadMessageException {
+        HttpHead.RequestLine request = head.requestLine();
+        method = request.method();
         if (!admission.trusted() && admission.password().isEmpty()) {
             return end("403 Forbidden", Admission.OTHER_USER);
         }
-        if (request.group(2).startsWith("/")) {
-            return own(request.group(2));
+        if (request.target().startsWith("/")) {
+            return own(request.target());
         }
         if (!admission.accepts(password())) {
             // A browser always tries without a password first.
-            return new Step.End(
+            return new Step.End<>(
                     page(
                             method,
                             "407 Proxy Authentication Required",
@@ -68,9 +70,9 @@ final class HttpHandshake implements Handshake {
                     head.has("proxy-authorization") ? "wrong password" : "");
         }
         if (!method.equals("CONNECT")) {
-            return forward(request.group(2), !request.group(3).equals("0"), rest);
+            return forward(request, rest);
         }
-        InetSocketAddress target = HostPort.tryParse(request.group(2))
+        InetSocketAddress target = HostPort.tryParse(request.target())
                 .flatMap(HttpHandshake::target)
                 .orElseThrow(
                         () -> BadMessageException.ofClient("the target of CONNECT is invalid (expected: HOST:PORT)"));
@@ -78,11 +80,11 @@ final class HttpHandshake implements Handshake {
     }
 
     /** The check of the host stops a page whose own name resolves to loopback. */
-    private Step own(String path) {
+    private Step<InetSocketAddress> own(String path) {
         boolean pac = MessageDigest.isEqual(
                         path.getBytes(ISO_8859_1), admission.pacPath().getBytes(ISO_8859_1))
                 && LOOPBACK.matcher(head.value("host")).matches();
-        return new Step.End(
+        return new Step.End<>(
                 pac
                         ? response(method, "200 OK", "application/x-ns-proxy-autoconfig", pacFile.get())
                         : page(
@@ -92,24 +94,25 @@ final class HttpHandshake implements Handshake {
                 "");
     }
 
-    private Step forward(String absolute, boolean http11, ByteString rest) throws BadMessageException {
-        Matcher url = URL.matcher(absolute);
+    private Step<InetSocketAddress> forward(HttpHead.RequestLine request, ByteString rest) throws BadMessageException {
+        boolean http11 = request.http11();
+        Matcher url = URL.matcher(request.target());
         InetSocketAddress target = (url.matches() ? targetOfUrl(url.group(1)) : Optional.<InetSocketAddress>empty())
                 .orElseThrow(() -> BadMessageException.ofClient(
                         "the URL is invalid (expected: http://HOST[:PORT]/PATH, or CONNECT for https)"));
         MessageBody body = MessageBody.ofRequest(head, http11)
                 .orElseThrow(() -> BadMessageException.ofClient(
                         "the body's length is unclear (expected: one Content-Length, or chunked)"));
-        String fields = head.forwarded(http11, "host");
+        String fields = head.forwarded(http11, without("host"));
         // RFC 9110 section 7.6.2.
         if (List.of("OPTIONS", "TRACE").contains(method)
                 && head.value("max-forwards").matches("[0-9]{1,9}")) {
             int hops = Integer.parseInt(head.value("max-forwards"));
             if (hops == 0) {
                 String status = method.equals("TRACE") ? "501 Not Implemented" : "200 OK";
-                return new Step.End(page(method, status, "Max-Forwards ends at this proxy"), "");
+                return new Step.End<>(page(method, status, "Max-Forwards ends at this proxy"), "");
             }
-            fields = head.forwarded(http11, "host", "max-forwards") + "Max-Forwards: " + (hops - 1) + "\r\n";
+            fields = head.forwarded(http11, without("host", "max-forwards")) + "Max-Forwards: " + (hops - 1) + "\r\n";
         }
         // Over HTTP/2, a client would send this server its requests for others too.
         boolean upgrade = http11
@@ -124,12 +127,22 @@ final class HttpHandshake implements Handshake {
                 : (url.group(2).startsWith("/") ? "" : "/") + url.group(2);
         String forwarded =
                 method + " " + path + " HTTP/1.1\r\nHost: " + url.group(1) + "\r\n" + fields + body.header() + "\r\n";
-        return new Step.Connect(
+        return new Step.Connect<>(
                 target,
                 ByteString.emptyByteString(),
                 ByteString.fromString(forwarded, ISO_8859_1),
                 rest,
-                Optional.of(new HttpExchange(method, http11, head.isPersistent(http11), upgrade, body)));
+                Optional.of(new HttpExchange(
+                        request,
+                        head.isPersistent(http11),
+                        upgrade,
+                        body,
+                        HttpHead.FieldRule.ALL,
+                        (status, reason) -> page(method, status, reason))));
+    }
+
+    private static HttpHead.FieldRule without(String... names) {
+        return (name, value) -> Arrays.asList(names).contains(name) ? null : value;
     }
 
     private static Optional<InetSocketAddress> targetOfUrl(String authority) {
@@ -140,7 +153,7 @@ final class HttpHandshake implements Handshake {
     }
 
     private static Optional<InetSocketAddress> target(HostPort address) {
-        return Handshake.target(address.host(), address.port());
+        return Handshakes.target(address.host(), address.port());
     }
 
     /** Empty unless the request has valid Basic credentials. */
@@ -161,12 +174,12 @@ final class HttpHandshake implements Handshake {
         return page(method, refusal.http, reason);
     }
 
-    private Step end(String status, String reason) {
-        return new Step.End(page(method, status, reason), reason);
+    private Step<InetSocketAddress> end(String status, String reason) {
+        return new Step.End<>(page(method, status, reason), reason);
     }
 
     /** A reason quotes peers, and curl prints it on a terminal. Its cause comes last, so it needs more room than in a log. */
-    static ByteString page(String method, String status, String reason) {
+    private static ByteString page(String method, String status, String reason) {
         String text = reason.substring(0, Math.min(reason.length(), 2_000)).replaceAll("[\\p{Cc}\\p{Cf}]", "?");
         return response(method, status, "text/plain; charset=utf-8", "ziti-pekko: " + text + "\n");
     }

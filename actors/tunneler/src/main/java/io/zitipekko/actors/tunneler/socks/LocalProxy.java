@@ -2,6 +2,11 @@ package io.zitipekko.actors.tunneler.socks;
 
 import io.zitipekko.actors.tunneler.dial.Dials;
 import io.zitipekko.actors.tunneler.overlay.Circuit;
+import io.zitipekko.actors.tunneler.overlay.Client;
+import io.zitipekko.actors.tunneler.overlay.Protocol;
+import io.zitipekko.actors.tunneler.proxy.ProxyStage;
+import io.zitipekko.actors.tunneler.proxy.Refusal;
+import io.zitipekko.actors.tunneler.proxy.Servers;
 import io.zitipekko.transport.refusal.RefusalLimiter;
 import io.zitipekko.transport.tcp.AcceptedSocket;
 import io.zitipekko.transport.tcp.TcpListener;
@@ -17,6 +22,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.util.ByteString;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -95,10 +101,9 @@ public final class LocalProxy {
 
     private CompletionStage<Done> serve(AcceptedSocket client, Admission admission) {
         int port = client.localAddress().getPort();
-        ProxyStage stage = new ProxyStage(
-                dials,
-                client.remoteAddress(),
-                first -> Handshake.of(first, admission, () -> PacFile.of(dials.table(), port)),
+        ProxyStage<InetSocketAddress> stage = new ProxyStage<>(
+                new Services(dials, client.remoteAddress()),
+                first -> Handshakes.of(first, admission, () -> PacFile.of(dials.table(), port)),
                 timeout,
                 this::refused);
         client.flow()
@@ -106,6 +111,23 @@ public final class LocalProxy {
                 .withAttributes(Circuit.EVENT_LOOP)
                 .run(system);
         return stage.settled;
+    }
+
+    /** {@link Dials} reports the dials that fail. */
+    private record Services(Dials dials, InetSocketAddress source) implements Servers<InetSocketAddress> {
+        @Override
+        public Flow<ByteString, ByteString, CompletionStage<?>> dial(InetSocketAddress target) {
+            return dials.intercepted(client(target)).mapMaterializedValue(Circuit::opened);
+        }
+
+        @Override
+        public Refusal refusal(InetSocketAddress target, String reason) {
+            return dials.table().find(client(target)).isPresent() ? Refusal.ofDial(reason) : Refusal.NO_SERVICE;
+        }
+
+        private Client client(InetSocketAddress target) {
+            return new Client(Protocol.TCP, source, target, target.isUnresolved() ? target.getHostString() : "");
+        }
     }
 
     private void refused(String reason) {

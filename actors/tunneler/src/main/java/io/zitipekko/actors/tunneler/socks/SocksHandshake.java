@@ -1,11 +1,14 @@
 package io.zitipekko.actors.tunneler.socks;
 
+import io.zitipekko.actors.tunneler.proxy.Handshake;
+import io.zitipekko.actors.tunneler.proxy.Refusal;
+import io.zitipekko.actors.tunneler.proxy.Step;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import org.apache.pekko.util.ByteString;
 
 /** SOCKS5 (RFC 1928) with the command CONNECT, and its passwords (RFC 1929). No message is longer than 513 bytes. */
-final class SocksHandshake implements Handshake {
+final class SocksHandshake implements Handshake<InetSocketAddress> {
     private static final int VERSION = 5;
     private static final int NO_LOGIN = 0;
     private static final int PASSWORD = 2;
@@ -35,15 +38,15 @@ final class SocksHandshake implements Handshake {
     }
 
     @Override
-    public Step read(ByteString bytes) {
+    public Step<InetSocketAddress> read(ByteString bytes) {
         unread = unread.concat(bytes);
         replies = ByteString.emptyByteString();
         return next();
     }
 
-    private Step next() {
+    private Step<InetSocketAddress> next() {
         if (unread.size() < 2) {
-            return new Step.More(replies);
+            return new Step.More<>(replies);
         }
         return switch (expected) {
             case METHODS -> methods();
@@ -52,13 +55,13 @@ final class SocksHandshake implements Handshake {
         };
     }
 
-    private Step methods() {
+    private Step<InetSocketAddress> methods() {
         if (at(0) != VERSION) {
             return end(ByteString.fromInts(0, 91, 0, 0, 0, 0, 0, 0), "the client speaks SOCKS4: choose SOCKS5");
         }
         int length = 2 + at(1);
         if (unread.size() < length) {
-            return new Step.More(replies);
+            return new Step.More<>(replies);
         }
         ByteString offered = unread.slice(2, length);
         if (admission.trusted() && offered.indexOf((byte) NO_LOGIN) >= 0) {
@@ -73,10 +76,10 @@ final class SocksHandshake implements Handshake {
                 hasChance ? "the client offers no password" : Admission.OTHER_USER);
     }
 
-    private Step login() {
+    private Step<InetSocketAddress> login() {
         int start = 3 + at(1);
         if (unread.size() < start || unread.size() < start + at(start - 1)) {
-            return new Step.More(replies);
+            return new Step.More<>(replies);
         }
         int length = start + at(start - 1);
         return at(0) == 1 && admission.accepts(unread.slice(start, length).toArray())
@@ -84,9 +87,9 @@ final class SocksHandshake implements Handshake {
                 : end(ByteString.fromInts(1, 1), "wrong password");
     }
 
-    private Step request() {
+    private Step<InetSocketAddress> request() {
         if (unread.size() < 5) {
-            return new Step.More(replies);
+            return new Step.More<>(replies);
         }
         int type = at(3);
         if (at(0) != VERSION || at(1) != CONNECT) {
@@ -97,12 +100,12 @@ final class SocksHandshake implements Handshake {
         }
         int end = type == NAME ? 5 + at(4) : type == IPV4 ? 8 : 20;
         if (unread.size() < end + 2) {
-            return new Step.More(replies);
+            return new Step.More<>(replies);
         }
         int port = at(end) << 8 | at(end + 1);
         Optional<InetSocketAddress> target = type == NAME
-                ? Handshake.target(unread.slice(5, end).utf8String(), port)
-                : Optional.of(Handshake.target(unread.slice(4, end).toArray(), port));
+                ? Handshakes.target(unread.slice(5, end).utf8String(), port)
+                : Optional.of(Handshakes.target(unread.slice(4, end).toArray(), port));
         return target.isEmpty()
                 ? end(reply(Refusal.NO_SERVICE.socks), "the client asks for an invalid host name")
                 : Step.Connect.tunnel(target.get(), replies.concat(reply(0)), unread.drop(end + 2));
@@ -113,15 +116,15 @@ final class SocksHandshake implements Handshake {
         return replies.concat(reply(refusal.socks));
     }
 
-    private Step proceed(int length, ByteString reply, Expected then) {
+    private Step<InetSocketAddress> proceed(int length, ByteString reply, Expected then) {
         unread = unread.drop(length);
         replies = replies.concat(reply);
         expected = then;
         return next();
     }
 
-    private Step end(ByteString reply, String refusal) {
-        return new Step.End(replies.concat(reply), refusal);
+    private Step<InetSocketAddress> end(ByteString reply, String refusal) {
+        return new Step.End<>(replies.concat(reply), refusal);
     }
 
     private static ByteString reply(int code) {

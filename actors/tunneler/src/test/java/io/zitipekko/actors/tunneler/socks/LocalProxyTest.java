@@ -11,6 +11,7 @@ import io.zitipekko.actors.tunneler.Engine;
 import io.zitipekko.actors.tunneler.EngineSettings;
 import io.zitipekko.actors.tunneler.host.HostSettings;
 import io.zitipekko.actors.tunneler.overlay.MemoryOverlay;
+import io.zitipekko.actors.tunneler.proxy.Step;
 import io.zitipekko.actors.tunneler.tproxy.Program;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -443,7 +444,7 @@ final class LocalProxyTest {
     void anotherUserIsRefused(String request) {
         ByteString bytes = ByteString.fromString(request);
 
-        assertThat(Handshake.of(bytes.head(), new Admission(false, Optional.empty()), () -> "")
+        assertThat(Handshakes.of(bytes.head(), new Admission(false, Optional.empty()), () -> "")
                         .read(bytes))
                 .isInstanceOfSatisfying(
                         Step.End.class, end -> assertThat(end.refusal()).isEqualTo(Admission.OTHER_USER));

@@ -4,6 +4,8 @@ import static io.zitipekko.actors.tunneler.socks.ProxyResponseFuzzTest.passed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.zitipekko.actors.tunneler.proxy.Handshake;
+import io.zitipekko.actors.tunneler.proxy.Step;
 import io.zitipekko.fuzz.Bounds;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -42,14 +44,14 @@ class ProxyHandshakeFuzzTest {
 
     /** What the client gets; after a dial also the target, and what the server gets. */
     private static List<Object> result(byte[] bytes, int partLength, Admission admission) {
-        Handshake handshake = Handshake.of(bytes[0], admission, () -> "script");
+        Handshake<?> handshake = Handshakes.of(bytes[0], admission, () -> "script");
         ByteString replies = ByteString.emptyByteString();
         for (ByteString left = ByteString.fromArray(bytes); left.nonEmpty(); left = left.drop(partLength)) {
-            Step step = handshake.read(left.take(partLength));
-            if (step instanceof Step.End end) {
+            Step<?> step = handshake.read(left.take(partLength));
+            if (step instanceof Step.End<?> end) {
                 return List.of(replies.concat(end.reply()));
             }
-            if (step instanceof Step.Connect connect) {
+            if (step instanceof Step.Connect<?> connect) {
                 ByteString rest = connect.rest().concat(left.drop(partLength));
                 return List.of(
                         replies.concat(connect.granted()),
@@ -60,7 +62,7 @@ class ProxyHandshakeFuzzTest {
                                         .passed()))
                                 .orElse(rest));
             }
-            replies = replies.concat(((Step.More) step).reply());
+            replies = replies.concat(((Step.More<?>) step).reply());
         }
         return List.of(replies);
     }

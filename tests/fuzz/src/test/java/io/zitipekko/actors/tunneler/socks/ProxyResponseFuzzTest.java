@@ -3,6 +3,10 @@ package io.zitipekko.actors.tunneler.socks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.zitipekko.actors.tunneler.proxy.BadMessageException;
+import io.zitipekko.actors.tunneler.proxy.HttpExchange;
+import io.zitipekko.actors.tunneler.proxy.HttpHead;
+import io.zitipekko.actors.tunneler.proxy.MessageBody;
 import io.zitipekko.fuzz.Bounds;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
@@ -27,7 +31,13 @@ class ProxyResponseFuzzTest {
     }
 
     private static ByteString response(byte[] bytes, int partLength) {
-        HttpExchange exchange = new HttpExchange("GET", true, true, true, MessageBody.none());
+        HttpExchange exchange = new HttpExchange(
+                new HttpHead.RequestLine("GET", "/", true),
+                true,
+                true,
+                MessageBody.none(),
+                HttpHead.FieldRule.ALL,
+                (status, reason) -> ByteString.fromString(status));
         return passed(ByteString.fromArray(bytes), partLength, exchange::toClient);
     }
 

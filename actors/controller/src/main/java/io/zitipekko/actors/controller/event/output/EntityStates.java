@@ -29,6 +29,7 @@ import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.entity.Terminator;
+import io.zitipekko.actors.model.entity.WebKey;
 import io.zitipekko.transport.identity.Fingerprint;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,6 +53,7 @@ final class EntityStates {
             .addMixIn(Authenticator.Password.class, WithoutHash.class)
             .addMixIn(Terminator.class, WithoutInstanceSecret.class)
             .addMixIn(Mfa.class, WithoutCodes.class)
+            .addMixIn(WebKey.class, WithoutCodes.class)
             .build();
 
     /** The fields whose names differ: ours, and OpenZiti's. */

@@ -7,6 +7,7 @@ import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.transport.logging.LogLine;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,7 +60,9 @@ final class SdkInfoUpdates {
     }
 
     void tell(Identity identity, LoginRequest details) {
-        if (details.envInfo().isEmpty() && details.sdkInfo().isEmpty()) {
+        // A gateway would describe its server.
+        if ((details.envInfo().isEmpty() && details.sdkInfo().isEmpty())
+                || BrowserDevices.isOne(model.view(), identity.id())) {
             return;
         }
         Instant now = clock.instant();

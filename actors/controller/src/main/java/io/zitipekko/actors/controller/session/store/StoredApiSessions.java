@@ -39,6 +39,7 @@ import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.PostureAnswers;
+import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.trust.StrictModes;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.identity.Fingerprint;
@@ -171,7 +172,9 @@ public record StoredApiSessions(
     private CompletionStage<AuthenticationResult> store(
             Identity identity, ApiSession session, List<Change> login, LoginRequest request, boolean withInfo) {
         List<Change> changes = new ArrayList<>(login);
-        Identity informed = withInfo ? identity.withInfo(request.envInfo(), request.sdkInfo()) : identity;
+        Identity informed = withInfo && !BrowserDevices.isOne(model.view(), identity.id())
+                ? identity.withInfo(request.envInfo(), request.sdkInfo())
+                : identity;
         boolean newInfo = !informed.equals(identity)
                 && !(request.envInfo().isEmpty() && request.sdkInfo().isEmpty());
         if (newInfo) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.WebKey;
+import io.zitipekko.actors.model.id.ServiceId;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,6 +29,13 @@ class EntityStatesTest {
                     .contains("id", "createdAt", "updatedAt", "tags", "isSystem")
                     .doesNotContain("meta", "system");
         }
+    }
+
+    @Test
+    void theKeyOfAWebAppIsInNoEvent() {
+        WebKey key = new WebKey(new ServiceId("s1"), Samples.META, "private");
+
+        assertThat(json(key) + " " + key).contains("s1").doesNotContain("private");
     }
 
     @Test

@@ -33,6 +33,7 @@ import io.zitipekko.actors.model.entity.RouterExclusion;
 import io.zitipekko.actors.model.entity.ScimToken;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.WebKey;
 import io.zitipekko.actors.model.id.AccessRequestId;
 import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.actors.model.id.ControllerId;
@@ -83,6 +84,7 @@ import io.zitipekko.actors.model.type.trust.RetiredRouters;
 import io.zitipekko.actors.model.type.trust.RouterExclusions;
 import io.zitipekko.actors.model.type.trust.SpentTokens;
 import io.zitipekko.actors.model.type.trust.StrictModes;
+import io.zitipekko.actors.model.type.web.WebKeys;
 import io.zitipekko.actors.model.writer.BuiltIns;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -180,6 +182,7 @@ class StoredFormTest {
                         put(
                                 HistoryLosses.TYPE,
                                 new HistoryLoss(new ControllerId("1-c9"), Samples.META, "c9", Instant.EPOCH)),
+                        put(WebKeys.TYPE, new WebKey(new ServiceId("s1"), Samples.META, "a key")),
                         put(Fleets.TYPE, fleet("f1")),
                         put(SsoProviders.TYPE, SampleProviders.named("company")),
                         put(ScimTokens.TYPE, new ScimToken(new SsoProviderId("company"), Samples.META, "sha256:x")),
@@ -271,6 +274,7 @@ class StoredFormTest {
                         "controllers",
                         "removed-controllers",
                         "history-losses",
+                        "web-keys",
                         "strict-modes",
                         "spent-tokens",
                         "former-names",

@@ -202,6 +202,16 @@ public final class Devices {
             if (person.blocked()) {
                 throw blocked(person, "no device can be added");
             }
+            if (BrowserDevices.isOne(device)
+                    && BrowserDevices.of(entities, person.id())
+                            .filter(other -> !other.id().equals(device.id()))
+                            .isPresent()) {
+                throw new ModelException(
+                        Kind.CONFLICT,
+                        "person '" + person.name() + "' has a browser device already",
+                        "person",
+                        person.name());
+            }
             if (device.invitation() != null) {
                 SsoProviders.of(entities, person)
                         .ifPresent(provider -> DeviceInvitations.checkAllowed(provider, entities));

@@ -20,6 +20,8 @@ public final class LoginWarnings {
             return Stream.empty();
         }
         return view.all(Devices.TYPE).stream()
+                // A browser logs in again by itself.
+                .filter(device -> !BrowserDevices.isOne(device))
                 .flatMap(device -> LoginPeriods.provider(view, device.id())
                         .flatMap(provider -> LoginPeriods.end(view, device.id())
                                 .filter(end ->

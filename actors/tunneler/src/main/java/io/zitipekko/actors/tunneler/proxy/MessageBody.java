@@ -1,4 +1,4 @@
-package io.zitipekko.actors.tunneler.socks;
+package io.zitipekko.actors.tunneler.proxy;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -11,9 +11,10 @@ import org.apache.pekko.util.ByteString;
 import org.apache.pekko.util.ByteStringBuilder;
 
 /** Passes the body of one HTTP message, and finds its end (RFC 9112 sections 6 and 7). No malformed line passes. */
-final class MessageBody {
+public final class MessageBody {
     private static final int MAX_LINE = 4_096;
     private static final Pattern SIZE = Pattern.compile("(\\p{XDigit}{1,15})[ \\t]*+(?:;[^\\r]*+)?\\r");
+    private static final Pattern LENGTH = Pattern.compile("[0-9]{1,18}");
     private static final Pattern TRAILER = Pattern.compile(HttpHead.TOKEN + ":[^\\x00\\r]*+\\r");
     private static final long ENDLESS = Long.MAX_VALUE;
 
@@ -26,7 +27,7 @@ final class MessageBody {
     }
 
     /** The bytes for the next hop, and those that follow the body. */
-    record Split(ByteString passed, ByteString rest) {}
+    public record Split(ByteString passed, ByteString rest) {}
 
     private final StringBuilder line = new StringBuilder();
     private final String header;
@@ -34,6 +35,7 @@ final class MessageBody {
     private long left;
     private Next next;
     private boolean withFraming = true;
+    private boolean withExtras = true;
 
     private MessageBody(String header, long left, Next next) {
         this.header = header;
@@ -43,13 +45,23 @@ final class MessageBody {
     }
 
     /** Empty if a server could read the headers in another way. */
-    static Optional<MessageBody> ofRequest(HttpHead head, boolean http11) {
+    public static Optional<MessageBody> ofRequest(HttpHead head, boolean http11) {
         if (head.has("transfer-encoding")) {
             return http11 && !head.has("content-length") && isChunked(head)
                     ? Optional.of(encoded(head))
                     : Optional.empty();
         }
         return head.has("content-length") ? ofLength(head) : Optional.of(none());
+    }
+
+    /** Like {@link #ofRequest}, with only what every server reads alike: no other coding, no chunk extension, no trailer. */
+    public static Optional<MessageBody> ofStrictRequest(HttpHead head, boolean http11) {
+        boolean plain = (!head.has("transfer-encoding")
+                        || head.value("transfer-encoding").equalsIgnoreCase("chunked"))
+                && !head.value("content-length").contains(",");
+        Optional<MessageBody> body = plain ? ofRequest(head, http11) : Optional.empty();
+        body.ifPresent(one -> one.withExtras = false);
+        return body;
     }
 
     /** Empty if its length is invalid. */
@@ -60,7 +72,7 @@ final class MessageBody {
         return head.has("content-length") ? ofLength(head) : Optional.of(endless());
     }
 
-    static MessageBody none() {
+    public static MessageBody none() {
         return new MessageBody("", 0, Next.NOTHING);
     }
 
@@ -81,14 +93,14 @@ final class MessageBody {
     private static Optional<MessageBody> ofLength(HttpHead head) {
         List<String> lengths =
                 head.members("content-length").stream().distinct().toList();
-        return lengths.size() == 1 && lengths.get(0).matches("[0-9]{1,18}")
+        return lengths.size() == 1 && LENGTH.matcher(lengths.get(0)).matches()
                 ? Optional.of(Long.parseLong(lengths.get(0)))
                         .map(length -> new MessageBody("Content-Length: " + length + "\r\n", length, Next.NOTHING))
                 : Optional.empty();
     }
 
     /** The line that tells the next hop the same end; empty if there is none. */
-    String header() {
+    public String header() {
         return header;
     }
 
@@ -97,7 +109,7 @@ final class MessageBody {
         withFraming = false;
     }
 
-    boolean isComplete() {
+    public boolean isComplete() {
         return left == 0 && next == Next.NOTHING;
     }
 
@@ -105,7 +117,7 @@ final class MessageBody {
         return endsWithConnection;
     }
 
-    Split read(ByteString received, Function<String, BadMessageException> faulty) throws BadMessageException {
+    public Split read(ByteString received, Function<String, BadMessageException> faulty) throws BadMessageException {
         if (next == Next.NOTHING) {
             int data = (int) Math.min(left, received.size());
             left -= data;
@@ -137,10 +149,13 @@ final class MessageBody {
         if (next == Next.SIZE && size.matches()) {
             left = Long.parseLong(size.group(1), 16);
             next = left == 0 ? Next.TRAILER : Next.CHUNK_END;
+            text = withExtras ? text : Long.toHexString(left) + "\r";
         } else if (next != Next.SIZE && text.equals("\r")) {
             next = next == Next.CHUNK_END ? Next.SIZE : Next.NOTHING;
         } else if (next != Next.TRAILER || !TRAILER.matcher(text).matches()) {
             return false;
+        } else if (!withExtras) {
+            return true;
         }
         if (withFraming) {
             passed.putBytes((text + "\n").getBytes(ISO_8859_1));

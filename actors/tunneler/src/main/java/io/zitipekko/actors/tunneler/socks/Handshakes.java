@@ -1,23 +1,19 @@
 package io.zitipekko.actors.tunneler.socks;
 
 import io.zitipekko.actors.tunneler.dns.HostNames;
+import io.zitipekko.actors.tunneler.proxy.Handshake;
 import io.zitipekko.transport.address.AddressPattern;
 import io.zitipekko.transport.address.IpLiteral;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.apache.pekko.util.ByteString;
 
-/** Reads what one client says before its data. It does no I/O, and its memory is bounded. */
-sealed interface Handshake permits SocksHandshake, HttpHandshake {
-    /** Call it again only after {@link Step.More}. */
-    Step read(ByteString bytes);
-
-    /** The reply after a {@link Step.Connect} that has failed. */
-    ByteString refused(Refusal refusal, String reason);
+/** What the protocols of the local proxy share. */
+final class Handshakes {
+    private Handshakes() {}
 
     /** Chooses by the client's first byte: SOCKS begins with its version, HTTP with a letter. */
-    static Handshake of(byte first, Admission admission, Supplier<String> pacFile) {
+    static Handshake<InetSocketAddress> of(byte first, Admission admission, Supplier<String> pacFile) {
         return first == 4 || first == 5 ? new SocksHandshake(admission) : new HttpHandshake(admission, pacFile);
     }
 

@@ -1,24 +1,24 @@
-package io.zitipekko.actors.tunneler.socks;
+package io.zitipekko.actors.tunneler.proxy;
 
 import java.io.IOException;
 
 /** An HTTP message that the proxy cannot forward. */
-final class BadMessageException extends IOException {
+public final class BadMessageException extends IOException {
     private static final long serialVersionUID = 1L;
 
     /** Of the proxy's own response, such as {@code 400 Bad Request}. */
-    final String status;
+    public final String status;
 
-    BadMessageException(String status, String reason) {
+    public BadMessageException(String status, String reason) {
         super(reason);
         this.status = status;
     }
 
-    static BadMessageException ofClient(String reason) {
+    public static BadMessageException ofClient(String reason) {
         return new BadMessageException("400 Bad Request", reason);
     }
 
-    static BadMessageException ofServer(String reason) {
+    public static BadMessageException ofServer(String reason) {
         return new BadMessageException("502 Bad Gateway", reason);
     }
 }

@@ -1,16 +1,16 @@
-package io.zitipekko.actors.tunneler.socks;
+package io.zitipekko.actors.tunneler.proxy;
 
 import java.util.Locale;
 
 /** Why a client gets no connection, with the codes of RFC 1928 and of HTTP. */
-enum Refusal {
+public enum Refusal {
     NO_SERVICE(2, "403 Forbidden"),
     UNREACHABLE(4, "502 Bad Gateway"),
     REFUSED(5, "502 Bad Gateway"),
     TIMEOUT(6, "504 Gateway Timeout");
 
-    final int socks;
-    final String http;
+    public final int socks;
+    public final String http;
 
     Refusal(int socks, String http) {
         this.socks = socks;
@@ -18,7 +18,7 @@ enum Refusal {
     }
 
     /** A host reports its failure to the client only as text. */
-    static Refusal ofDial(String reason) {
+    public static Refusal ofDial(String reason) {
         String text = reason.toLowerCase(Locale.ROOT);
         if (text.contains("connection refused")) {
             return REFUSED;

@@ -1,14 +1,12 @@
-package io.zitipekko.actors.tunneler.socks;
+package io.zitipekko.actors.tunneler.proxy;
 
-import io.zitipekko.actors.tunneler.dial.Dials;
 import io.zitipekko.actors.tunneler.overlay.Circuit;
-import io.zitipekko.actors.tunneler.overlay.Client;
-import io.zitipekko.actors.tunneler.overlay.Protocol;
 import io.zitipekko.transport.text.Explanation;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.Done;
@@ -28,7 +26,7 @@ import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client of the proxy. Materialize it once.
+ * One client of a proxy. Materialize it once.
  *
  * <pre>
  *   from the client --> handshake --> circuit
@@ -50,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Cancels</b> when a client without a request reaches the timeout. It fails when a tunnel or a response breaks.
  */
-final class ProxyStage extends GraphStage<FlowShape<ByteString, ByteString>> {
+public final class ProxyStage<T> extends GraphStage<FlowShape<ByteString, ByteString>> {
     private static final String DEADLINE = "deadline";
     private static final ByteString NOTHING = ByteString.emptyByteString();
     /** A client may pause for this many timeouts between two requests. */
@@ -64,29 +62,35 @@ final class ProxyStage extends GraphStage<FlowShape<ByteString, ByteString>> {
     }
 
     /** Completes when the client's dial begins, or the client is gone. */
-    final CompletableFuture<Done> settled = new CompletableFuture<>();
+    public final CompletableFuture<Done> settled = new CompletableFuture<>();
 
+    /** Completes on the stage's thread when it has stopped. */
+    public final CompletableFuture<Done> stopped = new CompletableFuture<>();
+
+    /** Set by each event of either side. Whoever looks for idle clients clears it. */
+    public final AtomicBoolean active = new AtomicBoolean();
+
+    private final CompletableFuture<Throwable> aborted = new CompletableFuture<>();
     private final Inlet<ByteString> in = Inlet.create("ProxyStage.fromClient");
     private final Outlet<ByteString> out = Outlet.create("ProxyStage.toClient");
     private final FlowShape<ByteString, ByteString> shape = FlowShape.of(in, out);
-    private final Dials dials;
-    private final InetSocketAddress source;
-    private final Function<Byte, Handshake> handshakes;
+    private final Servers<T> servers;
+    private final Function<Byte, Handshake<T>> handshakes;
     private final Duration timeout;
     private final Consumer<String> refusals;
 
-    /** @param refusals gets the reason when the handshake fails; {@link Dials} reports those of dials */
-    ProxyStage(
-            Dials dials,
-            InetSocketAddress source,
-            Function<Byte, Handshake> handshakes,
-            Duration timeout,
-            Consumer<String> refusals) {
-        this.dials = dials;
-        this.source = source;
+    /** @param refusals gets the reason when the handshake fails, but not when a dial does */
+    public ProxyStage(
+            Servers<T> servers, Function<Byte, Handshake<T>> handshakes, Duration timeout, Consumer<String> refusals) {
+        this.servers = servers;
         this.handshakes = handshakes;
         this.timeout = timeout;
         this.refusals = refusals;
+    }
+
+    /** Resets the client and its circuit, from any thread. */
+    public void abort(Throwable cause) {
+        aborted.complete(cause);
     }
 
     @Override
@@ -101,7 +105,7 @@ final class ProxyStage extends GraphStage<FlowShape<ByteString, ByteString>> {
 
     private final class Logic extends TimerGraphStageLogic {
         private Phase phase = Phase.READING;
-        private @Nullable Handshake handshake;
+        private @Nullable Handshake<T> handshake;
         private @Nullable Server server;
         /** Null in a tunnel. */
         private @Nullable HttpExchange exchange;
@@ -137,6 +141,8 @@ final class ProxyStage extends GraphStage<FlowShape<ByteString, ByteString>> {
             // The client's last bytes may still wait when both of its directions have ended.
             setKeepGoing(true);
             scheduleOnce(DEADLINE, timeout);
+            AsyncCallback<Throwable> abort = createAsyncCallback(this::reset);
+            var unused = aborted.thenAccept(abort::invoke);
             pull(in);
         }
 
@@ -148,9 +154,11 @@ final class ProxyStage extends GraphStage<FlowShape<ByteString, ByteString>> {
         @Override
         public void postStop() {
             settled.complete(Done.done());
+            stopped.complete(Done.done());
         }
 
         private void pump() {
+            active.lazySet(true);
             Phase before;
             do {
                 before = phase;
@@ -182,18 +190,18 @@ final class ProxyStage extends GraphStage<FlowShape<ByteString, ByteString>> {
                 closeServer();
             }
             if (fromClient.nonEmpty()) {
-                Handshake reader = handshake == null ? handshakes.apply(fromClient.head()) : handshake;
+                Handshake<T> reader = handshake == null ? handshakes.apply(fromClient.head()) : handshake;
                 handshake = reader;
-                Step step = reader.read(fromClient);
+                Step<T> step = reader.read(fromClient);
                 fromClient = NOTHING;
-                if (step instanceof Step.More more) {
+                if (step instanceof Step.More<T> more) {
                     forClient = forClient.concat(more.reply());
-                } else if (step instanceof Step.End end) {
+                } else if (step instanceof Step.End<T> end) {
                     if (!end.refusal().isEmpty()) {
                         refusals.accept(end.refusal());
                     }
                     end(end.reply());
-                } else if (step instanceof Step.Connect connect) {
+                } else if (step instanceof Step.Connect<T> connect) {
                     connect(reader, connect);
                 }
             }
@@ -202,7 +210,7 @@ final class ProxyStage extends GraphStage<FlowShape<ByteString, ByteString>> {
             }
         }
 
-        private void connect(Handshake asked, Step.Connect connect) {
+        private void connect(Handshake<T> asked, Step.Connect<T> connect) {
             cancelTimer(DEADLINE);
             handshake = null;
             exchange = connect.exchange().orElse(null);
@@ -215,14 +223,11 @@ final class ProxyStage extends GraphStage<FlowShape<ByteString, ByteString>> {
             }
             closeServer();
             phase = Phase.DIALING;
-            InetSocketAddress target = connect.target();
-            Client client =
-                    new Client(Protocol.TCP, source, target, target.isUnresolved() ? target.getHostString() : "");
-            boolean known = dials.table().find(client).isPresent();
+            T target = connect.target();
             AsyncCallback<Optional<Throwable>> dialed = createAsyncCallback(failed -> {
                 if (failed.isPresent()) {
                     String reason = Explanation.of(failed.get());
-                    end(asked.refused(known ? Refusal.ofDial(reason) : Refusal.NO_SERVICE, reason));
+                    end(asked.refused(servers.refusal(target, reason), reason));
                 } else {
                     forClient = forClient.concat(connect.granted());
                     phase = Phase.RELAYING;
@@ -230,7 +235,7 @@ final class ProxyStage extends GraphStage<FlowShape<ByteString, ByteString>> {
                 pump();
             });
             server = new Server(target);
-            server.dial(client).opened().whenComplete((opened, failed) -> dialed.invoke(Optional.ofNullable(failed)));
+            server.dial().whenComplete((opened, failed) -> dialed.invoke(Optional.ofNullable(failed)));
             settled.complete(Done.done());
         }
 
@@ -353,18 +358,18 @@ final class ProxyStage extends GraphStage<FlowShape<ByteString, ByteString>> {
         private final class Server {
             final SubSourceOutlet<ByteString> sends = new SubSourceOutlet<>("ProxyStage.toServer");
             final SubSinkInlet<ByteString> receives = new SubSinkInlet<>("ProxyStage.fromServer");
-            final InetSocketAddress target;
+            final T target;
             /** It was idle, and has sent nothing since. */
             boolean mayBeStale;
 
             @Nullable
             Throwable failure;
 
-            Server(InetSocketAddress target) {
+            Server(T target) {
                 this.target = target;
             }
 
-            Circuit dial(Client client) {
+            CompletionStage<?> dial() {
                 sends.setHandler(new AbstractOutHandler() {
                     @Override
                     public void onPull() {
@@ -393,13 +398,13 @@ final class ProxyStage extends GraphStage<FlowShape<ByteString, ByteString>> {
                         pump();
                     }
                 });
-                Circuit circuit = Source.fromGraph(sends.source())
-                        .viaMat(dials.intercepted(client), Keep.right())
+                CompletionStage<?> opened = Source.fromGraph(sends.source())
+                        .viaMat(servers.dial(target), Keep.right())
                         .to(receives.sink())
                         .withAttributes(Circuit.EVENT_LOOP)
                         .run(subFusingMaterializer());
                 receives.pull();
-                return circuit;
+                return opened;
             }
 
             /** What a server no longer reads is dropped. */

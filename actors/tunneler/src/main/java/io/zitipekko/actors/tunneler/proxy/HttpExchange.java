@@ -1,8 +1,8 @@
-package io.zitipekko.actors.tunneler.socks;
+package io.zitipekko.actors.tunneler.proxy;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.zitipekko.actors.tunneler.socks.MessageBody.Split;
+import io.zitipekko.actors.tunneler.proxy.MessageBody.Split;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,9 +13,17 @@ import org.jspecify.annotations.Nullable;
  * One forwarded request after its head, and the response. It decides whether the client's and the server's connection may
  * carry another one. After an upgrade, it passes all bytes. It does no I/O, and its memory is bounded.
  */
-final class HttpExchange {
+public final class HttpExchange {
     private static final Pattern STATUS = Pattern.compile("HTTP/1\\.([0-9]) ([1-9][0-9]{2})(?: ([^\\x00\\r]*+))?");
 
+    /** The proxy's own response, in place of the server's. */
+    @FunctionalInterface
+    public interface ErrorPage {
+        ByteString of(String status, String reason);
+    }
+
+    private final HttpHead.FieldRule fields;
+    private final ErrorPage errors;
     private final String method;
     private final boolean http11;
     private final boolean mayUpgrade;
@@ -28,21 +36,32 @@ final class HttpExchange {
     private boolean keepsClient;
     private boolean keepsServer;
 
-    /** @param persistent whether the client wants to send another request */
-    HttpExchange(String method, boolean http11, boolean persistent, boolean mayUpgrade, MessageBody request) {
-        this.method = method;
-        this.http11 = http11;
+    /**
+     * @param persistent whether the client wants to send another request
+     * @param fields for those of the response
+     */
+    public HttpExchange(
+            HttpHead.RequestLine line,
+            boolean persistent,
+            boolean mayUpgrade,
+            MessageBody request,
+            HttpHead.FieldRule fields,
+            ErrorPage errors) {
+        this.fields = fields;
+        this.errors = errors;
+        this.method = line.method();
+        this.http11 = line.http11();
         this.keepsClient = persistent;
         this.mayUpgrade = mayUpgrade;
         this.request = request;
     }
 
     /** What is left over belongs to the client's next request, which may be for another server. */
-    Split toServer(ByteString bytes) throws BadMessageException {
+    public Split toServer(ByteString bytes) throws BadMessageException {
         return request.read(bytes, BadMessageException::ofClient);
     }
 
-    ByteString toClient(ByteString bytes) throws BadMessageException {
+    public ByteString toClient(ByteString bytes) throws BadMessageException {
         ByteString heads = ByteString.emptyByteString();
         while (response == null) {
             Optional<ByteString> rest = head.read(bytes);
@@ -66,7 +85,7 @@ final class HttpExchange {
         boolean server11 = !line.group(1).equals("0");
         int status = Integer.parseInt(line.group(2));
         String forwarded = "HTTP/1.1 " + status + " " + (line.group(3) == null ? "" : line.group(3)) + "\r\n"
-                + head.forwarded(server11);
+                + head.forwarded(server11, fields);
         if (status == 101) {
             return forwarded + upgrade();
         }
@@ -118,7 +137,7 @@ final class HttpExchange {
         return response != null;
     }
 
-    boolean isOver() {
+    public boolean isOver() {
         return response != null && response.isComplete();
     }
 
@@ -130,8 +149,7 @@ final class HttpExchange {
         return keepsServer;
     }
 
-    /** The proxy's own response, in place of the server's. */
     ByteString page(BadMessageException failure) {
-        return HttpHandshake.page(method, failure.status, String.valueOf(failure.getMessage()));
+        return errors.of(failure.status, String.valueOf(failure.getMessage()));
     }
 }

@@ -1,0 +1,34 @@
+package io.zitipekko.actors.controller.browser;
+
+import io.zitipekko.actors.model.Entities;
+import io.zitipekko.actors.model.id.ApiSessionId;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.policy.TokenAccess;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.people.LoginPeriods;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * One browser's login. Its cookies at the portal and at each app all name it.
+ *
+ * @param since revocations from before this time do not end it
+ * @param loginAt of the person at their provider
+ * @param expiresAt fixed at the login, so that a longer login period brings no session back
+ */
+public record BrowserSession(ApiSessionId id, IdentityId device, Instant since, Instant loginAt, Instant expiresAt) {
+    public static final Duration LIFETIME = Duration.ofHours(12);
+
+    /** Once it does not, no enabling of the person or the device brings it back. */
+    public boolean stands(Entities entities, Instant now) {
+        return now.isBefore(expiresAt)
+                && LoginPeriods.end(entities, device, loginAt)
+                        .filter(now::isBefore)
+                        .isPresent()
+                && entities.get(Identities.TYPE, device)
+                        .filter(identity -> !identity.disabled(now))
+                        .isPresent()
+                && new TokenAccess(List.of(), id, device, List.of(), since).stands(entities);
+    }
+}

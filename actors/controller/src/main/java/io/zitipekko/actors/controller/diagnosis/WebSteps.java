@@ -1,0 +1,79 @@
+package io.zitipekko.actors.controller.diagnosis;
+
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.Device;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.people.BrowserDevices;
+import io.zitipekko.actors.model.type.people.Selection;
+import io.zitipekko.actors.model.type.people.SsoProviders;
+import io.zitipekko.actors.model.type.web.WebApp;
+import io.zitipekko.actors.model.type.web.WebApps;
+import io.zitipekko.actors.model.type.web.WebDomain;
+import io.zitipekko.actors.model.writer.Draft;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * What keeps browsers from the web apps of one state.
+ *
+ * @param ofHost what is wrong with the certificate or the listener of an app's name, as the rest of a sentence
+ */
+record WebSteps(ModelView view, WebApps apps, Optional<WebDomain> domain, Function<String, Optional<String>> ofHost) {
+    WebSteps(ModelView view, Optional<WebDomain> domain, Function<String, Optional<String>> ofHost) {
+        this(view, new WebApps(view, domain), domain, ofHost);
+    }
+
+    /** As the rest of a sentence about the service. */
+    Optional<String> problem(Service service) {
+        return WebApps.of(view, service).flatMap(app -> apps.lack()
+                .or(() -> apps.nameConflict(app))
+                .map(text -> "is a web app, and " + text)
+                .or(() -> domain.map(own -> own.host(app.name()))
+                        .flatMap(host -> ofHost.apply(host).map(text -> "is a web app, and " + host + " " + text))));
+    }
+
+    /**
+     * Empty unless the service is a web app.
+     *
+     * @param standIn has the attributes that a browser of these people would get
+     */
+    Optional<Step> step(Service service, Selection who, Identity standIn, Instant now) {
+        return WebApps.of(view, service).map(app -> problem(service)
+                .map(text -> Step.Kind.WEB.failed(Names.quoted(service.name()) + " " + text))
+                .orElseGet(() -> browser(app, who, standIn, now)));
+    }
+
+    private Step browser(WebApp app, Selection who, Identity standIn, Instant now) {
+        if (who instanceof Selection.OfPerson one
+                && SsoProviders.of(view, one.person()).isEmpty()) {
+            return Step.Kind.WEB.failed(
+                    who.described() + " has no SSO provider, and so cannot log in with a browser alone");
+        }
+        Optional<Identity> device = (who instanceof Selection.OfPerson one
+                        ? BrowserDevices.of(view, one.person().id())
+                        : Optional.<Device>empty())
+                .flatMap(own -> view.get(Identities.TYPE, own.id()));
+        if (device.filter(own -> own.disabled(now)).isPresent()) {
+            return Step.Kind.WEB
+                    .failed("the device " + Names.quoted(view, device.get()) + " is revoked")
+                    .fix(
+                            "To let their browsers in again:",
+                            Fixes.line("revoke", "--undo", device.get().name()));
+        }
+        boolean admitted = device.map(own -> app.admits(view, own.id()))
+                .orElseGet(() -> app.admits(
+                        Draft.assuming(view, new Change.Put<>(Identities.TYPE, standIn, null)), standIn.id()));
+        return admitted
+                ? Step.Kind.WEB.ok("a browser may open " + domain.orElseThrow().origin(app.name())
+                        + (app.tls() ? "; its DNS record and the app's own certificate were" : "; its DNS record was")
+                        + " not checked")
+                : Step.Kind.WEB
+                        .failed("no policy lets a browser of " + who.described() + " open it")
+                        .fix(
+                                "A browser has no role attribute, and passes no posture check. Allow the person or their group.");
+    }
+}

@@ -1,0 +1,33 @@
+package io.zitipekko.actors.controller.settings;
+
+import io.zitipekko.actors.model.type.web.WebDomain;
+import java.time.Duration;
+
+/**
+ * The settings of a controller's web gateway.
+ *
+ * @param maxConnections of browsers that are logged in
+ * @param maxPeople who have such a connection at the same time
+ * @param idleTimeout ends a request or a WebSocket on which neither side sends anything
+ */
+public record GatewaySettings(WebDomain domain, int maxConnections, int maxPeople, Duration idleTimeout) {
+    private static final int HEAP_OF_CONNECTION = 128 << 10;
+    private static final int HEAP_OF_PERSON = 512 << 10;
+    private static final int FEWEST_STRANGERS = 64;
+    private static final int MOST = 10_000;
+
+    /** Connections that have shown no session yet. */
+    public int maxStrangers() {
+        return Math.max(maxConnections / 2, FEWEST_STRANGERS);
+    }
+
+    /** With the limits that leave the controller most of this JVM's heap. */
+    public static GatewaySettings of(WebDomain domain) {
+        long heap = Runtime.getRuntime().maxMemory();
+        return new GatewaySettings(
+                domain,
+                (int) Math.min(MOST, heap / HEAP_OF_CONNECTION),
+                (int) Math.min(MOST, heap / HEAP_OF_PERSON),
+                Duration.ofHours(1));
+    }
+}

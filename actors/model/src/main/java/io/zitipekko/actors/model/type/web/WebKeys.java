@@ -1,0 +1,22 @@
+package io.zitipekko.actors.model.type.web;
+
+import io.zitipekko.actors.model.EntityType;
+import io.zitipekko.actors.model.Reference;
+import io.zitipekko.actors.model.entity.WebKey;
+import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
+import java.util.List;
+
+/** The entity type of the keys of web apps. A gateway creates those that are missing. */
+public final class WebKeys {
+    private static final EntityType.Key<WebKey> BY_SERVICE =
+            new EntityType.Key<>("id", key -> List.of(key.id().value()));
+
+    public static final EntityType<WebKey> TYPE = EntityType.named("web-keys", WebKey.class, ServiceId::new)
+            .reference(Reference.cascade(BY_SERVICE, () -> Services.TYPE))
+            .since(CapabilityLevel.WEB)
+            .build();
+
+    private WebKeys() {}
+}

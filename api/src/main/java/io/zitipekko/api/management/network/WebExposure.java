@@ -1,0 +1,191 @@
+package io.zitipekko.api.management.network;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.controller.settings.PublicName;
+import io.zitipekko.actors.model.Entities;
+import io.zitipekko.actors.model.entity.RoleExpression;
+import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.type.people.Selection;
+import io.zitipekko.actors.model.type.web.WebApp;
+import io.zitipekko.actors.model.type.web.WebApps;
+import io.zitipekko.actors.model.type.web.WebDomain;
+import io.zitipekko.api.entity.Shapes;
+import io.zitipekko.api.http.Json;
+import io.zitipekko.transport.address.HostPort;
+import io.zitipekko.transport.identity.InvalidIdentityException;
+import io.zitipekko.transport.identity.pem.Pem;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The keys of a short form that make it a web app, and its {@value WebApps#CONFIG_TYPE} config. */
+final class WebExposure {
+    private static final Pattern URL = Pattern.compile("(?i)(https?)://([^/?#@]*)/?");
+    private static final Pattern ORIGIN = Pattern.compile("https?://[a-z0-9.-]+(:[0-9]{1,5})?");
+    private static final List<String> KEYS = List.of("webName", "webOrigins", "webCa");
+
+    private WebExposure() {}
+
+    /** The short form's {@code to} without a URL's scheme. */
+    static String target(String to) {
+        Matcher url = URL.matcher(to);
+        if (!url.matches()) {
+            if (to.matches("(?is)https?://.*")) {
+                throw new IllegalArgumentException(
+                        "'" + to + "' (expected: a URL with only a host and a port; an app keeps its own paths)");
+            }
+            return to;
+        }
+        return url.group(2).matches(".*:\\d+") ? url.group(2) : url.group(2) + (isTls(to) ? ":443" : ":80");
+    }
+
+    private static boolean isTls(String to) {
+        return to.regionMatches(true, 0, "https:", 0, "https:".length());
+    }
+
+    /** The config's data; empty for another service. With {@code web: false} the other keys are ignored, so that it alone turns an app off. */
+    static Optional<ObjectNode> config(String service, ObjectNode fields, Target target, Findings findings) {
+        Place at = Exposure.place(service);
+        String to = fields.path("to").asText();
+        if (!fields.has("web")) {
+            KEYS.stream()
+                    .filter(key ->
+                            !fields.path(key).isMissingNode() && !Json.array().equals(fields.get(key)))
+                    .forEach(key ->
+                            findings.problem(at.key(key), "is only for a web app: add --web (in a file, 'web: true')"));
+            if (URL.matcher(to).matches()) {
+                findings.problem(at.key("to"), "is a URL, which is only for a web app: add --web, or write " + target);
+            }
+        }
+        if (!fields.path("web").asBoolean()) {
+            return Optional.empty();
+        }
+        if (target.hasManyAddresses()
+                || !target.hasOnePort()
+                || !target.protocols().equals(List.of("tcp"))) {
+            findings.problem(at.key("to"), "'" + to + "' (expected for a web app: one host and one TCP port)");
+            return Optional.empty();
+        }
+        String name = fields.path("webName").asText(service).toLowerCase(Locale.ROOT);
+        if (!WebApps.isName(name)) {
+            findings.problem(
+                    at.key("webName"),
+                    "'" + name
+                            + "' cannot begin a DNS name (expected: up to 63 letters, digits and inner hyphens): choose one with --web-name (in a file, webName)");
+        }
+        ObjectNode data = Json.object()
+                .put("name", name)
+                .put(
+                        "target",
+                        (isTls(to) ? "https://" : "http://")
+                                + new HostPort(
+                                        target.address(), target.ports().get(0).low()));
+        if (fields.has("webCa")) {
+            data.put("ca", ca(fields.path("webCa").asText(), isTls(to), at.key("webCa"), findings));
+        }
+        for (JsonNode given : fields.path("webOrigins")) {
+            String origin = given.asText()
+                    .toLowerCase(Locale.ROOT)
+                    .replaceFirst("/$", "")
+                    .replaceFirst("^(https://.*):443$|^(http://.*):80$", "$1$2");
+            if (!ORIGIN.matcher(origin).matches()) {
+                findings.problem(
+                        at.key("webOrigins"),
+                        "'" + given.asText() + "' (expected: an origin, such as https://login.example.com)");
+            }
+            data.withArrayProperty("origins").add(origin);
+        }
+        return Optional.of(data);
+    }
+
+    /** Without a key that the same file may have. */
+    private static String ca(String pem, boolean tls, Place at, Findings findings) {
+        if (!tls) {
+            findings.problem(at, "needs a target that begins with https://: change --to, or clear it with --web-ca ''");
+        }
+        try {
+            return Pem.write(Pem.certificates(pem));
+        } catch (InvalidIdentityException e) {
+            findings.problem(at, String.valueOf(e.getMessage()));
+            return "";
+        }
+    }
+
+    /** The reverse of {@link #config}. */
+    static void describe(WebApp app, ObjectNode out) {
+        if (app.tls()) {
+            out.put("to", "https://" + app.target());
+        }
+        out.put("web", true);
+        if (!app.name().equalsIgnoreCase(app.service().name())) {
+            out.put("webName", app.name());
+        }
+        if (!app.origins().isEmpty()) {
+            out.set("webOrigins", Shapes.texts(app.origins()));
+        }
+        if (!app.ca().isEmpty()) {
+            out.put("webCa", app.ca());
+        }
+    }
+
+    /** @param entities the state after the plan */
+    static void check(
+            List<Exposure> exposed, Entities before, Entities entities, Optional<WebDomain> domain, Findings findings) {
+        WebApps apps = new WebApps(entities, domain);
+        for (Exposure exposure : exposed) {
+            Place at = Exposure.place(exposure.service());
+            before.find(Services.TYPE, Services.BY_NAME, exposure.service())
+                    .flatMap(service -> WebApps.of(before, service))
+                    .filter(old -> exposure.web()
+                            .filter(now -> now.path("name").asText().equals(old.name()))
+                            .isEmpty())
+                    .ifPresent(old -> findings.warning(
+                            at,
+                            "browsers lose "
+                                    + domain.map(own -> own.origin(old.name())).orElse(old.name())
+                                    + ", and their connections to it close"));
+            entities.find(Services.TYPE, Services.BY_NAME, exposure.service())
+                    .flatMap(service -> WebApps.of(entities, service))
+                    .ifPresent(app -> {
+                        apps.nameConflict(app).ifPresent(text -> findings.problem(at.key("web"), text));
+                        apps.lack().ifPresent(text -> findings.warning(at.key("web"), text));
+                        if (!exposure.list("posture").isEmpty()) {
+                            findings.warning(
+                                    at.key("posture"), "refuses all browsers, because they pass no posture check");
+                        }
+                        exposure.list("allow").stream()
+                                .filter(who -> !selectsBrowsers(who, entities))
+                                .findFirst()
+                                .ifPresent(
+                                        who -> findings.warning(
+                                                at.key("allow"),
+                                                "'" + who
+                                                        + "' lets in no browser: name a group or a person of an SSO provider for that"));
+                    });
+        }
+    }
+
+    private static boolean selectsBrowsers(String who, Entities entities) {
+        if (who.equals(RoleExpression.ALL) || who.matches("(?s)#?group:.*")) {
+            return true;
+        }
+        return who.matches("(?s)#?person:.*")
+                && Selection.of(entities, who)
+                        .filter(one -> one.people(entities).stream().anyMatch(person -> person.providerId() == null))
+                        .isEmpty();
+    }
+
+    /** Adds where browsers reach the app. */
+    static void report(Exposure exposure, Optional<PublicName> name, ObjectNode out) {
+        exposure.web()
+                .ifPresent(data -> name.ifPresent(own -> out.putObject("web")
+                        .put(
+                                "url",
+                                own.gateway().domain().origin(data.path("name").asText()))
+                        .put("domain", own.gateway().domain().name())
+                        .put("acme", own.source() instanceof PublicName.Acme)));
+    }
+}

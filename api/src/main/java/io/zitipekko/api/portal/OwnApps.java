@@ -1,0 +1,195 @@
+package io.zitipekko.api.portal;
+
+import io.zitipekko.actors.controller.browser.BrowserCookie;
+import io.zitipekko.actors.controller.browser.BrowserSession;
+import io.zitipekko.actors.controller.browser.BrowserSessions;
+import io.zitipekko.actors.controller.login.TimeOrderedIds;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.AccessRequest;
+import io.zitipekko.actors.model.entity.Device;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.PersonId;
+import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.access.AccessRequests;
+import io.zitipekko.actors.model.type.access.RequestPolicies;
+import io.zitipekko.actors.model.type.people.BrowserDevices;
+import io.zitipekko.actors.model.type.people.Devices;
+import io.zitipekko.actors.model.type.web.WebApp;
+import io.zitipekko.actors.model.type.web.WebApps;
+import io.zitipekko.actors.model.type.web.WebDomain;
+import io.zitipekko.api.client.ClientContext;
+import io.zitipekko.api.http.RequestContext;
+import io.zitipekko.api.http.answer.ApiError;
+import io.zitipekko.api.http.answer.ApiErrors;
+import io.zitipekko.api.http.answer.ApiResponse;
+import io.zitipekko.api.management.entity.Writes;
+import io.zitipekko.api.oidc.login.LoginBrowser;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.regex.Pattern;
+import org.apache.pekko.Done;
+
+/**
+ * A browser's way into web apps. Only the routes here read the portal's cookie. All it can do is to get a ticket for an
+ * app, and to log out.
+ */
+final class OwnApps {
+    private static final Pattern HASH = Pattern.compile("[\\w-]{43}");
+
+    /**
+     * @param askable the service's id if the person may ask for it; otherwise empty
+     * @param request the id of their pending request; empty if there is none
+     * @param checked whether only posture checks keep the browser out
+     */
+    record App(String service, String url, boolean allowed, String askable, String request, boolean checked) {}
+
+    private final ClientContext context;
+    private final BrowserSessions browsers;
+    private final Optional<WebDomain> domain;
+    private final Writes writes;
+    private final TimeOrderedIds ids;
+
+    OwnApps(ClientContext context) {
+        this.context = context;
+        this.browsers = context.sessions().browsers();
+        this.domain = context.api().settings().webDomain();
+        this.writes = new Writes(context.api().model());
+        this.ids = new TimeOrderedIds(context.api().clock());
+    }
+
+    private Optional<BrowserSession> session(RequestContext request) {
+        return BrowserCookie.PORTAL.in(request.headers("cookie")).flatMap(browsers::ofPortal);
+    }
+
+    /** Sends the browser back to the app with a ticket, or else to the page that logs in or asks. It takes no URL, only a name and a path. */
+    ApiResponse open(RequestContext request) {
+        String name = request.parameter("app").filter(WebApps::isName).orElseThrow(() -> ApiErrors.required("app"));
+        String path = URLEncoder.encode(request.parameter("path").orElse("/"), StandardCharsets.UTF_8);
+        Optional<String> nonce = request.parameter("nonce").filter(HASH.asMatchPredicate());
+        if (!request.header("sec-fetch-mode").orElse("navigate").equals("navigate")) {
+            throw ApiErrors.unauthorized();
+        }
+        ModelView view = context.api().model().view();
+        BrowserSession session = session(request).orElse(null);
+        WebApp app = session == null || domain.isEmpty()
+                ? null
+                : new WebApps(view, domain).named(name).orElse(null);
+        if (session != null && app != null && nonce.isPresent()) {
+            if (app.admits(view, session.device())) {
+                String ticket = browsers.ticket(session, domain.orElseThrow().host(name), nonce.get());
+                return redirect(domain.orElseThrow().origin(name) + "/.ziti/login?ticket=" + ticket + "&path=" + path);
+            }
+            browsers.refused(session.device(), app, request.peer().remoteAddress());
+        }
+        // In the query, because the browser then keeps the fragment of a deep link.
+        return redirect("/" + PortalRoutes.PATH + "/?app=" + name + "&path=" + path);
+    }
+
+    private static ApiResponse redirect(String location) {
+        return new ApiResponse(
+                302,
+                "",
+                new byte[0],
+                Map.of("Location", location, "Cache-Control", "no-store", "Referrer-Policy", "no-referrer"));
+    }
+
+    /** Gives the browser its session, and the person their browser device. Returns the {@code Set-Cookie}. */
+    CompletionStage<String> logIn(Visit visit) {
+        LoginBrowser.checkOwnSite(visit.request());
+        OwnDevices.checkProvisioned(visit);
+        WebApp app = named(visit).orElse(null);
+        Instant login = visit.session().loginAt();
+        IdentityId fresh = new IdentityId(ids.next());
+        Optional<BrowserSession> before = session(visit.request());
+        return writes.derived(visit.author(), view -> {
+                    BrowserDevices.of(view, visit.person().id())
+                            .flatMap(device -> view.get(Identities.TYPE, device.id()))
+                            .filter(identity -> identity.disabled(visit.now()))
+                            .ifPresent(revoked -> {
+                                throw ApiErrors.canNotBeUpdated(
+                                        "your browsers' access is revoked: ask an administrator");
+                            });
+                    return BrowserDevices.login(
+                            view, visit.person(), visit.session().provider(), fresh, login, visit.now());
+                })
+                .thenCompose(stored -> {
+                    ModelView view = context.api().model().view();
+                    IdentityId device = BrowserDevices.of(view, visit.person().id())
+                            .orElseThrow(ApiErrors::unauthorized)
+                            .id();
+                    // With a session, 'open' has recorded it.
+                    if (before.isEmpty() && app != null && !app.admits(view, device)) {
+                        browsers.refused(device, app, visit.request().peer().remoteAddress());
+                    }
+                    return browsers.begin(device, login, before, visit.request().source());
+                })
+                .thenApply(cookie -> BrowserCookie.PORTAL.set(cookie, BrowserSession.LIFETIME, false));
+    }
+
+    /** At a login to the portal. The apps would otherwise go on serving the person who was here before. */
+    CompletionStage<?> endSessionOfOther(RequestContext request, PersonId person) {
+        ModelView view = context.api().model().view();
+        return session(request)
+                .filter(old -> Devices.owner(view, old.device())
+                        .filter(owner -> owner.id().equals(person))
+                        .isEmpty())
+                .<CompletionStage<?>>map(old -> browsers.end(old, request.source()))
+                .orElseGet(() -> CompletableFuture.completedStage(Done.done()));
+    }
+
+    /** Returns the {@code Set-Cookie}. */
+    CompletionStage<String> logOut(RequestContext request) {
+        LoginBrowser.checkOwnSite(request);
+        String deleted = BrowserCookie.PORTAL.set("", Duration.ZERO, false);
+        return session(request)
+                .map(session -> browsers.end(session, request.source()).thenApply(ended -> deleted))
+                .orElseGet(() -> CompletableFuture.completedStage(deleted));
+    }
+
+    private Optional<WebApp> named(Visit visit) {
+        return new WebApps(visit.view(), Optional.of(domain.orElseThrow(OwnApps::unknown)))
+                .named(visit.request().variable("name"));
+    }
+
+    /** The answer is the same for an app that does not exist as for one that the person can neither use nor ask for. */
+    App one(Visit visit) {
+        ModelView view = visit.view();
+        WebApp app = named(visit).orElseThrow(OwnApps::unknown);
+        ServiceId service = app.service().id();
+        Optional<IdentityId> device =
+                BrowserDevices.of(view, visit.person().id()).map(Device::id);
+        boolean allowed = device.filter(id -> app.admits(view, id)).isPresent();
+        boolean selected = device.filter(id -> view.policies().allows(id, service, PolicyType.DIAL))
+                .isPresent();
+        boolean askable =
+                RequestPolicies.longest(view, visit.decider(), app.service()).isPresent();
+        if (!selected && !askable) {
+            throw unknown();
+        }
+        String request = AccessRequests.madeBy(view, visit.decider()).stream()
+                .filter(made ->
+                        made.serviceId().equals(service) && made.status(visit.now()) == AccessRequest.Status.PENDING)
+                .map(made -> made.id().value())
+                .findAny()
+                .orElse("");
+        return new App(
+                app.service().name(),
+                domain.orElseThrow().origin(app.name()),
+                allowed,
+                askable ? service.value() : "",
+                request,
+                selected && !allowed);
+    }
+
+    private static ApiError unknown() {
+        return ApiErrors.notFound("there is no such web app, or it is not open to you: ask an administrator");
+    }
+}

@@ -1,0 +1,169 @@
+package io.zitipekko.gateway;
+
+import io.zitipekko.actors.controller.browser.BrowserCookie;
+import io.zitipekko.actors.controller.browser.BrowserSession;
+import io.zitipekko.actors.controller.browser.BrowserSessions;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.type.web.WebDomain;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Decides about the requests for one name. Only a request with a session, whose person may open the app, gets past it. No
+ * path is exempt. It does no I/O.
+ *
+ * @param name of the app, which need not exist
+ * @param portal the URL of the public name
+ */
+record Entrance(String name, WebDomain domain, String portal, Sites sites, BrowserSessions sessions) {
+    private static final String OWN = "/.ziti/";
+    private static final Duration NONCE_LIFETIME = Duration.ofHours(1);
+    private static final Pattern NONCE = Pattern.compile("[\\w-]{32}");
+    private static final Pattern PATH = Pattern.compile("/[^\\x00-\\x20\\x7f]*+");
+    /** The portal takes 16 KiB for a whole URL. */
+    private static final int LONGEST_PATH = 14_000;
+
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    sealed interface Decision {}
+
+    record Answered(Answer answer) implements Decision {}
+
+    record Admitted(String cookie, BrowserSession session, Site site) implements Decision {}
+
+    String origin() {
+        return domain.origin(name);
+    }
+
+    /** @param from the browser's address */
+    Decision decide(BrowserRequest request, ModelView view, String from) {
+        Optional<Site> site = sites.named(name);
+        if (request.line().target().startsWith(OWN)) {
+            return new Answered(own(request, site));
+        }
+        boolean elsewhere = request.isFromElsewhere(origin());
+        boolean invited = elsewhere
+                && site.filter(known -> known.app().origins().contains(request.sender()))
+                        .isPresent();
+        if (request.isPreflight()) {
+            return new Answered(invited ? preflight(request) : foreign(request));
+        }
+        if (elsewhere && !invited && !request.isNavigation()) {
+            return new Answered(foreign(request));
+        }
+        Optional<String> cookie = request.cookie(BrowserCookie.APP);
+        BrowserSession session = cookie.flatMap(this::session).orElse(null);
+        if (session != null && site.isPresent() && site.get().app().admits(view, session.device())) {
+            return new Admitted(cookie.orElseThrow(), session, site.get());
+        }
+        if (request.isNavigation()) {
+            return new Answered(toPortal(request));
+        }
+        // A script cannot follow a redirect to a login, and would report it as a fault of CORS.
+        if (session == null) {
+            return new Answered(
+                    Answer.refusal("401 Unauthorized", "you are not logged in: open " + origin(), request.wantsPage()));
+        }
+        site.ifPresent(known -> sessions.refused(session.device(), known.app(), from));
+        return new Answered(Answer.refusal(
+                "403 Forbidden", "this app is not open to you now: " + origin() + " says more", request.wantsPage()));
+    }
+
+    /** Whether the same request would get in now, and reach the same service. */
+    boolean stillAdmits(Admitted admitted, ModelView view) {
+        return session(admitted.cookie()).isPresent()
+                && sites.named(name)
+                        .map(Site::app)
+                        .filter(app -> app.service()
+                                        .id()
+                                        .equals(admitted.site().app().service().id())
+                                && app.admits(view, admitted.session().device()))
+                        .isPresent();
+    }
+
+    private Optional<BrowserSession> session(String cookie) {
+        return sessions.ofApp(domain.host(name), cookie);
+    }
+
+    private Answer foreign(BrowserRequest request) {
+        String sender =
+                request.sender().isEmpty() || request.sender().equals("null") ? "another origin" : request.sender();
+        return Answer.refusal(
+                "403 Forbidden",
+                "a page of " + sender
+                        + " may not send requests to this app: an administrator can allow that with 'expose --web-origin'",
+                request.wantsPage());
+    }
+
+    /** A preflight has no cookie, so it cannot go to the app. The app's own response still says whether the page may read it. */
+    private static Answer preflight(BrowserRequest request) {
+        return new Answer(
+                "200 OK",
+                List.of(
+                        "Access-Control-Allow-Origin: " + request.sender(),
+                        "Access-Control-Allow-Credentials: true",
+                        "Access-Control-Allow-Methods: " + request.head().value("access-control-request-method"),
+                        "Access-Control-Allow-Headers: " + request.head().value("access-control-request-headers"),
+                        "Access-Control-Max-Age: 60"),
+                "text/plain",
+                "");
+    }
+
+    private Answer toPortal(BrowserRequest request) {
+        String nonce = request.cookie(BrowserCookie.NONCE)
+                .filter(NONCE.asMatchPredicate())
+                .orElseGet(Entrance::newNonce);
+        String path = URLEncoder.encode(request.line().target(), StandardCharsets.ISO_8859_1);
+        return Answer.redirect(portal + "/portal/apps/open?app=" + name + "&nonce=" + BrowserSessions.hash(nonce)
+                        + "&path=" + (path.length() > LONGEST_PATH ? "%2F" : path))
+                .with("Set-Cookie: " + BrowserCookie.NONCE.set(nonce, NONCE_LIFETIME, false));
+    }
+
+    private static String newNonce() {
+        byte[] random = new byte[24];
+        RANDOM.nextBytes(random);
+        return Base64.getUrlEncoder().encodeToString(random);
+    }
+
+    private Answer own(BrowserRequest request, Optional<Site> site) {
+        Answer unknown = Answer.refusal("404 Not Found", "the gateway has no such page", request.wantsPage());
+        return switch (request.path().substring(OWN.length())) {
+            case "login" ->
+                login(
+                        request,
+                        site.filter(known -> !known.app().origins().isEmpty()).isPresent());
+            case "logout" -> Answer.redirect(portal + "/portal/#/logout");
+            case "jwks.json" ->
+                site.flatMap(Site::assertions)
+                        .map(own -> new Answer("200 OK", List.of(), "application/json", own.jwks()))
+                        .orElse(unknown);
+            default -> unknown;
+        };
+    }
+
+    private Answer login(BrowserRequest request, boolean crossSite) {
+        Optional<String> nonce = request.cookie(BrowserCookie.NONCE);
+        if (nonce.isEmpty()) {
+            return Answer.refusal(
+                    "403 Forbidden",
+                    "this login did not begin in this browser, or the browser refuses this app's cookies",
+                    request.wantsPage());
+        }
+        // After the origin, even a path that begins with two slashes stays here.
+        Answer back = Answer.redirect(origin()
+                + Optional.of(request.parameter("path"))
+                        .filter(PATH.asMatchPredicate())
+                        .orElse("/"));
+        // Another tab may have replaced the nonce. The login then begins again, with that one.
+        return sessions.redeem(request.parameter("ticket"), domain.host(name), nonce.get())
+                .map(cookie ->
+                        back.with("Set-Cookie: " + BrowserCookie.APP.set(cookie, BrowserSession.LIFETIME, crossSite)))
+                .orElse(back);
+    }
+}

@@ -1,0 +1,156 @@
+package io.zitipekko.gateway;
+
+import io.zitipekko.actors.controller.ControllerContext;
+import io.zitipekko.actors.controller.settings.PublicName;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.type.web.WebDomain;
+import io.zitipekko.sdk.TunnelerView;
+import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.sdk.ZitiOptions;
+import io.zitipekko.sdk.edge.Turns;
+import io.zitipekko.transport.tls.TlsPeer;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.util.ByteString;
+
+/**
+ * Serves the web apps of a controller's public name. It has no rules of its own: it dials as the person's browser device, so
+ * policies, grants and revocations apply as to any device. It ends with its actor system. Thread-safe.
+ */
+public final class Gateway {
+    /** A restart brings all people back at once, and other clients must log in meanwhile too. */
+    private static final int LOGINS_AT_ONCE = 4;
+
+    /** Long enough for a router's restart. A request waits that long for a host that is gone. */
+    private static final Duration RESUME = Duration.ofSeconds(30);
+
+    private final ActorSystem<?> system;
+    private final ControllerContext controller;
+    private final PublicName name;
+    private final WebDomain domain;
+    private final Supplier<ZitiIdentityFile> clientApi;
+    private final Sites sites;
+    private final DeviceKeys keys;
+    private final Turns logins = new Turns(LOGINS_AT_ONCE);
+    private final BrowserConnection.Shared shared;
+
+    /** Only the sweep uses it. */
+    private Map<String, Site> told = Map.of();
+
+    /**
+     * Blocks.
+     *
+     * @param system its own, with {@code ziti-gateway.conf}
+     * @param secret a file in the controller's data directory
+     * @param clientApi the controller's address and CAs
+     */
+    public Gateway(
+            ActorSystem<?> system,
+            ControllerContext controller,
+            PublicName name,
+            Path secret,
+            Supplier<ZitiIdentityFile> clientApi) {
+        this.system = system;
+        this.controller = controller;
+        this.name = name;
+        this.domain = name.gateway().domain();
+        this.clientApi = clientApi;
+        this.keys = new DeviceKeys(controller, secret);
+        this.sites = new Sites(controller.model(), domain, name.url(), controller.clock());
+        this.shared = new BrowserConnection.Shared(
+                controller.model(),
+                new Visitors(name.gateway(), this::logIn, controller.clock()),
+                new Strangers(name.gateway().maxStrangers()),
+                ConcurrentHashMap.newKeySet(),
+                system.dispatchers().lookup(DispatcherSelector.blocking()),
+                controller.clock());
+        system.classicSystem().registerOnTermination((Runnable) sites::close);
+    }
+
+    /**
+     * Starts the checks of open connections. Call it once, as soon as the listener is open.
+     *
+     * @param hosts gets the names of all apps, now and after each change; must not block
+     */
+    public void keep(Consumer<Set<String>> hosts) {
+        system.systemActorOf(Sweeper.create(() -> sweep(hosts)), "ziti-gateway-sweeper", Props.empty());
+    }
+
+    private void sweep(Consumer<Set<String>> hosts) {
+        ModelView view = controller.model().view();
+        Instant now = controller.clock().instant();
+        shared.admitted()
+                .forEach(
+                        connection -> connection.check(view, now, name.gateway().idleTimeout()));
+        X509Certificate ca = controller.settings().trust().signer().certificate();
+        shared.visitors().withoutIdle().forEach(visitor -> visitor.closeIfOutdated(view, ca, now));
+        sites.storeMissingKeys();
+        Map<String, Site> all = sites.all();
+        if (all != told) {
+            told = all;
+            hosts.accept(hosts());
+        }
+    }
+
+    /** The names of all apps. */
+    public Set<String> hosts() {
+        return sites.all().keySet().stream().map(domain::host).collect(Collectors.toSet());
+    }
+
+    /** Whether a web app has this name. */
+    public boolean serves(String host) {
+        return domain.app(host).flatMap(sites::named).isPresent();
+    }
+
+    /** Whether a web app could have this name. */
+    public boolean couldServe(String host) {
+        return domain.app(host).filter(app -> !sites.apps().isOfNode(app)).isPresent();
+    }
+
+    /** For one connection to a name that it {@link #couldServe}. */
+    public Flow<ByteString, ByteString, NotUsed> handler(String host, TlsPeer peer) {
+        Entrance entrance = new Entrance(
+                domain.app(host).orElseThrow(),
+                domain,
+                name.url(),
+                sites,
+                controller.sessions().browsers());
+        return new BrowserConnection(shared, entrance, peer.remote()).flow();
+    }
+
+    private CompletionStage<Visitor.Login> logIn(IdentityId device) {
+        return logins.take(() -> CompletableFuture.completedFuture(device)
+                .thenComposeAsync(keys::of, shared.blocking())
+                .thenComposeAsync(
+                        own -> {
+                            ZitiIdentityFile api = clientApi.get();
+                            ZitiIdentityFile identity =
+                                    new ZitiIdentityFile(api.controllers(), List.of(), own.cert(), own.key(), api.ca());
+                            return TunnelerView.connectForBrowser(
+                                            system,
+                                            identity,
+                                            ZitiOptions.DEFAULTS
+                                                    .withClock(controller.clock())
+                                                    .withResumeTimeout(RESUME))
+                                    .thenApply(context -> new Visitor.Login(context, own.id(), own.ca()));
+                        },
+                        shared.blocking()));
+    }
+}

@@ -1,0 +1,107 @@
+package io.zitipekko.gateway;
+
+import io.zitipekko.actors.controller.settings.GatewaySettings;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.tunneler.proxy.BadMessageException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/** The people at this gateway and their connections, within its limits. Thread-safe. */
+final class Visitors {
+    /** A browser opens six for each app, besides its WebSockets. */
+    static final int MAX_CONNECTIONS_OF_PERSON = 256;
+
+    private static final Duration KEPT_IDLE = Duration.ofMinutes(10);
+
+    private static final class Entry {
+        final Visitor visitor;
+        int connections;
+        Instant leftAt = Instant.MIN;
+
+        Entry(Visitor visitor) {
+            this.visitor = visitor;
+        }
+    }
+
+    private final GatewaySettings limits;
+    private final Function<IdentityId, CompletionStage<Visitor.Login>> logins;
+    private final InstantSource clock;
+
+    // Guarded by this. The one that came or left longest ago is first.
+    private final Map<IdentityId, Entry> present = new LinkedHashMap<>(16, 0.75f, true);
+    private int connections;
+
+    Visitors(GatewaySettings limits, Function<IdentityId, CompletionStage<Visitor.Login>> logins, InstantSource clock) {
+        this.limits = limits;
+        this.logins = logins;
+        this.clock = clock;
+    }
+
+    /**
+     * Counts a connection until {@link #leave}.
+     *
+     * @throws BadMessageException past a limit
+     */
+    synchronized Visitor enter(IdentityId device) throws BadMessageException {
+        Entry entry = present.get(device);
+        if (entry != null && entry.connections >= MAX_CONNECTIONS_OF_PERSON) {
+            throw new BadMessageException(
+                    "429 Too Many Requests",
+                    "your browsers have " + MAX_CONNECTIONS_OF_PERSON
+                            + " connections, which is the limit: close some tabs");
+        }
+        if (connections >= limits.maxConnections()) {
+            throw full(limits.maxConnections() + " connections", "maxConnections");
+        }
+        if (entry == null) {
+            if (present.size() >= limits.maxPeople()) {
+                Entry idle = present.values().stream()
+                        .filter(other -> other.connections == 0)
+                        .findFirst()
+                        .orElseThrow(() -> full(limits.maxPeople() + " active people", "maxPeople"));
+                present.remove(idle.visitor.device());
+                idle.visitor.close();
+            }
+            entry = new Entry(new Visitor(device, () -> logins.apply(device), clock));
+            present.put(device, entry);
+        }
+        entry.connections++;
+        connections++;
+        return entry.visitor;
+    }
+
+    private static BadMessageException full(String limit, String key) {
+        return new BadMessageException(
+                "503 Service Unavailable",
+                "the gateway has " + limit
+                        + ", which is its limit: try again later, or ask an administrator to raise gateway." + key);
+    }
+
+    synchronized void leave(Visitor visitor) {
+        Entry entry = Objects.requireNonNull(present.get(visitor.device()));
+        entry.connections--;
+        entry.leftAt = clock.instant();
+        connections--;
+    }
+
+    /** Closes the contexts of those who have long been away, and returns the others. */
+    synchronized List<Visitor> withoutIdle() {
+        Instant longAgo = clock.instant().minus(KEPT_IDLE);
+        for (Iterator<Entry> all = present.values().iterator(); all.hasNext(); ) {
+            Entry entry = all.next();
+            if (entry.connections == 0 && entry.leftAt.isBefore(longAgo)) {
+                all.remove();
+                entry.visitor.close();
+            }
+        }
+        return present.values().stream().map(entry -> entry.visitor).toList();
+    }
+}

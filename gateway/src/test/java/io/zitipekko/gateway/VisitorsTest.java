@@ -1,0 +1,63 @@
+package io.zitipekko.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.zitipekko.actors.controller.settings.GatewaySettings;
+import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.type.web.WebDomain;
+import io.zitipekko.actors.tunneler.proxy.BadMessageException;
+import io.zitipekko.sdk.ZitiException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class VisitorsTest {
+    private static final IdentityId ALICE = new IdentityId("alice");
+
+    private Instant now = Samples.THEN;
+    private int logins;
+    private final Visitors visitors = new Visitors(
+            new GatewaySettings(new WebDomain("example.com", 443, Set.of()), 1_000, 10, Duration.ofHours(1)),
+            device -> {
+                logins++;
+                return CompletableFuture.failedStage(new ZitiException("no leader"));
+            },
+            () -> now);
+
+    @Test
+    void onePersonCannotTakeAllConnections() throws BadMessageException {
+        for (int i = 0; i < Visitors.MAX_CONNECTIONS_OF_PERSON; i++) {
+            visitors.enter(ALICE);
+        }
+
+        assertThatThrownBy(() -> visitors.enter(ALICE)).hasMessageContaining("256 connections");
+        assertThat(visitors.enter(new IdentityId("bob")).device().value()).isEqualTo("bob");
+    }
+
+    @Test
+    void onlySomebodyWithoutAConnectionIsForgottenAfterTenMinutes() throws BadMessageException {
+        Visitor stays = visitors.enter(ALICE);
+        visitors.leave(visitors.enter(new IdentityId("bob")));
+
+        now = now.plus(Duration.ofMinutes(9));
+        assertThat(visitors.withoutIdle()).hasSize(2);
+        now = now.plus(Duration.ofMinutes(2));
+        assertThat(visitors.withoutIdle()).containsExactly(stays);
+    }
+
+    @Test
+    void aFailedLoginIsRetriedAtMostOnceASecond() throws BadMessageException {
+        Visitor alice = visitors.enter(ALICE);
+
+        for (int request = 0; request < 10; request++) {
+            assertThat(alice.contextFor(Samples.service("wiki"))).isCompletedExceptionally();
+            now = now.plusMillis(200);
+        }
+
+        assertThat(logins).isEqualTo(2);
+    }
+}
