@@ -2,6 +2,7 @@ package io.zitipekko.bench;
 
 import io.zitipekko.bench.agent.AgentCommand;
 import io.zitipekko.bench.cluster.ClusterBench;
+import io.zitipekko.bench.gateway.GatewayBench;
 import io.zitipekko.bench.history.HistoryBench;
 import io.zitipekko.bench.path.PathsBench;
 import io.zitipekko.bench.process.Launcher;
@@ -116,7 +117,7 @@ public final class BenchCommand implements Callable<Integer> {
             split = ",",
             description = "Only these parts (default: all). Of 'cluster': " + ClusterBench.PARTS + ". Of 'tunnel': "
                     + TunnelBench.PARTS + ". Of 'paths': " + PathsBench.PARTS + ". Of 'history': " + HistoryBench.PARTS
-                    + ".")
+                    + ". Of 'gateway': " + GatewayBench.PARTS + ".")
     List<String> parts = List.of();
 
     @Option(
@@ -162,7 +163,10 @@ public final class BenchCommand implements Callable<Integer> {
         List<Bench> chosen = Benches.named(names, peer != null);
         RevocationBench.requireKinds(kinds);
         ClusterBench.requireParts(parts.stream()
-                .filter(part -> !TunnelBench.hasPart(part) && !PathsBench.hasPart(part) && !HistoryBench.hasPart(part))
+                .filter(part -> !TunnelBench.hasPart(part)
+                        && !PathsBench.hasPart(part)
+                        && !HistoryBench.hasPart(part)
+                        && !GatewayBench.hasPart(part))
                 .toList());
         Optional<Path> program = Optional.ofNullable(peer).map(PeerNetwork::program);
         Map<String, Double> earlier = compare == null ? Map.of() : Report.readMedians(compare);

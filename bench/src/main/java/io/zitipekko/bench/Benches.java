@@ -20,6 +20,7 @@ import io.zitipekko.bench.data.ThroughputBench;
 import io.zitipekko.bench.fleet.FleetBench;
 import io.zitipekko.bench.footprint.CliBench;
 import io.zitipekko.bench.footprint.FootprintBench;
+import io.zitipekko.bench.gateway.GatewayBench;
 import io.zitipekko.bench.history.HistoryBench;
 import io.zitipekko.bench.path.DelayBench;
 import io.zitipekko.bench.path.PathsBench;
@@ -65,6 +66,7 @@ final class Benches {
             new PathsBench(),
             new SessionsBench(),
             new TunnelBench(),
+            new GatewayBench(),
             new VersusBench(),
             new ClusterBench(),
             new FaultBench(),

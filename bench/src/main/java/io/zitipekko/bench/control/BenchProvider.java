@@ -17,23 +17,34 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Date;
+import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** An OIDC provider on loopback, which signs an ID token for any subject. Thread-safe. */
-final class BenchProvider implements AutoCloseable {
+public final class BenchProvider implements AutoCloseable {
     private final ECKey key = new ECKeyGenerator(Curve.P_256).keyID("key").generate();
     private final ECDSASigner signer = new ECDSASigner(key);
     private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
     private final String issuer = "http://127.0.0.1:" + server.getAddress().getPort();
 
-    BenchProvider() throws IOException, JOSEException {
+    public BenchProvider() throws IOException, JOSEException {
         String discovery =
                 """
-                {"issuer": "%1$s", "jwks_uri": "%1$s/keys", "authorization_endpoint": "%1$s/auth", "token_endpoint": "%1$s/token"}"""
+                {"issuer": "%1$s", "jwks_uri": "%1$s/keys", "authorization_endpoint": "%1$s/auth", "token_endpoint": "%1$s/token",
+                 "id_token_signing_alg_values_supported": ["ES256"]}"""
                         .formatted(issuer);
         server.createContext("/", exchange -> {
-            boolean keys = exchange.getRequestURI().getPath().equals("/keys");
-            byte[] body = (keys ? new JWKSet(key).toString() : discovery).getBytes(StandardCharsets.UTF_8);
+            String answer =
+                    switch (exchange.getRequestURI().getPath()) {
+                        case "/keys" -> new JWKSet(key).toString();
+                        case "/token" ->
+                            "{\"access_token\": \"a\", \"expires_in\": 3600, \"id_token\": \"" + idToken("anybody")
+                                    + "\"}";
+                        default -> discovery;
+                    };
+            byte[] body = answer.getBytes(StandardCharsets.UTF_8);
+            exchange.getResponseHeaders().add("Content-Type", "application/json");
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
@@ -52,7 +63,15 @@ final class BenchProvider implements AutoCloseable {
                 .asText();
     }
 
+    public String issuer() {
+        return issuer;
+    }
+
     String idToken(String subject) {
+        return idToken(subject, null);
+    }
+
+    public String idToken(String subject, @Nullable String nonce) {
         Instant now = Instant.now();
         SignedJWT token = new SignedJWT(
                 new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(key.getKeyID()).build(),
@@ -60,6 +79,8 @@ final class BenchProvider implements AutoCloseable {
                         .issuer(issuer)
                         .audience("ziti")
                         .subject(subject)
+                        .claim("nonce", nonce)
+                        .claim("groups", List.of())
                         .jwtID(UUID.randomUUID().toString())
                         .issueTime(Date.from(now))
                         .expirationTime(Date.from(now.plusSeconds(600)))
