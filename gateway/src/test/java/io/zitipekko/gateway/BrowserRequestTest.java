@@ -19,8 +19,8 @@ class BrowserRequestTest {
     /** @param head with '|' for each line's end, and without the empty line */
     static BrowserRequest request(String head) throws BadMessageException {
         HttpHead parsed = HttpHead.ofStrictRequest();
-        parsed.read(ByteString.fromString((head + "||").replace("|", "\r\n"), ISO_8859_1))
-                .orElseThrow();
+        assertThat(parsed.read(ByteString.fromString((head + "||").replace("|", "\r\n"), ISO_8859_1)))
+                .isPresent();
         return BrowserRequest.of(parsed, ORIGIN);
     }
 
