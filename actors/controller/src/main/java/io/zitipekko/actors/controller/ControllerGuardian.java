@@ -20,6 +20,8 @@ import io.zitipekko.actors.controller.history.query.ClusterHistory;
 import io.zitipekko.actors.controller.history.query.RemovalGaps;
 import io.zitipekko.actors.controller.history.query.Shares;
 import io.zitipekko.actors.controller.history.store.RecordedHistory;
+import io.zitipekko.actors.controller.history.use.ClusterUse;
+import io.zitipekko.actors.controller.history.use.UseHistory;
 import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.login.external.KeyFetch;
 import io.zitipekko.actors.controller.oidc.OidcServices;
@@ -86,6 +88,7 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
             Diagnosis diagnosis,
             GrantClock grants,
             ClusterHistory history,
+            UseHistory use,
             HistoryHandover handover,
             TlsServerProtocol control,
             CompletionStage<String> stuck) {}
@@ -208,17 +211,22 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
             Optional<Custody> custody = history instanceof Custody own ? Optional.of(own) : Optional.empty();
             custody.ifPresent(
                     own -> getContext().spawn(AuditCopier.create(own, shares, model, cluster, clock), "audit-copier"));
+            RemovalGaps removed =
+                    new RemovalGaps(model::view, cluster, settings.history().maxAge(), clock);
             Running running = new Running(
                     new ControllerContext(
                             settings, model, cluster, fabric.directory(), sessions, oidc, events, history, clock),
                     diagnosis,
                     grants,
                     new ClusterHistory(
-                            shares,
+                            shares, cluster, (id, level) -> Controllers.has(model.view(), id, level), removed),
+                    new ClusterUse(
+                            history,
                             cluster,
-                            (id, level) -> Controllers.has(model.view(), id, level),
-                            new RemovalGaps(
-                                    model::view, cluster, settings.history().maxAge(), clock)),
+                            id -> Controllers.has(model.view(), id, CapabilityLevel.WEB),
+                            removed::ends,
+                            clock,
+                            system.executionContext()),
                     new HistoryHandover(custody, shares, model, cluster, clock),
                     control,
                     watchParts(sessions.identities().supervisor()));

@@ -44,7 +44,7 @@ public enum CapabilityLevel {
     PORTAL(8),
     /** Release 0.4.0. Controllers share a public certificate and their history, and tell each other their settings. */
     SHARED(9),
-    /** A controller knows the keys of web apps. */
+    /** A controller knows the keys of web apps, and tells who has used which service. */
     WEB(10);
 
     /** The level of this build. */

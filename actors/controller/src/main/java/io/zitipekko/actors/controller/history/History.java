@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.history;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -12,6 +13,15 @@ public interface History {
 
     /** Never blocks. Fails with {@link Unavailable}. */
     CompletionStage<HistoryPage> query(HistoryQuery query);
+
+    /**
+     * Never blocks. Fails with {@link Unavailable}.
+     *
+     * @param services ids; empty for all
+     */
+    default CompletionStage<RecordedUse> use(List<String> services) {
+        return CompletableFuture.failedFuture(new Unavailable("its history is off"));
+    }
 
     /** Empty if it is off. Never blocks. */
     default Optional<Status> status() {

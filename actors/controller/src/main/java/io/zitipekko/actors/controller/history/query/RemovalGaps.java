@@ -4,6 +4,7 @@ import io.zitipekko.actors.controller.cluster.ClusterMember;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.history.HistoryPage;
 import io.zitipekko.actors.controller.history.HistoryQuery;
+import io.zitipekko.actors.controller.history.HistoryQueryBuilder;
 import io.zitipekko.actors.controller.history.HistoryRecord;
 import io.zitipekko.actors.controller.history.Named;
 import io.zitipekko.actors.model.ModelView;
@@ -32,6 +33,14 @@ public record RemovalGaps(Supplier<ModelView> model, ControllerCluster cluster, 
 
     /** A removed controller goes on serving until it has heard of its removal and stopped. */
     private static final Duration STOPS_WITHIN = Duration.ofSeconds(2);
+
+    /** Of all gaps in which connections may be missing. */
+    public List<Instant> ends() {
+        return apply(HistoryQueryBuilder.builder().build()).values().stream()
+                .flatMap(List::stream)
+                .map(HistoryPage.Gap::to)
+                .toList();
+    }
 
     @Override
     public Map<String, List<HistoryPage.Gap>> apply(HistoryQuery query) {

@@ -114,6 +114,7 @@ public final class HistoryFile implements AutoCloseable {
                 sql.script(TO_FORMAT_2 + "PRAGMA user_version = " + VERSION);
             }
             sql.script(COPIED);
+            Uses.create(sql);
             return new HistoryFile(sql);
         } catch (SQLException | IOException e) {
             sql.close();

@@ -13,6 +13,7 @@ import io.zitipekko.actors.controller.history.HistoryPage.Cause;
 import io.zitipekko.actors.controller.history.HistoryPage.Gap;
 import io.zitipekko.actors.controller.history.HistoryQuery;
 import io.zitipekko.actors.controller.history.Named;
+import io.zitipekko.actors.controller.history.RecordedUse;
 import io.zitipekko.actors.controller.history.store.HistoryWriter.Also;
 import io.zitipekko.actors.controller.settings.HistorySettings;
 import io.zitipekko.actors.model.Model;
@@ -40,6 +41,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +60,7 @@ public final class RecordedHistory implements History, Custody {
     private final Supplier<ModelView> model;
     private final InstantSource clock;
     private final Duration longestQuery;
+    private final Duration maxAge;
     private final Backlog backlog;
     private final HistoryWriter writer;
     private final ScheduledThreadPoolExecutor writing =
@@ -80,6 +83,7 @@ public final class RecordedHistory implements History, Custody {
             HistoryWriter.FreeSpace disk,
             Duration longestQuery) {
         this.longestQuery = longestQuery;
+        this.maxAge = settings.maxAge();
         this.model = model;
         this.clock = clock;
         this.backlog = new Backlog(clock);
@@ -170,8 +174,22 @@ public final class RecordedHistory implements History, Custody {
     /** Has all events that were published before it, or else a gap for those that a slow disk holds up. */
     @Override
     public CompletionStage<HistoryPage> query(HistoryQuery query) {
+        return read((unwritten, isLate) -> HistoryReader.answer(writer.path(), query, unwritten, isLate));
+    }
+
+    @Override
+    public CompletionStage<RecordedUse> use(List<String> services) {
+        return read(
+                (unwritten, isLate) -> Uses.read(writer.path(), services, unwritten, clock.instant(), maxAge, isLate));
+    }
+
+    private interface Reading<T> {
+        T of(List<Gap> unwritten, BooleanSupplier isLate) throws SQLException, IOException;
+    }
+
+    private <T> CompletionStage<T> read(Reading<T> query) {
         long deadline = System.nanoTime() + longestQuery.toNanos();
-        CompletableFuture<HistoryPage> page = new CompletableFuture<>();
+        CompletableFuture<T> page = new CompletableFuture<>();
         Instant now = clock.instant();
         Instant waiting = backlog.waitingSince().orElse(now);
         try {
@@ -189,7 +207,7 @@ public final class RecordedHistory implements History, Custody {
         return page;
     }
 
-    private HistoryPage answer(HistoryQuery query, Gap ifHeldUp, long deadline) throws SQLException, IOException {
+    private <T> T answer(Reading<T> query, Gap ifHeldUp, long deadline) throws SQLException, IOException {
         boolean isCommitted = CompletableFuture.supplyAsync(
                         () -> {
                             commitWaiting();
@@ -202,7 +220,7 @@ public final class RecordedHistory implements History, Custody {
         if (!isCommitted) {
             unwritten.add(ifHeldUp);
         }
-        return HistoryReader.answer(writer.path(), query, unwritten, () -> System.nanoTime() - deadline > 0);
+        return query.of(unwritten, () -> System.nanoTime() - deadline > 0);
     }
 
     private String unreadable(Throwable failure) {

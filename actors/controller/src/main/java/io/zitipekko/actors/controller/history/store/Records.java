@@ -237,11 +237,11 @@ final class Records {
                 .detail(
                         switch (event.eventType()) {
                             case "created" -> "granted by " + grant.grantedBy() + until;
-                            case "extended" -> "extended by " + event.author().name() + until;
+                            case "extended" -> "extended by " + nameOf(event.author()) + until;
                             case "ended" ->
                                 RequestedGrants.ends(grant, view)
                                         ? "ended, because its holder may no longer ask"
-                                        : "ended by " + event.author().name();
+                                        : "ended by " + nameOf(event.author());
                             default -> event.eventType();
                         });
     }
@@ -309,6 +309,12 @@ final class Records {
         Optional<Named> device = party(id);
         return record.otherDevice(device.orElse(Named.NONE))
                 .otherPerson(device.isEmpty() && EntityId.isPossible(id) ? person(new PersonId(id)) : owner(id));
+    }
+
+    /** An administrator's SSO login is a device, whose name says little. */
+    private String nameOf(Proposal.Author author) {
+        String person = owner(author.id()).name();
+        return person.isEmpty() ? author.name() : person;
     }
 
     /** Leaves out an unknown identity, because a caller can make up any number of them. */

@@ -30,6 +30,7 @@ import io.zitipekko.actors.controller.history.HistoryRecord.Kind;
 import io.zitipekko.actors.controller.history.HistoryRecord.Permit;
 import io.zitipekko.actors.controller.history.HistoryRecord.Result;
 import io.zitipekko.actors.controller.history.Named;
+import io.zitipekko.actors.controller.history.RecordedUse;
 import io.zitipekko.actors.controller.login.LoginCheck;
 import io.zitipekko.actors.controller.login.LoginReports;
 import io.zitipekko.actors.controller.settings.HistorySettings;
@@ -57,6 +58,7 @@ import io.zitipekko.transport.xgress.CircuitId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -135,6 +137,85 @@ class RecordedHistoryTest {
         assertThat(record.duration()).isEqualTo(Duration.ofSeconds(90));
         assertThat(List.of(record.sent(), record.received())).containsExactly(101L, 2002L);
         assertThat(record.verified()).isTrue();
+    }
+
+    /** As "USER SERVICE COUNT MINUTES", with the minutes from the start to the last use. */
+    private List<String> uses(String... services) {
+        RecordedUse use = use(services);
+        return use.services().stream()
+                .flatMap(service -> IntStream.range(0, service.users().size())
+                        .mapToObj(i -> use.users().get(service.users().get(i)) + " " + service.id() + " "
+                                + service.counts().get(i) + " "
+                                + (service.lastSeconds().get(i) - START.getEpochSecond()) / 60))
+                .toList();
+    }
+
+    private RecordedUse use(String... services) {
+        return history.use(List.of(services)).toCompletableFuture().join();
+    }
+
+    @Test
+    void theUseCountsAPersonsDialsUntilTheirEndAndAnOpenOneIsInUseNow() {
+        for (int i = 0; i < Recorder.SINGLE_CONNECTIONS + 5; i++) {
+            open("c" + i, "laptop", "db");
+            close("c" + i, "laptop", "db");
+        }
+        open("long", "bob", "db");
+        open("open", "server", "web");
+        refuse("bob", "web", "no");
+        pass(Duration.ofMinutes(10));
+        close("long", "bob", "db");
+        pass(Duration.ofMinutes(5));
+
+        assertThat(uses()).containsExactlyInAnyOrder("alice db 125 0", "bob db 1 10", "server web 1 15");
+        assertThat(uses("web")).containsExactly("server web 1 15");
+        assertThat(use().since()).isEqualTo(START);
+        assertThat(use().gaps()).isEmpty();
+    }
+
+    @Test
+    void theUseIsForgottenWithItsRecordsAndNamesTheGaps() {
+        List.of("laptop", "bob").forEach(dialer -> {
+            open(dialer, dialer, "db");
+            close(dialer, dialer, "db");
+        });
+        pass(Duration.ofDays(2));
+        open("again", "bob", "db");
+        close("again", "bob", "db");
+        restart(HistorySettings.DEFAULT_SIZE);
+        pass(Duration.ofDays(29));
+        history.removeOld();
+
+        assertThat(uses()).containsExactly("bob db 1 2880");
+        assertThat(use().since()).isEqualTo(now.minus(HistorySettings.DEFAULT_AGE));
+        assertThat(use().gaps()).containsOnlyKeys(RecordedUse.ANYBODY);
+    }
+
+    @Test
+    void theUseOfTooManyPairsIsRefusedButNotThatOfOneService() throws SQLException, IOException {
+        open(FIRST, "laptop", "db");
+        stop();
+        try (Sql sql = new Sql(folder.resolve(HistoryFile.NAME), false)) {
+            sql.script("WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT " + Uses.MAX_PAIRS
+                    + ") INSERT INTO uses SELECT 1000 + i / 500, i % 500, 1, 0 FROM n");
+        }
+        start(HistorySettings.DEFAULT_SIZE);
+
+        assertThatThrownBy(this::use).hasMessageContaining("ask for fewer services");
+        assertThat(uses("db")).containsExactly("alice db 1 0");
+    }
+
+    @Test
+    void theUseOfAnEarlierReleasesRecordsCounts() throws SQLException, IOException {
+        open(FIRST, "laptop", "db");
+        close(FIRST, "laptop", "db");
+        stop();
+        try (Sql sql = new Sql(folder.resolve(HistoryFile.NAME), false)) {
+            sql.script("DROP TRIGGER use_added; DROP TRIGGER use_changed; DROP TRIGGER use_removed; DROP TABLE uses");
+        }
+        start(HistorySettings.DEFAULT_SIZE);
+
+        assertThat(uses()).containsExactly("alice db 1 0");
     }
 
     @Test

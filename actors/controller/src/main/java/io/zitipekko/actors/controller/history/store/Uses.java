@@ -1,0 +1,162 @@
+package io.zitipekko.actors.controller.history.store;
+
+import io.zitipekko.actors.controller.history.HistoryPage.Gap;
+import io.zitipekko.actors.controller.history.HistoryRecord;
+import io.zitipekko.actors.controller.history.RecordedUse;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The table {@code uses}, which sums up the permitted dials by service and user. Triggers keep it equal to the records, so it
+ * needs no new format: an earlier release keeps it up too. Reading it costs the same for any number of records.
+ */
+final class Uses {
+    /** Of one answer, so that it fits in a message. A user counts as two. */
+    static final int MAX_PAIRS = 250_000;
+
+    private static final String TABLE =
+            """
+            CREATE TABLE uses(service INT NOT NULL, user INT NOT NULL, count INT NOT NULL, last INT NOT NULL,
+                PRIMARY KEY(service, user)) WITHOUT ROWID;
+            INSERT INTO uses SELECT $ROW FROM records new WHERE $IS_USE $OR_ADD;
+            CREATE TRIGGER use_added AFTER INSERT ON records WHEN $IS_USE BEGIN
+                INSERT INTO uses VALUES($ROW) $OR_ADD; END;
+            -- Most connections end within a minute, and then cost no second write.
+            CREATE TRIGGER use_changed AFTER UPDATE OF count, millis, span ON records
+                WHEN $IS_USE AND (new.count <> old.count OR coalesce(new.millis, new.span) >= 60000) BEGIN
+                UPDATE uses SET count = count + new.count - old.count, last = max(last, $END) WHERE $OF_OLD; END;
+            CREATE TRIGGER use_removed AFTER DELETE ON records WHEN old.kind = 0 AND old.result <> 1 BEGIN
+                UPDATE uses SET count = count - old.count WHERE $OF_OLD;
+                DELETE FROM uses WHERE $OF_OLD AND count <= 0; END;
+            """
+                    .replace(
+                            "$IS_USE",
+                            "new.kind = 0 AND new.result <> 1 AND new.service + ifnull(new.person, new.device) NOT NULL")
+                    .replace("$ROW", "new.service, ifnull(new.person, new.device), new.count, $END")
+                    .replace("$END", "new.position + 1000 * coalesce(new.millis, new.span, 0)")
+                    .replace(
+                            "$OR_ADD",
+                            "ON CONFLICT DO UPDATE SET count = count + excluded.count, last = max(last, excluded.last)")
+                    .replace("$OF_OLD", "service = old.service AND user = ifnull(old.person, old.device)");
+
+    private record Pair(long service, long user) {}
+
+    private final Sql sql;
+    private final Instant now;
+    private final Map<Long, Integer> users = new LinkedHashMap<>();
+    private final Map<Long, RecordedUse.OfService> services = new HashMap<>();
+    private int pairs;
+
+    private Uses(Sql sql, Instant now) {
+        this.sql = sql;
+        this.now = now;
+    }
+
+    /** Reads all records if the table is missing. */
+    static void create(Sql sql) throws SQLException {
+        if (!exists(sql)) {
+            sql.script(TABLE);
+        }
+    }
+
+    private static boolean exists(Sql sql) throws SQLException {
+        return sql.number("SELECT 1 FROM sqlite_schema WHERE name = 'uses'").isPresent();
+    }
+
+    /**
+     * @param ids of services; empty for all
+     * @param unwritten gaps that the file does not have yet
+     */
+    static RecordedUse read(
+            Path file, List<String> ids, List<Gap> unwritten, Instant now, Duration maxAge, BooleanSupplier isLate)
+            throws SQLException, IOException {
+        try (Sql sql = new Sql(file, true)) {
+            sql.interruptWhen(isLate);
+            sql.script("BEGIN");
+            if (!exists(sql)) {
+                throw new IOException("'" + file + "' is still being created or upgraded; try again");
+            }
+            Uses uses = new Uses(sql, now);
+            uses.collect(ids);
+            List<String> users = new ArrayList<>();
+            for (long user : uses.users.keySet()) {
+                users.add(uses.id(user));
+            }
+            return new RecordedUse(
+                    uses.since(maxAge), users, List.copyOf(uses.services.values()), uses.gaps(unwritten));
+        }
+    }
+
+    private void collect(List<String> ids) throws SQLException, IOException {
+        Set<Pair> open = Set.copyOf(sql.rows(
+                "SELECT service, ifnull(person, device) FROM records INDEXED BY lasting WHERE " + Span.IS_OPEN,
+                row -> new Pair(row.getLong(1), row.getLong(2))));
+        String wanted = ids.isEmpty()
+                ? ""
+                : " WHERE service IN (SELECT id FROM names WHERE ref IN ("
+                        + String.join(",", Collections.nCopies(ids.size(), "?")) + "))";
+        sql.rows(
+                "SELECT service, user, count, last FROM uses" + wanted + " LIMIT " + (MAX_PAIRS + 1),
+                row -> {
+                    Pair pair = new Pair(row.getLong(1), row.getLong(2));
+                    add(pair, row.getLong(3), open.contains(pair) ? now.getEpochSecond() : row.getLong(4) / 1_000_000);
+                    return true;
+                },
+                ids.toArray());
+        if (pairs + 2 * users.size() > MAX_PAIRS) {
+            throw new IOException(
+                    "it has more than " + MAX_PAIRS + " pairs of user and service; ask for fewer services");
+        }
+    }
+
+    private void add(Pair pair, long count, long lastSecond) throws SQLException {
+        RecordedUse.OfService service = services.get(pair.service());
+        if (service == null) {
+            service = new RecordedUse.OfService(
+                    id(pair.service()), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+            services.put(pair.service(), service);
+        }
+        service.users().add(users.computeIfAbsent(pair.user(), first -> users.size()));
+        service.counts().add(count);
+        service.lastSeconds().add(lastSecond);
+        pairs++;
+    }
+
+    private String id(long name) throws SQLException {
+        return String.join("", sql.rows("SELECT ref FROM names WHERE id = ?", row -> row.getString(1), name));
+    }
+
+    /** A controller copies the audit trail from before its history began, so only its own dials and logins show when that was. */
+    private Instant since(Duration maxAge) throws SQLException {
+        long first = sql.number("SELECT coalesce((SELECT position FROM expired WHERE position >= 0),"
+                        + " (SELECT position FROM records NOT INDEXED WHERE kind <= 1 ORDER BY position LIMIT 1),"
+                        + " (SELECT min(position) FROM records))")
+                .orElse(HistoryRecord.positionOf(now));
+        return HistoryRecord.timeOf(Math.max(first, HistoryRecord.positionOf(now.minus(maxAge))));
+    }
+
+    private Map<String, Instant> gaps(List<Gap> unwritten) throws SQLException {
+        Map<String, Instant> gaps = new HashMap<>();
+        // A gap with a name but no id is of strangers' refusals.
+        sql.rows(
+                        "SELECT iif(person_id = '', device_id, person_id), max(end) FROM gaps WHERE device_id <> '' OR device = '' GROUP BY 1",
+                        row -> Map.entry(row.getString(1), HistoryRecord.timeOf(row.getLong(2))))
+                .forEach(gap -> gaps.put(gap.getKey(), gap.getValue()));
+        unwritten.forEach(
+                gap -> gaps.merge(RecordedUse.ANYBODY, gap.to(), BinaryOperator.maxBy(Comparator.naturalOrder())));
+        return gaps;
+    }
+}

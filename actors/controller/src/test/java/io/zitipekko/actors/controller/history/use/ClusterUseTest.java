@@ -1,0 +1,74 @@
+package io.zitipekko.actors.controller.history.use;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.zitipekko.actors.controller.cluster.MemoryCluster;
+import io.zitipekko.actors.controller.history.History;
+import io.zitipekko.actors.controller.history.HistoryPage;
+import io.zitipekko.actors.controller.history.HistoryQuery;
+import io.zitipekko.actors.controller.history.RecordedUse;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class ClusterUseTest {
+    private static final Instant NOW = Instant.parse("2026-12-24T00:00:00Z");
+
+    private final MemoryCluster cluster = new MemoryCluster();
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    private ClusterUse controller(String id, History own) {
+        return new ClusterUse(
+                own,
+                cluster.join(id),
+                other -> !other.equals("old"),
+                () -> List.of(NOW.minusSeconds(50)),
+                () -> NOW,
+                Runnable::run);
+    }
+
+    private static History withDials(long count, long lastSecond, Instant since) {
+        return new History() {
+            @Override
+            public CompletionStage<HistoryPage> query(HistoryQuery query) {
+                return OFF.query(query);
+            }
+
+            @Override
+            public CompletionStage<RecordedUse> use(List<String> services) {
+                return CompletableFuture.completedStage(new RecordedUse(
+                        since,
+                        List.of("bob"),
+                        List.of(new RecordedUse.OfService("db", List.of(0), List.of(count), List.of(lastSecond))),
+                        Map.of("bob", since.plusSeconds(1))));
+            }
+        };
+    }
+
+    @Test
+    void addsUpAllControllersAndNamesThoseThatCannotTell() {
+        ClusterUse own = controller("a", withDials(2, 70, NOW.minusSeconds(900)));
+        controller("b", withDials(3, 90, NOW.minusSeconds(100)));
+        controller("off", History.OFF);
+        controller("old", withDials(1000, 0, NOW));
+
+        NetworkUse use = own.of(Set.of()).toCompletableFuture().join();
+
+        assertThat(use.of("bob")).containsExactly(Map.entry("db", new NetworkUse.Use(5, 90)));
+        assertThat(use.earliest()).contains(NOW.minusSeconds(900));
+        assertThat(use.coveredSince()).isEqualTo(NOW.minusSeconds(100));
+        assertThat(use.gapAfter("bob", Instant.EPOCH)).contains(NOW.minusSeconds(99));
+        assertThat(use.gapAfter(RecordedUse.ANYBODY, Instant.EPOCH)).contains(NOW.minusSeconds(50));
+        assertThat(use.problems())
+                .containsExactly("controller 'off': its history is off", "controller 'old': it needs an upgrade");
+    }
+}
