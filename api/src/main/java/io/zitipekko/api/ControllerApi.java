@@ -1,5 +1,6 @@
 package io.zitipekko.api;
 
+import io.zitipekko.actors.controller.history.use.UseHistory;
 import io.zitipekko.api.client.ClientApi;
 import io.zitipekko.api.client.ClientContext;
 import io.zitipekko.api.fabric.ClusterMembership;
@@ -42,12 +43,13 @@ public final class ControllerApi {
      */
     public static List<ApiRoutes> routes(
             ClientContext context,
+            UseHistory use,
             String controllerId,
             Set<String> bindings,
             Optional<OidcContext> oidc,
             Optional<ClusterMembership> membership,
             List<ApiRoutes> others) {
-        List<ApiRoutes> routes = routes(context, controllerId, bindings, membership);
+        List<ApiRoutes> routes = routes(context, use, controllerId, bindings, membership);
         routes.addAll(others);
         routes.addAll(SpecificationRoutes.describing(routes, context.api()));
         if (bindings.contains("edge-management") && !bindings.contains("edge-client")) {
@@ -60,16 +62,21 @@ public final class ControllerApi {
     /** The HTTP server with these {@link #routes}, which a {@code TlsServerProtocol} attaches to each connection. */
     public static Function<TlsPeer, Flow<ByteString, ByteString, NotUsed>> handler(
             ClientContext context,
+            UseHistory use,
             String controllerId,
             Set<String> bindings,
             Optional<OidcContext> oidc,
             Optional<ClusterMembership> membership,
             List<ApiRoutes> others) {
-        return ApiServer.handler(context.api(), routes(context, controllerId, bindings, oidc, membership, others));
+        return ApiServer.handler(context.api(), routes(context, use, controllerId, bindings, oidc, membership, others));
     }
 
     private static List<ApiRoutes> routes(
-            ClientContext context, String controllerId, Set<String> bindings, Optional<ClusterMembership> membership) {
+            ClientContext context,
+            UseHistory use,
+            String controllerId,
+            Set<String> bindings,
+            Optional<ClusterMembership> membership) {
         ManagementContext management = ManagementContext.of(context.api(), context.sessions(), context.fabric());
         List<ApiRoutes> routes = new ArrayList<>();
         if (bindings.contains("edge-client")) {
@@ -83,7 +90,7 @@ public final class ControllerApi {
             routes.add(integrity.build());
             routes.add(new ScimTokenRoutes(context.api()).routes());
             routes.add(ClientApi.managementRoutes(context));
-            routes.add(ManagementApi.routes(management));
+            routes.add(ManagementApi.routes(management, use));
             routes.add(new AccessRequestRoutes(context).ofAdministrators());
         }
         if (bindings.contains("fabric")) {

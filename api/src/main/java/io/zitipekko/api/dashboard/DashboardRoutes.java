@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.diagnosis.Diagnosis;
 import io.zitipekko.actors.controller.diagnosis.RecentRefusals;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
+import io.zitipekko.actors.controller.history.use.UseHistory;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.type.Identities;
@@ -17,6 +18,7 @@ import io.zitipekko.api.http.RequestContext;
 import io.zitipekko.api.http.answer.ApiErrors;
 import io.zitipekko.api.http.answer.ApiResponse;
 import io.zitipekko.api.http.caller.Access;
+import io.zitipekko.api.management.network.AccessPreview;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -57,7 +59,9 @@ public final class DashboardRoutes {
     }
 
     /** @param unmeasured the latency that a link has until it is measured */
-    public static ApiRoutes routes(ApiContext api, FabricDirectory fabric, Diagnosis diagnosis, Duration unmeasured) {
+    public static ApiRoutes routes(
+            ApiContext api, FabricDirectory fabric, Diagnosis diagnosis, UseHistory use, Duration unmeasured) {
+        AccessPreview access = new AccessPreview(fabric, use, api.handlers());
         return PageFiles.under(PATH, DashboardRoutes.class)
                 // Old messages in Slack link here. The browser keeps the fragment, which names the request.
                 .open(
@@ -65,6 +69,10 @@ public final class DashboardRoutes {
                         "approvals",
                         ApiHandler.direct(
                                 request -> new ApiResponse(302, "", new byte[0], Map.of("Location", "/portal/"))))
+                .get("data/preview", Access.ADMIN, request -> new Previews(
+                                api.model().view(), request)
+                        .of(access)
+                        .thenApply(preview -> ApiResponse.ok(preview).withHeader("Cache-Control", "no-store")))
                 .get("data/{name}", READ_ALL, new DashboardRoutes(api, fabric, diagnosis, unmeasured)::data)
                 .build();
     }
@@ -98,7 +106,8 @@ public final class DashboardRoutes {
             case "service" -> tables.service(service.get(), Names.MANY);
             case "hosts" -> tables.hosts(service.get());
             case "circuits" -> tables.circuits(service.get());
-            case "people" -> people.people(search);
+            case "people" -> people.people(request.parameter("group"), search);
+            case "groups" -> people.groups(search);
             case "person" ->
                 people.person(network.person(request.parameter("person").orElse("")), Names.MANY);
             case "identities" -> people.identities(owner.map(Owner::identities).orElse(network.identities), search);

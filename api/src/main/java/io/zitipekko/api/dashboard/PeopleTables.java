@@ -1,15 +1,23 @@
 package io.zitipekko.api.dashboard;
 
+import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Device;
+import io.zitipekko.actors.model.entity.Group;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Enrollments;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.ServicePolicies;
+import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.people.DeviceNames;
 import io.zitipekko.actors.model.type.people.Devices;
+import io.zitipekko.actors.model.type.people.Groups;
 import io.zitipekko.actors.model.type.people.LoginPeriods;
+import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.api.dashboard.Search.Found;
@@ -19,6 +27,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -62,8 +72,43 @@ record PeopleTables(Snapshot network, Contacts contacts, Instant now) {
             Contact contact,
             @Nullable Instant loginEnds) {}
 
-    Found<PersonRow> people(Search search) {
-        return search.in(network.people, PeopleTables::texts, owner -> person(owner, Names.FEW));
+    /** @param services those whose Dial policies name the group */
+    record GroupRow(String name, String displayName, int people, Names services) {}
+
+    /** @param group the key of theirs; empty for everybody */
+    Found<PersonRow> people(Optional<String> group, Search search) {
+        return search.in(
+                group.map(key -> network.people.stream()
+                                .filter(owner -> Objects.requireNonNull(owner.person())
+                                        .groups()
+                                        .contains(key))
+                                .toList())
+                        .orElse(network.people),
+                PeopleTables::texts,
+                owner -> person(owner, Names.FEW));
+    }
+
+    Found<GroupRow> groups(Search search) {
+        ModelView view = network.view;
+        Function<String, String> shown = key ->
+                view.find(Groups.TYPE, Groups.BY_KEY, key).map(Group::name).orElse("");
+        return search.in(
+                network.groups,
+                key -> Stream.of(key, shown.apply(key)),
+                key -> new GroupRow(
+                        key,
+                        shown.apply(key),
+                        view.count(People.TYPE, People.BY_GROUP, key),
+                        Names.of(
+                                view.all(ServicePolicies.TYPE).stream()
+                                        .filter(policy -> policy.type() == PolicyType.DIAL
+                                                && policy.identityRoles()
+                                                        .contains("#" + ReservedAttributes.GROUP + key))
+                                        .flatMap(policy -> view.policies().selectedServices(policy.id()).stream())
+                                        .flatMap(id -> view.get(Services.TYPE, id).stream())
+                                        .map(Service::name)
+                                        .sorted(),
+                                Names.FEW)));
     }
 
     Found<IdentityRow> identities(List<Identity> all, Search search) {

@@ -12,6 +12,7 @@ import io.zitipekko.actors.fleet.FleetNode;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Grant;
+import io.zitipekko.actors.model.entity.Group;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.Service;
@@ -26,6 +27,7 @@ import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.people.DeviceNames;
 import io.zitipekko.actors.model.type.people.Devices;
+import io.zitipekko.actors.model.type.people.Groups;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.SsoAdministrators;
 import io.zitipekko.actors.model.type.web.WebApps;
@@ -135,6 +137,8 @@ final class Snapshot {
     final List<Owner> people;
     /** The people, and the identities that are no devices. */
     final List<Owner> owners;
+    /** The keys of all groups. */
+    final List<String> groups;
     /** The first to end first. */
     final List<Grant> grants;
 
@@ -190,6 +194,12 @@ final class Snapshot {
         identitiesOnline = identities.stream().filter(this::isOnline).count();
         owners = sorted(owners(view, identities), Owner::name);
         people = owners.stream().filter(owner -> owner.person() != null).toList();
+        groups = Stream.concat(
+                        view.all(Groups.TYPE).stream().map(Group::key),
+                        view.all(People.TYPE).stream().flatMap(person -> person.groups().stream()))
+                .distinct()
+                .sorted()
+                .toList();
         grants = view.all(Grants.TYPE).stream()
                 .sorted(Comparator.comparing(Grant::expiresAt))
                 .toList();

@@ -1,5 +1,6 @@
 package io.zitipekko.api.management;
 
+import io.zitipekko.actors.controller.history.use.UseHistory;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.PolicyType;
@@ -98,10 +99,11 @@ public final class ManagementApi {
     }
 
     /** All routes of this API, except log-in, version and the caller's own identity. The client API has these routes for both APIs. */
-    public static ApiRoutes routes(ManagementContext context) {
+    public static ApiRoutes routes(ManagementContext context, UseHistory use) {
         ManagementApi api = new ManagementApi(context);
         ApiRoutes.Builder routes = ApiRoutes.under(BASE);
         api.addResources(routes);
+        new NetworkRoutes(context, use).addTo(routes);
         api.addListsOfIdentities(routes);
         api.addListsOfServices(routes);
         api.addListsOfRouters(routes);
@@ -149,7 +151,6 @@ public final class ManagementApi {
         new IdentityServiceConfigs(context).addTo(routes);
         new RoleAttributeLists(context).addTo(routes);
         new SystemRoutes(context).addTo(routes);
-        new NetworkRoutes(context).addTo(routes);
     }
 
     private void addListsOfIdentities(ApiRoutes.Builder routes) {

@@ -1,6 +1,7 @@
 // Who may dial or host which service, and why. The rows' types are the records of AccessTables.java.
 import { addresses, lines, named, presence, tags, to } from './cells.js';
 import { count, el, link, muted, state, time } from './dom.js';
+import { actionColumn, actions } from './form.js';
 import { table } from './table.js';
 
 /**
@@ -62,7 +63,11 @@ export function grants(parameters, empty) {
     ['Service', (row) => to('service', row.service)],
     ['Reason', (row) => named(row.reason)],
     ['Granted by', (row) => named(row.grantedBy)],
-    ['Ends', (row) => time(row.expiresAt), 'end'],
+    ['Ends', (row) => time(row.expiresAt)],
+    ...actionColumn((/** @type {Grant} */ { who, service }) => {
+      const grant = { who: `${who.kind === 'person' ? 'person' : 'name'}:${who.name}`, service };
+      return actions(['Extend', 'extend', grant, `Extend: ${who.name}, ${service}`], ['End', 'end', grant, `End: ${who.name}, ${service}`]);
+    }),
   ];
   return table({ ...COMMON, title: 'Grants', source: 'grants', parameters, empty, columns });
 }

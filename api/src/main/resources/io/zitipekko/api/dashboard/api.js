@@ -1,10 +1,11 @@
 // The session and all requests. The token is in sessionStorage: it survives a reload, but not the tab.
 
-/** @typedef {{token: string, name: string, timeoutSeconds: number}} Session */
+/** @typedef {{token: string, name: string, timeoutSeconds: number, admin?: boolean}} Session */
 
 export const MANAGEMENT = '/edge/management/v1';
 const KEY = 'ziti-pekko-session';
-const TIMEOUT_MILLIS = 20_000;
+/** A plan may take 25 s. */
+const TIMEOUT_MILLIS = 40_000;
 
 /** An answer with an error status. */
 export class Refused extends Error {
@@ -60,10 +61,16 @@ export async function call(method, path, token, body, headers) {
   return (await response.json()).data;
 }
 
-/** @type {(path: string, parameters: Record<string, string>) => Promise<any>} */
-export const get = (path, parameters) => call('GET', `${path}?${new URLSearchParams(parameters)}`, session()?.token);
+/** @type {(path: string, parameters: Record<string, string | string[]>) => Promise<any>} */
+export function get(path, parameters) {
+  const pairs = Object.entries(parameters).flatMap(([name, values]) => [values].flat().map((value) => [name, value]));
+  return call('GET', `${path}?${new URLSearchParams(pairs)}`, session()?.token);
+}
 
-/** @type {(name: string, parameters: Record<string, string>) => Promise<any>} */
+/** @type {(method: string, path: string, body?: object) => Promise<any>} */
+export const manage = (method, path, body) => call(method, `${MANAGEMENT}/${path}`, session()?.token, body);
+
+/** @type {(name: string, parameters: Record<string, string | string[]>) => Promise<any>} */
 export const data = (name, parameters) => get(`/dashboard/data/${name}`, parameters);
 
 /** @type {(token: string) => Promise<void>} */

@@ -1,18 +1,20 @@
-// The history of a service, person or identity. The types are those of HistoryJson.java.
+// The history, whole or of a service, person or identity. The types are those of HistoryJson.java.
 import { describe, get, hasStatus, MANAGEMENT } from './api.js';
 import { lines, named } from './cells.js';
-import { button, bytes, count, el, label, muted, state, time, update } from './dom.js';
-import { body, head, refreshNow } from './table.js';
+import { HEAD, line } from './csv.js';
+import { address, button, bytes, count, el, label, muted, state, time, update } from './dom.js';
+import { field, input } from './form.js';
+import { body, head, refreshNow, scrollable } from './table.js';
 
 /** @typedef {import('./dom.js').Child} Child */
 /** @typedef {{id: string, name: string} | null} Named */
-/** @typedef {{type: string, name: string, reason: string}} Permit */
-/** @typedef {{at: string, kind: string, result: string, person: Named, device: Named, service: Named, host: Named, allowedBy: Permit[], durationMillis: number | null, bytesSent: number | null, bytesReceived: number | null, verified: boolean, count: number, detail: string}} Row */
+/** @typedef {{type: string, id: string, name: string, reason: string}} Permit */
+/** @typedef {{at: string, kind: string, result: string, person: Named, device: Named, service: Named, host: Named, allowedBy: Permit[], durationMillis: number | null, bytesSent: number | null, bytesReceived: number | null, verified: boolean, connectionId: string, count: number, detail: string}} Row */
 /** @typedef {{from: string, to: string, cause: string, text: string, lost: number | null, device: Named}} Gap */
 /** @typedef {{id: string, problem: string, oldest: string | null, gaps: Gap[]}} Coverage */
 /** @typedef {import('./table.js').Column<Row>} Column */
 
-const LIMIT = 10;
+const MOST_SAVED = 100_000;
 /** Each query reads the disks of all controllers, so it does not run at each poll. */
 const FRESH_MILLIS = 10_000;
 
@@ -61,15 +63,65 @@ function notes({ id, problem, oldest, gaps }, alone) {
 }
 
 /**
- * @param {{service: string} | {person: string} | {device: string}} of
+ * Saves all records as one file, or nothing.
+ * @type {(of: Record<string, string>, progress: HTMLElement) => Promise<void>}
+ */
+async function save(of, progress) {
+  const text = [HEAD];
+  /** @type {string | null} */
+  let cursor = '';
+  while (cursor !== null && progress.isConnected) {
+    update(progress, `Read ${count(text.length - 1)} records…`);
+    /** @type {{records: Row[], next: string | null, controllers: Coverage[]}} */
+    const page = await get(`${MANAGEMENT}/history`, { ...of, limit: '500', ...(cursor && { cursor }) });
+    const missing = page.controllers.find(({ problem }) => problem);
+    if (missing) throw new Error(`Records of controller ${missing.id} are missing: ${missing.problem}.`);
+    text.push(...page.records.map(line));
+    if (text.length - 1 > MOST_SAVED) throw new Error(`There are more than ${count(MOST_SAVED)} records. Choose a shorter period, or use: ziti-pekko history --csv`);
+    cursor = page.next;
+  }
+  if (cursor !== null) return;
+  const file = el('a', { download: 'history.csv', href: URL.createObjectURL(new Blob(text, { type: 'text/csv' })) });
+  file.click();
+  setTimeout(() => URL.revokeObjectURL(file.href), 60_000);
+  update(progress, `Saved ${count(text.length - 1)} records.`);
+}
+
+/**
+ * The page with the filters.
+ * @param {URLSearchParams} chosen
+ */
+export function wholeHistory(chosen) {
+  /** @type {(name: string, ...words: string[]) => HTMLSelectElement} */
+  const choice = (key, ...words) => el('select', { name: key }, el('option', { value: '' }, 'Any'), ...words.map((word) => el('option', { value: word }, label(word))));
+  const controls = [
+    input('person'), input('device'), input('service'),
+    choice('kind', 'connection', 'login', 'request', 'grant', 'change'), choice('result', 'ok', 'refused', 'failed'),
+    input('since', { type: 'datetime-local' }), input('until', { type: 'datetime-local' }),
+  ];
+  controls.forEach((control) => (control.value = chosen.get(control.name) ?? ''));
+  const given = () => controls.filter(({ value }) => value);
+  const element = el('form', { class: 'card bar question' },
+    ...controls.map((control) => field(label(control.name), control)), el('button', { type: 'submit' }, 'Filter'));
+  element.addEventListener('submit', (submit) => {
+    submit.preventDefault();
+    location.hash = address('history', Object.fromEntries(given().map((control) => [control.name, control.value])));
+  });
+  const of = given().map(({ name: key, type, value }) => [key, type === 'datetime-local' ? new Date(value).toISOString() : value]);
+  return [{ element }, historyOf(Object.fromEntries(of), true)];
+}
+
+/**
+ * @param {Record<string, string>} of the parameters of the query
+ * @param {boolean} [whole] whether it has a page to itself
  * @returns {import('./table.js').Part}
  */
-export function historyOf(of) {
+export function historyOf(of, whole = false) {
   /** @type {Column[]} */
   const columns = [
     ['Time', (row) => time(row.at, true)],
     ['Event', event],
-    ...('service' in of ? [WHO] : 'device' in of ? [SERVICE] : [/** @type {Column} */ (['Device', (row) => name(row.device)]), SERVICE]),
+    ...(whole ? [WHO, SERVICE] : 'service' in of ? [WHO] : 'device' in of ? [SERVICE] : [/** @type {Column} */ (['Device', (row) => name(row.device)]), SERVICE]),
     ['Details', details],
     ['Duration', (row) => (row.durationMillis === null ? muted('–') : duration(row.durationMillis)), 'end'],
     ['Sent', (row) => (row.bytesSent === null ? muted('–') : bytes(row.bytesSent)), 'end'],
@@ -87,7 +139,14 @@ export function historyOf(of) {
   const coverage = el('div', { class: 'coverage', role: 'status' });
   const newer = button('Newer', () => cursors.length > 0 && go(cursors.slice(0, -1)));
   const older = button('Older', () => next && go([...cursors, next]));
-  const element = el('section', { class: 'card' }, el('div', { class: 'bar' }, el('h2', {}, 'History')), rows, nothing,
+  const progress = el('span', { role: 'status' });
+  let saving = false;
+  const csv = button('Save as CSV', () => {
+    if (saving) return;
+    saving = true;
+    save(of, progress).catch((error) => update(progress, el('span', { class: 'error' }, `Nothing was saved. ${describe(error)}`))).finally(() => (saving = false));
+  });
+  const element = el('section', { class: 'card' }, el('div', { class: 'bar' }, el('h2', {}, 'History'), ...(whole ? [progress, csv] : [])), rows, nothing,
     el('div', { class: 'bar foot' }, coverage, newer, older));
 
   /** @param {string[]} to */
@@ -101,7 +160,7 @@ export function historyOf(of) {
   /** @param {string[]} asked */
   async function load(asked) {
     /** @type {{records: Row[], next: string | null, controllers: Coverage[]}} */
-    const page = await get(`${MANAGEMENT}/history`, { ...of, limit: `${LIMIT}`, ...(asked.length > 0 && { cursor: asked[asked.length - 1] }) });
+    const page = await get(`${MANAGEMENT}/history`, { ...of, limit: whole ? '50' : '10', ...(asked.length > 0 && { cursor: asked[asked.length - 1] }) });
     if (asked !== cursors) return;
     next = page.next;
     update(shown, ...body(columns, page.records));
@@ -112,14 +171,17 @@ export function historyOf(of) {
     newer.hidden = older.hidden = !next && asked.length === 0;
     newer.ariaDisabled = `${asked.length === 0}`;
     older.ariaDisabled = `${!next}`;
+    [rows, coverage].forEach(scrollable);
   }
 
   /** Does not wait, because a silent controller would hold up the page's other parts. They also notice an ended session. */
   async function refresh() {
+    if (whole) await get(`${MANAGEMENT}/current-api-session`, {});
     if (performance.now() - askedAt < FRESH_MILLIS) return;
     askedAt = performance.now();
     load(cursors).catch((error) => {
       if (hasStatus(error, 429)) askedAt = -Infinity;
+      if (rows.hidden) nothing.hidden = true;
       update(coverage, state('warn', 'Not up to date'), ` ${describe(error)}`);
     });
   }

@@ -56,7 +56,7 @@ export function logIn(parent, message, done) {
       if (!hasStatus(error, 401)) throw error;
       return giveUp(session, 'The dashboard is only for administrators.');
     }
-    keep(session);
+    keep({ ...session, admin: (await call('GET', `${MANAGEMENT}/current-identity`, session.token)).isAdmin });
     done();
   }
 

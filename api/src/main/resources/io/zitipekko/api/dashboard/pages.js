@@ -1,11 +1,18 @@
 // The first page, and which page an address names.
+import { grants } from './access.js';
 import { data } from './api.js';
 import { named, to } from './cells.js';
 import { address, count, el, label, link, muted, state, time, update } from './dom.js';
 import { answer, question } from './explain.js';
+import { expose, unexpose } from './expose.js';
+import { actions } from './form.js';
+import { decide, end, extend, grant } from './grants.js';
+import { wholeHistory } from './history.js';
+import { inviteMachine, invitePerson } from './invite.js';
 import { links, network } from './network.js';
-import { identities, oneIdentity, onePerson, people } from './people.js';
+import { groups, identities, oneIdentity, onePerson, people } from './people.js';
 import { pendingRequests } from './requests.js';
+import { revoke } from './revoke.js';
 import { oneService, services } from './services.js';
 import { table } from './table.js';
 
@@ -22,8 +29,26 @@ const ROWS = 25;
 const tile = (title, target, value, total) => el('a', { class: 'card tile', href: address(target) },
   title, el('span', {}, el('b', {}, count(value)), total === undefined ? '' : ` of ${count(total)}`));
 
+/** @type {Record<string, Parameters<typeof actions>[0]>} */
+const ADD = { service: ['Expose a service', 'expose'], machine: ['Invite a machine', 'invite-machine'], person: ['Invite a person', 'invite-person'] };
+
+/**
+ * What a new network still lacks.
+ * @type {(counts: Record<string, number>) => HTMLElement[]}
+ */
+function nextStep({ routers, invited, services: exposed, people: known }) {
+  /** @type {(text: string, ...links: Parameters<typeof actions>) => HTMLElement[]} */
+  const step = (text, ...forms) => [el('div', { class: 'card bar' }, el('p', {}, el('b', {}, 'Next: '), text), actions(...forms))];
+  if (routers === 0) return step('add a router, with ziti-pekko invite NAME --router.');
+  if (exposed === 0) {
+    return invited === 0 ? step('invite the machine that runs your first service.', ADD.machine) : step('expose a service, and say who may reach it.', ADD.service);
+  }
+  return known === 0 && invited < 2 ? step('invite a person who needs the service.', ADD.person) : [];
+}
+
 /** @returns {Part[]} */
 function overview() {
+  const next = el('div', { class: 'about' });
   const tiles = el('div', { class: 'tiles' });
   const choices = [people(FEW_ROWS), identities(FEW_ROWS)];
   const who = el('div');
@@ -31,6 +56,7 @@ function overview() {
   async function refresh() {
     /** @type {Record<string, number>} */
     const counts = await data('counts', {});
+    update(next, ...nextStep(counts));
     update(tiles,
       tile('Services hosted', 'services', counts.servicesHosted, counts.services),
       counts.people > 0
@@ -50,6 +76,7 @@ function overview() {
     ['Problem', (row) => state('bad', label(row.text))],
   ];
   return [
+    { element: next },
     { element: tiles },
     table({ title: 'Needs attention', source: 'problems', limit: 5, columns }),
     pendingRequests(),
@@ -73,17 +100,30 @@ function refusals() {
 /**
  * @param {string} name
  * @param {URLSearchParams} parameters
- * @returns {{title: string, kind?: string, tab: string, parts: Part[]}} with the `kind` if the title is an entity's name
+ * @returns {import('./form.js').Page} with the `kind` if the title is an entity's name
  */
 export function page(name, parameters) {
-  const [router, service, identity, title] = ['router', 'service', 'identity', 'name'].map((key) => parameters.get(key) ?? '');
+  const [router, service, identity, title, who, id] = ['router', 'service', 'identity', 'name', 'who', 'id'].map((key) => parameters.get(key) ?? '');
   switch (name) {
-    case 'services': return { title: 'Services', tab: name, parts: [services(ROWS)] };
+    case 'services': return { title: 'Services', tab: name, parts: [{ element: actions(ADD.service) }, services(ROWS)] };
     case 'service': return { title, kind: 'Service', tab: 'services', parts: oneService(title) };
-    case 'people': return { title: 'People', tab: name, parts: [people(ROWS)] };
+    case 'people': return { title: 'People', tab: name, parts: [{ element: actions(ADD.person) }, people(ROWS)] };
     case 'person': return { title, kind: 'Person', tab: 'people', parts: onePerson(title) };
-    case 'identities': return { title: 'Identities', tab: name, parts: [identities(ROWS)] };
+    case 'identities': return { title: 'Identities', tab: name, parts: [{ element: actions(ADD.machine) }, identities(ROWS)] };
     case 'identity': return { title, kind: 'Identity', tab: 'identities', parts: oneIdentity(title) };
+    case 'groups': return { title: 'Groups', tab: name, parts: [groups()] };
+    case 'group': return { title, kind: 'Group', tab: 'groups', parts: [people(ROWS, title)] };
+    case 'grants': return { title: 'Grants', tab: name, parts: [{ element: actions(['Grant access', 'grant']) }, pendingRequests(), grants({}, 'No grants.')] };
+    case 'history': return { title: 'History', tab: name, parts: wholeHistory(parameters) };
+    case 'expose': return expose(service);
+    case 'unexpose': return unexpose(service);
+    case 'invite-machine': return inviteMachine(title);
+    case 'invite-person': return invitePerson(title);
+    case 'grant': return grant(who, service);
+    case 'extend': return extend(who, service);
+    case 'end': return end(who, service);
+    case 'approve': case 'deny': return decide(name, id);
+    case 'revoke': case 'restore': return revoke(who, name === 'restore');
     case 'refusals': return { title: 'Refusals', tab: name, parts: [question(), refusals()] };
     case 'explain': return { title: 'Explain', tab: 'refusals', parts: [question(identity, service), answer(identity, service)] };
     case 'network': case 'routers': return { title: 'Network', tab: 'network', parts: network() };

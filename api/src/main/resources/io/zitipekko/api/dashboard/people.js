@@ -1,7 +1,8 @@
 // The pages of people and identities. The rows' types are the records of PeopleTables.java.
 import { accessOf, grants } from './access.js';
 import { contact, lines, named, presence, tags, to } from './cells.js';
-import { count, label, muted, state, time } from './dom.js';
+import { address, count, el, label, muted, state, time } from './dom.js';
+import { actions } from './form.js';
 import { historyOf } from './history.js';
 import { facts, table } from './table.js';
 
@@ -49,8 +50,11 @@ const DEVICE = [
 /** @type {Column<Identity>} */
 const ROLES = ['Roles', (row) => tags(row.roles)];
 
-/** @param {number} limit */
-export function people(limit) {
+/**
+ * @param {number} limit
+ * @param {string} [group] only its members
+ */
+export function people(limit, group) {
   /** @type {Column<Person>[]} */
   const columns = [
     ['Name', (row) => lines(to('person', row.name), row.displayName && named(row.displayName))],
@@ -58,8 +62,18 @@ export function people(limit) {
     ['Devices', (row) => (row.devices > 0 ? `${count(row.online)} of ${count(row.devices)} online` : muted('None'))],
     CONTACT,
   ];
-  const empty = 'No people yet. Add one with: ziti-pekko invite --person NAME, or let them join with: ziti-pekko sso add';
-  return table({ title: 'People', source: 'people', limit, hint: 'Search by name or group', empty, columns });
+  const empty = group ? 'No members.' : 'No people yet. Invite them, or let them join with: ziti-pekko sso add';
+  return table({ title: 'People', source: 'people', parameters: group ? { group } : {}, limit, hint: 'Search by name or group', empty, columns });
+}
+
+export function groups() {
+  /** @type {Column<{name: string, displayName: string, people: number, services: Names}>[]} */
+  const columns = [
+    ['Name', (row) => lines(el('a', { href: address('group', { name: row.name }) }, named(row.name)), row.displayName !== row.name && row.displayName ? named(row.displayName) : '')],
+    ['People', (row) => count(row.people)],
+    ['Named by the policies of', (row) => tags(row.services)],
+  ];
+  return table({ title: 'Groups', source: 'groups', hint: 'Search by name', empty: 'No groups yet. They come with people’s logins and invitations, or by SCIM.', columns });
 }
 
 /** @param {number} limit */
@@ -78,8 +92,13 @@ export function onePerson(person) {
   ];
   /** @type {Column<Identity>} */
   const login = ['Login ends', (row) => (row.loginEnds ? time(row.loginEnds) : muted('–'))];
+  const who = `person:${person}`;
+  /** @type {(row: Person) => HTMLElement} */
+  const changes = (row) => (row.state === 'revoked'
+    ? actions(['Undo the revocation', 'restore', { who }], ['Revoke again', 'revoke', { who }])
+    : actions(['Grant access', 'grant', { who }], ['Invite a device', 'invite-person', { name: person }], ['Revoke', 'revoke', { who }]));
   return [
-    facts('person', { person }, about),
+    facts('person', { person }, about, changes),
     table({ title: 'Devices', source: 'identities', parameters: { person }, empty: 'No devices.', columns: [NAME, ...DEVICE, login] }),
     grants({ person }),
     ...accessOf({ person }),
@@ -98,5 +117,13 @@ export function oneIdentity(identity) {
     ['Rights', (row) => (row.admin ? 'Administrator' : '')],
     ROLES,
   ];
-  return [facts('identity', { identity }, about), grants({ identity }), ...accessOf({ identity }), historyOf({ device: identity })];
+  const who = `name:${identity}`;
+  /** @type {(row: Identity) => HTMLElement} */
+  function changes(row) {
+    if (row.state === 'disabled') return actions(['Undo the revocation', 'restore', { who }], ['Revoke again', 'revoke', { who }]);
+    /** @type {Parameters<typeof actions>} */
+    const token = isPending(row) && !row.person ? [['New token', 'invite-machine', { name: identity }]] : [];
+    return actions(...token, ['Grant access', 'grant', { who }], ['Revoke', 'revoke', { who }]);
+  }
+  return [facts('identity', { identity }, about, changes), grants({ identity }), ...accessOf({ identity }), historyOf({ device: identity })];
 }

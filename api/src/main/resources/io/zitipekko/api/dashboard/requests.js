@@ -1,6 +1,7 @@
 // Access requests, and who may make them. The rows' types are RequestRow.java and a record of AccessTables.java.
 import { named, tags, to } from './cells.js';
 import { time } from './dom.js';
+import { actionColumn, actions } from './form.js';
 import { table } from './table.js';
 
 /**
@@ -18,7 +19,9 @@ export function pendingRequests() {
     ['For', (row) => row.duration],
     ['Reason', (row) => named(row.reason)],
     ['Asked', (row) => time(row.askedAt)],
-    ['Request', (row) => named(row.id, 'address'), 'end'],
+    ['Request', (row) => named(row.id, 'address')],
+    ...actionColumn((/** @type {Request} */ { id, who, service }) =>
+      actions(['Approve', 'approve', { id }, `Approve: ${who.name}, ${service}`], ['Deny', 'deny', { id }, `Deny: ${who.name}, ${service}`])),
   ];
   return table({ title: 'Pending requests', source: 'requests', limit: 5, hint: 'Search', columns });
 }

@@ -2,6 +2,7 @@
 import { accessTo } from './access.js';
 import { addresses, health, named, tags, to, toRouter } from './cells.js';
 import { count, el, label, muted, protection, time } from './dom.js';
+import { actions } from './form.js';
 import { historyOf } from './history.js';
 import { whoMayAsk } from './requests.js';
 import { facts, table } from './table.js';
@@ -31,7 +32,7 @@ export function services(limit) {
     ALLOWED,
     ['Circuits', (row) => count(row.circuits), 'end'],
   ];
-  return table({ title: 'Services', source: 'services', limit, hint: 'Search by name, address or #role', empty: 'No services yet. Add one with: ziti-pekko expose', columns });
+  return table({ title: 'Services', source: 'services', limit, hint: 'Search by name, address or #role', empty: 'No services yet.', columns });
 }
 
 /** @param {string} service */
@@ -65,6 +66,7 @@ export function oneService(service) {
   ];
   const { dial, bind } = accessTo(service);
   return [
+    { element: actions(['Change', 'expose', { service }], ['Grant access', 'grant', { service }], ['Remove', 'unexpose', { service }]) },
     facts('service', { service }, about),
     dial,
     whoMayAsk(service),

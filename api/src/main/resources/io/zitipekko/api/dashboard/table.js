@@ -21,6 +21,14 @@ const TYPING_MILLIS = 200;
 /** Asks for a poll now. */
 export const refreshNow = () => void dispatchEvent(new Event('refresh'));
 
+/**
+ * Lets the keyboard scroll a box that is too small for its content.
+ * @param {HTMLElement} box
+ */
+export function scrollable(box) {
+  if (box.scrollWidth > box.clientWidth || box.scrollHeight > box.clientHeight) box.tabIndex = 0;
+}
+
 /** @type {<R>(columns: Column<R>[]) => HTMLElement} */
 export const head = (columns) => el('thead', {}, el('tr', {}, ...columns.map(([name, , align]) => el('th', { scope: 'col', class: align ?? '' }, name))));
 
@@ -32,7 +40,7 @@ export const body = (columns, rows) => rows.map((row) => el('tr', {}, ...columns
  * @param {object} options
  * @param {string} options.title
  * @param {string} options.source
- * @param {typeof data} [options.load] asks the source
+ * @param {(source: string, parameters: Record<string, string>) => Promise<any>} [options.load] asks the source
  * @param {Record<string, string>} [options.parameters]
  * @param {Column<R>[]} options.columns
  * @param {string} [options.empty] the text of a table without rows; without it, such a table is hidden
@@ -93,6 +101,7 @@ export function table({ title, source, load = data, parameters, columns, empty, 
     rows.hidden = total === 0;
     nothing.hidden = total > 0;
     foot.hidden = total <= limit;
+    if (!shown.querySelector('a')) scrollable(rows);
     // A disabled button would drop the keyboard's focus.
     previous.ariaDisabled = `${found.offset === 0}`;
     next.ariaDisabled = `${found.offset + limit >= total}`;
@@ -115,12 +124,14 @@ export const terms = (columns, row) => columns.flatMap(([name, cell]) => {
  * @param {string} source
  * @param {Record<string, string>} parameters
  * @param {Column<R>[]} columns
+ * @param {(row: R) => HTMLElement} [above] shown above them
  * @returns {Part}
  */
-export function facts(source, parameters, columns) {
-  const element = el('dl', { class: 'card facts' });
+export function facts(source, parameters, columns, above) {
+  const element = el('div', { class: 'about' });
   async function refresh() {
-    update(element, ...terms(columns, await data(source, parameters)));
+    const row = await data(source, parameters);
+    update(element, ...(above ? [above(row)] : []), el('dl', { class: 'card facts' }, ...terms(columns, row)));
   }
   return { element, refresh };
 }

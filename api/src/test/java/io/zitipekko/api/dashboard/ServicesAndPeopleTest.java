@@ -127,12 +127,12 @@ final class ServicesAndPeopleTest {
         contacts.on(new SdkEvent(NOW.minusSeconds(5), "sdk-offline", new IdentityId("alice-phone-id")));
         PeopleTables tables = new PeopleTables(network.snapshot(), contacts, NOW);
 
-        assertThat(tables.people(ALL).rows())
+        assertThat(tables.people(Optional.empty(), ALL).rows())
                 .extracting(PeopleTables.PersonRow::contact)
                 .containsExactly(
                         new Contact(false, NOW.minusSeconds(5), Instant.EPOCH),
                         new Contact(false, null, Instant.EPOCH));
-        assertThat(tables.people(new Search("SALES", 0, 5)).rows())
+        assertThat(tables.people(Optional.empty(), new Search("SALES", 0, 5)).rows())
                 .extracting(PeopleTables.PersonRow::name)
                 .containsExactly("bob");
     }

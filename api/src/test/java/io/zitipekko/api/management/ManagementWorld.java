@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigFactory;
 import io.zitipekko.actors.controller.LeaderWork;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.enrollment.EnrollmentSettings;
+import io.zitipekko.actors.controller.history.use.NetworkUse;
 import io.zitipekko.actors.controller.identity.LiveIdentities;
 import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.login.external.KeyFetch;
@@ -91,6 +92,7 @@ public final class ManagementWorld implements AutoCloseable {
     public final io.zitipekko.actors.controller.event.EventBus events =
             new io.zitipekko.actors.controller.event.EventBus();
     public final StubFabric fabric = new StubFabric(model);
+    public volatile NetworkUse use = new NetworkUse(List.of(), List.of("its history is off"), List.of(), Instant.now());
     private final DocumentCheck documents = new DocumentCheck();
     private final ActorTestKit kit = ActorTestKit.create("management-api", CONFIG.resolve());
     private final CertificateAuthority root = CertificateAuthority.selfSignedRoot(
@@ -169,6 +171,7 @@ public final class ManagementWorld implements AutoCloseable {
                                         api,
                                         documents.watch(ControllerApi.routes(
                                                 new ClientContext(api, sessions, fabric, authority),
+                                                services -> CompletableFuture.completedStage(use),
                                                 "ctrl-1",
                                                 bindings,
                                                 java.util.Optional.empty(),

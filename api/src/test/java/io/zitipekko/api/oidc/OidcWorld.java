@@ -8,6 +8,7 @@ import io.zitipekko.actors.controller.cleanup.GrantClock;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.enrollment.EnrollmentSettings;
 import io.zitipekko.actors.controller.event.EventBus;
+import io.zitipekko.actors.controller.history.use.NetworkUse;
 import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.login.external.KeyFetch;
 import io.zitipekko.actors.controller.login.password.PasswordHashing;
@@ -74,6 +75,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
@@ -170,7 +172,10 @@ final class OidcWorld implements AutoCloseable {
                 documents.watch(List.of(
                         ClientApi.routes(client),
                         ClientApi.managementRoutes(client),
-                        ManagementApi.routes(ManagementContext.of(api, sessions, fabric)),
+                        ManagementApi.routes(
+                                ManagementContext.of(api, sessions, fabric),
+                                services -> CompletableFuture.completedStage(new NetworkUse(
+                                        List.of(), List.of("its history is off"), List.of(), Instant.EPOCH))),
                         new AccessRequestRoutes(client).ofClients(),
                         new AccessRequestRoutes(client).ofAdministrators(),
                         PortalRoutes.routes(client),

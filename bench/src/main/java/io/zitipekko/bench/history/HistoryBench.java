@@ -56,7 +56,8 @@ public final class HistoryBench implements Bench {
                         "history.file.record",
                         "history.file.cpu",
                         "history.file.service",
-                        "history.file.person")
+                        "history.file.person",
+                        "history.file.unused")
                 .filter(figure -> wants(setting, figure.split("\\.", -1)[1]))
                 .toList();
     }
@@ -157,9 +158,21 @@ public final class HistoryBench implements Bench {
                     String person = "person=" + Company.person(i).name();
                     rounds.add("history.file.service", "ms", week(setting, admin, service, records / Company.SERVICES));
                     rounds.add("history.file.person", "ms", week(setting, admin, person, records / Company.PEOPLE));
+                    rounds.add("history.file.unused", "ms", unused(admin));
                 }
             }
         }
+    }
+
+    /** It reads the use of all services, of which a plan reads a part. */
+    private static double unused(ApiConnection admin) {
+        long began = System.nanoTime();
+        JsonNode report = admin.get(ApiConnection.MANAGEMENT + "network/unused?seconds="
+                + Duration.ofDays(28).toSeconds());
+        if (!report.path("text").asText().endsWith(" 28 days")) {
+            throw new BenchException("'unused' has not read the history: " + report.path("notes"));
+        }
+        return (System.nanoTime() - began) / 1e6;
     }
 
     /** @param all about its records in the whole file */

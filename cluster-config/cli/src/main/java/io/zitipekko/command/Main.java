@@ -24,6 +24,7 @@ import io.zitipekko.command.network.ExportCommand;
 import io.zitipekko.command.network.ExposeCommand;
 import io.zitipekko.command.network.FileCommand;
 import io.zitipekko.command.network.UnexposeCommand;
+import io.zitipekko.command.network.UnusedCommand;
 import io.zitipekko.command.pki.PkiCommand;
 import io.zitipekko.command.quickstart.QuickstartCommand;
 import io.zitipekko.command.request.DecideCommand;
@@ -94,6 +95,7 @@ import picocli.CommandLine.Command;
     PingCommand.class,
     StatusCommand.class,
     HistoryCommand.class,
+    UnusedCommand.class,
     GrantCommand.class,
     RevokeCommand.class,
     AgentCommand.class,
@@ -118,7 +120,7 @@ public final class Main {
 
     /** The commands that use the saved login. */
     private static final Set<String> ADMINISTRATION = Set.of(
-            "edge fabric ops login list ls create update delete invite sso ci expose unexpose explain status history grant revoke export plan apply api pki requests approve deny"
+            "edge fabric ops login list ls create update delete invite sso ci expose unexpose explain status history unused grant revoke export plan apply api pki requests approve deny"
                     .split(" "));
 
     static {

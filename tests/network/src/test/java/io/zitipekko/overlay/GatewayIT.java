@@ -584,7 +584,8 @@ final class GatewayIT {
                     .contains("which service 'new' has", "--web-name");
 
             assertThat(net.cli.attempt("expose", "new", "--no-web").toString())
-                    .contains("browsers lose " + net.origin("old"));
+                    .contains(
+                            "browsers lose " + net.origin("old"), "- ron@example.com may no longer dial new (used it");
             socket.awaitEnd();
         }
         assertThat(ron.get(net.origin("old") + "/").status()).isEqualTo(403);

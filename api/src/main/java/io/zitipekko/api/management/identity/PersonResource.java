@@ -45,6 +45,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
@@ -161,11 +162,17 @@ public final class PersonResource extends EntityResource<Person> {
     @Override
     protected Person read(Fields<Person> fields, String id, Instant now) {
         Person before = Objects.requireNonNull(fields.before(), "people are created by invitations and logins");
-        ModelView view = context.model().view();
-        return before.withMeta(before.meta().touched(now))
-                .withLocalGroups(fields.texts("localGroups", person -> List.copyOf(person.localGroups())).stream()
-                        .map(group -> before.localGroups().contains(group) ? group : groupKey(view, group))
-                        .collect(Collectors.toSet()));
+        return inGroups(
+                before.withMeta(before.meta().touched(now)),
+                fields.texts("localGroups", person -> List.copyOf(person.localGroups())),
+                context.model().view());
+    }
+
+    /** With these local groups, as an administrator writes them. */
+    public static Person inGroups(Person person, List<String> groups, ModelView view) {
+        return person.withLocalGroups(groups.stream()
+                .map(group -> person.localGroups().contains(group) ? group : groupKey(view, group))
+                .collect(Collectors.toSet()));
     }
 
     /** A text that can be no key and is no group's name stays as it is, so that the writer refuses it. */
@@ -196,20 +203,7 @@ public final class PersonResource extends EntityResource<Person> {
                 context.enrollments().prepareDevice(device, Expiry.of(request.jsonObject(), request.now()));
         return context.writes()
                 .derived(request.author(), view -> {
-                    Person before = People.byName(view, name)
-                            .filter(known -> known.providerId() == null)
-                            .or(() -> People.byIdOrName(view, name))
-                            .orElse(null);
-                    // Somebody else may be meant, and the token would give them this person's access.
-                    if (before != null
-                            && before.providerId() != null
-                            && !before.name().equalsIgnoreCase(name)) {
-                        throw ApiErrors.couldNotValidate(
-                                "name",
-                                "'" + before.name()
-                                        + "' logs in at a provider: to invite their device, give this full name. For somebody else, choose another name",
-                                name);
-                    }
+                    Person before = invited(view, name).orElse(null);
                     Person person = patched(
                             before != null
                                     ? before
@@ -241,6 +235,23 @@ public final class PersonResource extends EntityResource<Person> {
                     Devices.owner(reading.view(), device).ifPresent(person -> out.set("person", json(person, reading)));
                     return ApiResponse.ok(out).withStatus(201);
                 });
+    }
+
+    /** The person whom an invitation of this name is for; empty if it creates one. */
+    public static Optional<Person> invited(ModelView view, String name) {
+        Person before = People.byName(view, name)
+                .filter(known -> known.providerId() == null)
+                .or(() -> People.byIdOrName(view, name))
+                .orElse(null);
+        // Somebody else may be meant, and the token would give them this person's access.
+        if (before != null && before.providerId() != null && !before.name().equalsIgnoreCase(name)) {
+            throw ApiErrors.couldNotValidate(
+                    "name",
+                    "'" + before.name()
+                            + "' logs in at a provider: to invite their device, give this full name. For somebody else, choose another name",
+                    name);
+        }
+        return Optional.ofNullable(before);
     }
 
     /** Deletes the devices whose invitation has expired or was revoked. */

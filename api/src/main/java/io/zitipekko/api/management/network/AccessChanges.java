@@ -4,16 +4,22 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.status.LostCircuit;
 import io.zitipekko.actors.model.Entities;
+import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.people.DeviceNames;
+import io.zitipekko.actors.model.type.web.WebApps;
 import io.zitipekko.api.entity.Shapes;
 import io.zitipekko.api.entity.Words;
 import io.zitipekko.api.http.Json;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,16 +70,71 @@ final class AccessChanges {
         Set<String> names = new TreeSet<>();
         Stream.of(before, after)
                 .forEach(state -> state.view().all(Identities.TYPE).forEach(identity -> names.add(identity.name())));
+        RoaringBitmap closed = RoaringBitmap.andNot(webApps(before.view()), webApps(after.view()));
         for (String name : names) {
             time.check();
             for (PolicyType type : List.of(PolicyType.DIAL, PolicyType.BIND)) {
                 AccessMatrix.Rights was = rights(before, name, type);
                 AccessMatrix.Rights is = rights(after, name, type);
+                if (!closed.isEmpty() && isBrowser(before.view(), name)) {
+                    is = new AccessMatrix.Rights(
+                            RoaringBitmap.andNot(is.granted(), closed),
+                            RoaringBitmap.andNot(is.allowed(), closed),
+                            is.unchecked());
+                }
                 if (!was.equals(is)) {
                     compare(name, type, was, is);
                 }
             }
         }
+    }
+
+    /** A browser loses a service that stops being one, although its policy stays. */
+    private RoaringBitmap webApps(ModelView view) {
+        RoaringBitmap apps = new RoaringBitmap();
+        if (WebApps.exist(view)) {
+            view.all(Services.TYPE).stream()
+                    .filter(service -> WebApps.of(view, service).isPresent())
+                    .forEach(service -> apps.add(numbers.of(service.name())));
+        }
+        return apps;
+    }
+
+    private static boolean isBrowser(ModelView view, String name) {
+        return view.find(Identities.TYPE, Identities.BY_NAME, name)
+                .filter(identity -> BrowserDevices.isOne(view, identity.id()))
+                .isPresent();
+    }
+
+    /** For a few identities, as they stand now: grants count, and a disabled one has nothing. */
+    void compare(ModelView before, ModelView after, Collection<String> identities, Instant now) {
+        for (String name : identities) {
+            for (PolicyType type : List.of(PolicyType.DIAL, PolicyType.BIND)) {
+                compare(name, type, rights(before, name, type, now), rights(after, name, type, now));
+            }
+        }
+    }
+
+    private AccessMatrix.Rights rights(ModelView view, String name, PolicyType type, Instant now) {
+        AccessMatrix.Rights rights =
+                new AccessMatrix.Rights(new RoaringBitmap(), new RoaringBitmap(), new RoaringBitmap());
+        view.find(Identities.TYPE, Identities.BY_NAME, name)
+                .filter(identity -> !identity.disabled(now))
+                .map(Identity::id)
+                .ifPresent(identity -> {
+                    for (ServiceId service : view.policies().services(identity, type)) {
+                        int number = numbers.of(
+                                view.get(Services.TYPE, service).orElseThrow().name());
+                        rights.granted().add(number);
+                        if (!view.policies().routers(identity, service, type).isEmpty()) {
+                            rights.allowed().add(number);
+                            if (view.policies().allowsUnchecked(identity, service, type)) {
+                                rights.unchecked().add(number);
+                            }
+                        }
+                    }
+                });
+        return rights;
     }
 
     private static AccessMatrix.Rights rights(AccessMatrix state, String name, PolicyType type) {
@@ -106,8 +167,12 @@ final class AccessChanges {
         }
     }
 
-    /** @param before the state in which the circuits are open */
-    void addTo(ObjectNode report, List<LostCircuit> lost, Entities before) {
+    /**
+     * @param before the state in which the circuits are open
+     * @param after names the devices that are new
+     */
+    List<RecentUse.Loss> addTo(ObjectNode report, List<LostCircuit> lost, Entities before, Entities after) {
+        List<RecentUse.Loss> losses = new ArrayList<>();
         ObjectNode access = report.putObject("access");
         for (Effect effect : Effect.values()) {
             ArrayNode listed = access.putObject(effect.word)
@@ -121,13 +186,18 @@ final class AccessChanges {
                 out.set(
                         "identities",
                         Shapes.texts(group.stream().limit(maxNames).toList()));
-                out.set("who", Json.tree(DeviceNames.byPerson(before, group, maxNames)));
+                out.set(
+                        "who",
+                        Json.tree(DeviceNames.byPerson(effect == Effect.GAINS ? after : before, group, maxNames)));
                 out.set(
                         "services",
                         Shapes.texts(difference.services().stream()
                                 .limit(maxNames)
                                 .mapToObj(numbers::name)
                                 .toList()));
+                if (effect == Effect.LOSES && difference.type() == PolicyType.DIAL) {
+                    losses.add(new RecentUse.Loss(out, before, group, ids(difference.services(), before), maxNames));
+                }
             });
         }
         ArrayNode closing =
@@ -138,6 +208,15 @@ final class AccessChanges {
                         .thenComparing(each -> each.getKey().toString()))
                 .limit(maxGroups)
                 .forEach(each -> closing.add(json(each.getKey(), before).put("count", each.getValue())));
+        return losses;
+    }
+
+    private Set<ServiceId> ids(RoaringBitmap services, Entities before) {
+        return services.stream()
+                .boxed()
+                .flatMap(number -> before.find(Services.TYPE, Services.BY_NAME, numbers.name(number)).stream())
+                .map(Service::id)
+                .collect(Collectors.toSet());
     }
 
     private static ObjectNode json(LostCircuit circuit, Entities before) {

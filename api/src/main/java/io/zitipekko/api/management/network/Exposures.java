@@ -19,7 +19,10 @@ import io.zitipekko.actors.model.type.access.RequestPolicies;
 import io.zitipekko.actors.model.type.web.WebApps;
 import io.zitipekko.api.entity.Shapes;
 import io.zitipekko.api.http.Json;
+import io.zitipekko.api.http.answer.ApiError;
+import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.text.DayDuration;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +30,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
 
 /** The services of one state that were made from a short form. Only their entities are stored, so the short form is derived from these. */
 final class Exposures {
@@ -54,6 +59,33 @@ final class Exposures {
 
     List<Stored<?>> partsOf(String service) {
         return parts.getOrDefault(service, List.of());
+    }
+
+    /** Changes with each of its entities. Empty if there is no such service in short form. */
+    String version(String service) {
+        String stamps = partsOf(service).stream()
+                .map(part ->
+                        part.entity().id().value() + " " + part.entity().meta().updatedAt())
+                .sorted()
+                .collect(Collectors.joining(" "));
+        // A cascade changes a policy's roles, but not its time.
+        return stamps.isEmpty()
+                ? ""
+                : UUID.nameUUIDFromBytes((stamps + derived(service)).getBytes(StandardCharsets.UTF_8))
+                        .toString();
+    }
+
+    /** @throws ApiError 409 if it has another one */
+    void requireVersion(String service, String version) {
+        if (!version(service).equals(version)) {
+            throw ApiError.of("CONFLICT", 409, "The service has changed, so no change was made")
+                    .because(
+                            "UNHANDLED",
+                            "service '" + PlainText.of(service)
+                                    + (version.isEmpty()
+                                            ? "' exists already"
+                                            : "' was changed meanwhile: read it again"));
+        }
     }
 
     /** The short form that gives exactly the stored entities. Empty if there is none, because someone has changed them in another way. */

@@ -1,24 +1,31 @@
 package io.zitipekko.api.management.network;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.controller.history.use.UseHistory;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.ModelException;
+import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.EdgeRouter;
+import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.type.Enrollments;
+import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.api.http.ApiHandler;
 import io.zitipekko.api.http.ApiRoutes;
+import io.zitipekko.api.http.Json;
 import io.zitipekko.api.http.RequestContext;
 import io.zitipekko.api.http.answer.ApiError;
 import io.zitipekko.api.http.answer.ApiErrors;
 import io.zitipekko.api.http.answer.ApiResponse;
 import io.zitipekko.api.http.caller.Access;
 import io.zitipekko.api.management.entity.ManagementContext;
+import io.zitipekko.api.management.entity.Reading;
 import io.zitipekko.transport.text.Cause;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
@@ -41,17 +48,21 @@ public final class NetworkRoutes {
     private static final int PLACES_OF_LONG = PLACES / 2 + 1;
 
     private final ManagementContext context;
+    private final UseHistory use;
     private final Sections sections;
     private final Semaphore places = new Semaphore(PLACES);
 
-    public NetworkRoutes(ManagementContext context) {
+    public NetworkRoutes(ManagementContext context, UseHistory use) {
+        this.use = use;
         this.context = context;
         this.sections = new Sections(context);
     }
 
     public void addTo(ApiRoutes.Builder routes) {
         routes.get("network", READ_EVERYTHING, ApiHandler.slow(EXTRA_TIME, ApiHandler.direct(this::export)))
-                .post("network/plan", READ_EVERYTHING, ApiHandler.slow(EXTRA_TIME, ApiHandler.direct(this::plan)))
+                .post("network/plan", READ_EVERYTHING, ApiHandler.slow(EXTRA_TIME, this::plan))
+                .get("network/exposed", READ_EVERYTHING, ApiHandler.direct(this::exposed))
+                .get("network/unused", READ_EVERYTHING, ApiHandler.slow(EXTRA_TIME, this::unused))
                 .post("network/apply", Access.ADMIN, ApiHandler.slow(EXTRA_TIME, this::apply));
     }
 
@@ -66,8 +77,51 @@ public final class NetworkRoutes {
         });
     }
 
-    private ApiResponse plan(RequestContext request) {
-        return ApiResponse.ok(planned(request, request.jsonObject()).report());
+    private ApiResponse exposed(RequestContext request) {
+        Reading reading = context.reading(request);
+        String name = service(request, reading.view())
+                .orElseThrow(() -> ApiErrors.required("service"))
+                .name();
+        return bounded(1, () -> {
+            Exposures exposures = new Exposures(sections, new EntityForms(sections, reading), reading.view());
+            ObjectNode out = Json.object().put("version", exposures.version(name));
+            return ApiResponse.ok(out.set("options", exposures.shortForm(name).orElse(null)));
+        });
+    }
+
+    private static Optional<Service> service(RequestContext request, ModelView view) {
+        return request.parameter("service").map(name -> view.find(Services.TYPE, Services.BY_NAME, name)
+                .orElseThrow(() -> ApiErrors.couldNotValidate("service", "no service has this name", name)));
+    }
+
+    private CompletionStage<ApiResponse> unused(RequestContext request) {
+        String seconds = request.parameter("seconds").orElseThrow(() -> ApiErrors.required("seconds"));
+        if (!seconds.matches("[1-9]\\d{0,8}")) {
+            throw ApiErrors.couldNotValidate("seconds", "expected 1 to 999999999", seconds);
+        }
+        ModelView view = context.model().view();
+        Optional<Service> only = service(request, view);
+        return use.of(only.map(service -> Set.of(service.id())).orElse(Set.of()))
+                .thenApplyAsync(
+                        network -> bounded(
+                                1,
+                                () -> ApiResponse.ok(new UnusedAccess(
+                                                view,
+                                                only.<Collection<Service>>map(List::of)
+                                                        .orElseGet(() -> view.all(Services.TYPE)),
+                                                network,
+                                                Duration.ofSeconds(Long.parseLong(seconds)))
+                                        .report(context.fabric().circuits()))),
+                        context.api().handlers());
+    }
+
+    private CompletionStage<ApiResponse> plan(RequestContext request) {
+        return answer(planned(request, request.jsonObject()));
+    }
+
+    private CompletionStage<ApiResponse> answer(Planner.Plan plan) {
+        return RecentUse.addTo(plan.losses(), use, context.api().handlers())
+                .thenApply(added -> ApiResponse.ok(plan.report()));
     }
 
     private Planner.Plan planned(RequestContext request, ObjectNode body) {
@@ -84,9 +138,8 @@ public final class NetworkRoutes {
             throw ApiError.of("COULD_NOT_VALIDATE", 400, "The network file cannot be applied")
                     .because("it has mistakes or failing tests, so no change was made", plan.report());
         }
-        ApiResponse done = ApiResponse.ok(plan.report());
         if (plan.changes().isEmpty()) {
-            return CompletableFuture.completedFuture(done);
+            return answer(plan);
         }
         List<Change> changes = new ArrayList<>(plan.changes());
         if (body.path("createOnly").asBoolean()) {
@@ -100,23 +153,29 @@ public final class NetworkRoutes {
                 }
             }
         }
-        return context.writes().put(request.author(), changes).handle((commit, failure) -> {
-            if (failure == null) {
-                return done;
-            }
-            if (ModelException.is(
-                    failure,
-                    ModelException.Kind.CONFLICT,
-                    ModelException.Kind.NOT_FOUND,
-                    ModelException.Kind.NOT_UNIQUE)) {
-                throw ApiError.of(
-                                "CONFLICT",
-                                409,
-                                "The network has changed since the plan, so no change was made: try again")
-                        .because("UNHANDLED", String.valueOf(Cause.of(failure).getMessage()));
-            }
-            throw new CompletionException(Cause.of(failure));
-        });
+        return context.writes()
+                .put(request.author(), changes)
+                .handle((commit, failure) -> {
+                    if (failure == null) {
+                        return plan;
+                    }
+                    if (ModelException.is(
+                            failure,
+                            ModelException.Kind.CONFLICT,
+                            ModelException.Kind.NOT_FOUND,
+                            ModelException.Kind.NOT_UNIQUE)) {
+                        throw ApiError.of(
+                                        "CONFLICT",
+                                        409,
+                                        "The network has changed since the plan, so no change was made: try again")
+                                .because(
+                                        "UNHANDLED",
+                                        String.valueOf(Cause.of(failure).getMessage()));
+                    }
+                    throw new CompletionException(Cause.of(failure));
+                })
+                // After the commit, so that a silent controller does not delay the end of access.
+                .thenCompose(this::answer);
     }
 
     private <T> T bounded(int needed, Supplier<T> work) {

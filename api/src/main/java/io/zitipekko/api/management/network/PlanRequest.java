@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
 
 /**
@@ -23,6 +25,7 @@ import java.util.zip.GZIPInputStream;
  * @param merge a service in short form keeps the values of the keys that the file lacks
  * @param unexpose services in short form to delete
  * @param rename the new name of the file's only service in short form; empty for none
+ * @param versions that these services in short form must still have
  * @param all lists every change instead of the first ones
  */
 record PlanRequest(
@@ -33,6 +36,7 @@ record PlanRequest(
         boolean merge,
         List<String> unexpose,
         Optional<String> rename,
+        Map<String, String> versions,
         boolean all) {
     /** The field with a file that is too long for a request: its JSON, compressed with gzip, in Base64. */
     static final String COMPRESSED = "gzippedFile";
@@ -57,7 +61,16 @@ record PlanRequest(
                 Optional.ofNullable(body.get("rename"))
                         .filter(name -> !name.isNull())
                         .map(name -> Fields.text("rename", name)),
+                versions(body.path("versions")),
                 flag(body, "all"));
+    }
+
+    private static Map<String, String> versions(JsonNode given) {
+        if (!given.isObject() && !given.isMissingNode() && !given.isNull()) {
+            throw ApiErrors.couldNotValidate("versions", "expected an object, with a version for each service", null);
+        }
+        return given.propertyStream()
+                .collect(Collectors.toMap(Map.Entry::getKey, each -> Fields.text("versions", each.getValue())));
     }
 
     private static boolean flag(ObjectNode body, String name) {

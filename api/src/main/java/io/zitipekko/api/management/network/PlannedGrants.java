@@ -4,11 +4,15 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Grant;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** The grants that a plan leaves alone, and those that end with a service or an identity that it deletes. */
@@ -17,7 +21,7 @@ record PlannedGrants(ModelView before, ModelView after) {
     private static final int MOST = 1000;
 
     /** @param concerned selects the services whose remaining grants are listed, by name */
-    void addTo(ObjectNode report, Predicate<String> concerned, boolean all) {
+    List<RecentUse.Loss> addTo(ObjectNode report, Predicate<String> concerned, boolean all) {
         List<Grant> grants = before.all(Grants.TYPE).stream()
                 .filter(grant -> !before.expiredGrants().containsKey(grant.id()))
                 .filter(grant -> !stays(grant) || concerned.test(Grants.serviceName(before, grant)))
@@ -25,16 +29,28 @@ record PlannedGrants(ModelView before, ModelView after) {
                 .toList();
         ArrayNode listed =
                 report.putObject("grants").put("count", grants.size()).putArray("items");
-        grants.stream().limit(all ? MOST : FEW).forEach(grant -> listed.addObject()
-                .put("id", grant.id().value())
-                .put(
-                        "holder",
-                        (grant.personId() == null ? "" : ReservedAttributes.PERSON) + Grants.holderName(before, grant))
-                .put("service", Grants.serviceName(before, grant))
-                .put(
-                        "expiresAt",
-                        grant.expiresAt().truncatedTo(ChronoUnit.SECONDS).toString())
-                .put("ends", !stays(grant)));
+        List<RecentUse.Loss> losses = new ArrayList<>();
+        for (Grant grant : grants.subList(0, Math.min(grants.size(), all ? MOST : FEW))) {
+            ObjectNode out = listed.addObject()
+                    .put("id", grant.id().value())
+                    .put(
+                            "holder",
+                            (grant.personId() == null ? "" : ReservedAttributes.PERSON)
+                                    + Grants.holderName(before, grant))
+                    .put("service", Grants.serviceName(before, grant))
+                    .put(
+                            "expiresAt",
+                            grant.expiresAt().truncatedTo(ChronoUnit.SECONDS).toString())
+                    .put("ends", !stays(grant));
+            if (!stays(grant)) {
+                List<String> holders = before.policies().selectedIdentities(grant.policyId()).stream()
+                        .flatMap(id -> before.get(Identities.TYPE, id).stream())
+                        .map(Identity::name)
+                        .toList();
+                losses.add(new RecentUse.Loss(out, before, holders, Set.of(grant.serviceId()), FEW));
+            }
+        }
+        return losses;
     }
 
     private boolean stays(Grant grant) {

@@ -47,12 +47,14 @@ final class Planner {
     private final References references;
     private final Deletions deletions;
     private final Exposures exposures;
+    private final List<RecentUse.Loss> losses = new ArrayList<>();
 
     /**
      * @param report for the caller
      * @param valid whether the file has no mistake and no failing test
+     * @param losses the parts of the report that still lack their use
      */
-    record Plan(List<Change> changes, ObjectNode report, boolean valid) {}
+    record Plan(List<Change> changes, ObjectNode report, boolean valid, List<RecentUse.Loss> losses) {}
 
     Planner(Sections sections, Reading reading, PlanRequest request) {
         this.sections = sections;
@@ -72,6 +74,7 @@ final class Planner {
                 + sections.all().stream()
                         .mapToInt(section -> file.entries(section.key()).size())
                         .sum());
+        request.versions().forEach(exposures::requireVersion);
         List<Exposure> exposed = new ArrayList<>();
         file.exposed().forEach((service, given) -> expose(service, given).ifPresent(exposed::add));
         request.unexpose().forEach(this::unexpose);
@@ -103,7 +106,7 @@ final class Planner {
             kept.addTo(report, request);
         }
         findings.addTo(report);
-        return new Plan(draft.changes(), report, findings.count() == 0);
+        return new Plan(draft.changes(), report, findings.count() == 0, losses);
     }
 
     private static void checkSize(long entities) {
@@ -412,12 +415,12 @@ final class Planner {
             access.compare(new AccessMatrix(before, numbers), will, time);
             lost = reading.fabric().circuitsLostIn(after, reading.now());
         }
-        access.addTo(report, lost, before);
+        losses.addAll(access.addTo(report, lost, before, after));
         // A command about one service says nothing about the others.
         boolean whole =
                 file.name() != null || (exposed.isEmpty() && request.unexpose().isEmpty());
-        new PlannedGrants(before, after)
-                .addTo(report, service -> whole || file.declares(Sections.SERVICES, service), request.all());
+        losses.addAll(new PlannedGrants(before, after)
+                .addTo(report, service -> whole || file.declares(Sections.SERVICES, service), request.all()));
         new LiftedVerification(before, after)
                 .addTo(
                         report,

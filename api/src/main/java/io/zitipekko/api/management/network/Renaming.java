@@ -58,7 +58,10 @@ final class Renaming {
             request.rename().ifPresent(name -> describe(name, rest.report()));
         }
         return new Planner.Plan(
-                Stream.concat(draft.changes().stream(), rest.changes().stream()).toList(), rest.report(), rest.valid());
+                Stream.concat(draft.changes().stream(), rest.changes().stream()).toList(),
+                rest.report(),
+                rest.valid(),
+                rest.losses());
     }
 
     private Optional<Service> find(String name) {

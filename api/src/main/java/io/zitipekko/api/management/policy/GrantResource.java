@@ -5,6 +5,7 @@ import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServicePolicy;
@@ -17,6 +18,7 @@ import io.zitipekko.actors.model.policy.UnprovenDevices;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.Grants;
+import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.api.entity.Shapes;
@@ -161,7 +163,9 @@ public final class GrantResource extends EntityResource<Grant> {
         Caller caller = request.requireCaller();
         Grant grant = read(Fields.create(request.jsonObject()), context.ids().next(), request.now())
                 .withGrantedById(caller.identityId().value())
-                .withGrantedBy(caller.name());
+                .withGrantedBy(Devices.owner(context.model().view(), caller.identityId())
+                        .map(Person::name)
+                        .orElse(caller.name()));
         return context.writes().put(request.author(), Grants.create(grant)).thenApply(commit -> {
             // The commit's state has the grant, however short it is.
             ModelView view = commit.after();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.TerminalText;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -70,6 +71,7 @@ final class PlanOutput {
             out.accept(
                     grant.path("ends").asBoolean()
                             ? "  - " + holder + " loses the grant for " + service
+                                    + note(grant.path("use").path(0))
                             : "    " + holder + " may dial " + service + " until "
                                     + grant.path("expiresAt").asText());
         }
@@ -159,16 +161,23 @@ final class PlanOutput {
             long identities = group.path("identityCount").asLong();
             long services = group.path("serviceCount").asLong();
             unlisted -= identities * services;
-            out.accept("  "
-                    + sentence.formatted(
-                            who(group),
-                            group.path("type").asText().equals("Dial") ? "dial" : "host",
-                            names(group.path("services"), services, "services")));
+            for (JsonNode part : group.has("use") ? group.path("use") : List.of(group)) {
+                out.accept("  "
+                        + sentence.formatted(
+                                who(part),
+                                group.path("type").asText().equals("Dial") ? "dial" : "host",
+                                names(group.path("services"), services, "services"))
+                        + note(part));
+            }
         }
         if (unlisted > 0) {
             out.accept("  " + sentence.charAt(0) + " and likewise " + count(unlisted, "more pair", "more pairs")
                     + " of identity and service");
         }
+    }
+
+    private static String note(JsonNode use) {
+        return use.has("text") ? " (" + use.path("text").asText() + ")" : "";
     }
 
     /** A controller of 0.3.0 lists only identities. */

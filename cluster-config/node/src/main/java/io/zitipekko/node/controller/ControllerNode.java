@@ -472,11 +472,13 @@ public final class ControllerNode {
                     api,
                     c.fabric(),
                     controller.running().diagnosis(),
+                    controller.running().use(),
                     settings.network().initialLinkLatency()));
         }
         LOG.debug("web server {} serves {}", web.name(), web.bindings());
         var handler = ControllerApi.handler(
                 client,
+                controller.running().use(),
                 settings.nodeId(),
                 web.bindings(),
                 web.oidc().map(options -> oidc(web, options, c, api)),

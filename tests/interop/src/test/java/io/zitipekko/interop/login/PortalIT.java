@@ -454,7 +454,7 @@ final class PortalIT {
     }
 
     @Test
-    void anAdministratorSeesPendingRequestsAndWhoMayAsk() {
+    void anAdministratorSeesWhoAsksAndGrantsUnderTheirOwnName() {
         ask("dora");
 
         logIn(dashboard, "root", "admins");
@@ -462,5 +462,21 @@ final class PortalIT {
         browser.sees("Pending requests", "dora db " + SHOWN + " 2h incident " + SHOWN);
         browser.press("[href^='#/service?name=db']", Browser.ENTER);
         browser.sees("Who may ask", "group:staff group:<b>leads 8h ask " + SHOWN);
+
+        browser.tabTo("Grant access", Browser.ENTER);
+        browser.sees("A person or an identity");
+        browser.tabTo("Who", "dora");
+        browser.tabTo("Reason", "a look" + Browser.ENTER);
+        browser.sees("The same as a command");
+        browser.tabTo("Grant", Browser.ENTER);
+        browser.sees("This grant lets dora dial");
+        browser.run("location.hash = '#/grants'");
+        browser.sees("a look");
+        browser.press("[aria-label^='End: dora']", Browser.ENTER);
+        browser.sees("This ends the grant");
+        browser.tabTo("End", Browser.ENTER);
+        browser.sees("The grant has ended");
+        browser.run("location.hash = '#/history?person=dora&kind=grant'");
+        assertThat(browser.sees("granted by root", "ended by root")).doesNotContainPattern("by root\\S*-admin-");
     }
 }

@@ -69,8 +69,23 @@ class NetworkFileIT {
             String edited = file(exported.replace("roleAttributes: [staff]", "roleAttributes: [former]"));
 
             assertThat(cli.run("plan", edited))
-                    .contains("- alice may no longer dial db", "Would close 1 open connection:", "1 from alice to db");
+                    .contains(
+                            "- alice may no longer dial db (used it once in ",
+                            "last just now)",
+                            "Would close 1 open connection:",
+                            "1 from alice to db");
             assertThat(network.management().circuits().path("data")).hasSize(1);
+
+            cli.run("expose", "idle", "--on", "db1", "--to", "80", "--allow", "alice");
+            Commands.Result unused = cli.attempt("unused", "--for", "90d");
+            assertThat(unused.out())
+                    .startsWith("Not used in ")
+                    .containsPattern("idle.dial +1 of 1 +alice +idle")
+                    .containsPattern("alice +identity +1 of 2 +idle")
+                    .doesNotContain("db.dial");
+            assertThat(unused.err()).contains("The history covers only");
+            assertThat(unused.code()).isEqualTo(3);
+            assertThat(cli.run("unexpose", "idle")).contains("- alice may no longer dial idle (not used in ");
 
             cli.run("apply", edited);
             LocalNetwork.awaitUntil(

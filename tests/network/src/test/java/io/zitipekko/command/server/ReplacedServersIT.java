@@ -96,6 +96,7 @@ final class ReplacedServersIT {
         run(7, "login token");
         run(8, "login -f " + Files.writeString(folder.resolve("copy.json"), before));
         assertThat(run(2, "history --kind connection --service db")).contains("alice");
+        assertThat(run(2, "unexpose db --dry-run")).contains("alice may no longer dial db (used it ");
         servers.remove(2).close();
         await().atMost(PATIENCE).until(() -> run(3, "ops cluster list").contains("unreachable"));
         await().atMost(PATIENCE)

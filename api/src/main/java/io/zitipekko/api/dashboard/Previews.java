@@ -1,0 +1,257 @@
+package io.zitipekko.api.dashboard;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.controller.history.use.NetworkUse;
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.AccessRequest;
+import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.Grant;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.id.AccessRequestId;
+import io.zitipekko.actors.model.id.EntityId;
+import io.zitipekko.actors.model.id.GrantId;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.PersonId;
+import io.zitipekko.actors.model.policy.UnprovenDevices;
+import io.zitipekko.actors.model.type.AuthPolicies;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.type.access.AccessRequests;
+import io.zitipekko.actors.model.type.access.Decider;
+import io.zitipekko.actors.model.type.access.Grants;
+import io.zitipekko.actors.model.type.people.Devices;
+import io.zitipekko.actors.model.type.people.People;
+import io.zitipekko.actors.model.type.people.PersonNames;
+import io.zitipekko.actors.model.type.people.ReservedAttributes;
+import io.zitipekko.actors.model.writer.Draft;
+import io.zitipekko.api.http.Json;
+import io.zitipekko.api.http.RequestContext;
+import io.zitipekko.api.http.answer.ApiErrors;
+import io.zitipekko.api.management.identity.PersonResource;
+import io.zitipekko.api.management.network.AccessPreview;
+import io.zitipekko.transport.refusal.PlainText;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a form's change would do. It also finds the ids that the change's own route needs. It reads the present state and not
+ * the snapshot, and changes nothing. One instance for each request.
+ *
+ * <p>The page asks again before it makes the change, and refuses if {@code version} differs then.
+ */
+final class Previews {
+    private static final String IMAGINED = "preview";
+
+    private final ModelView view;
+    private final RequestContext request;
+    private final Draft draft;
+    private final ObjectNode out = Json.object().put("version", "");
+
+    /** @param person null for an identity by itself */
+    private record Holder(@Nullable Person person, @Nullable Identity identity) {
+        EntityId id() {
+            return person != null
+                    ? person.id()
+                    : Objects.requireNonNull(identity).id();
+        }
+    }
+
+    Previews(ModelView view, RequestContext request) {
+        this.view = view;
+        this.request = request;
+        this.draft = new Draft(view);
+    }
+
+    CompletionStage<ObjectNode> of(AccessPreview access) {
+        Holder holder =
+                switch (text("action")) {
+                    case "grant" -> grant(holder(), service());
+                    case "extend" -> grants(false);
+                    case "end" -> grants(true);
+                    case "approve" -> decide(true);
+                    case "deny" -> decide(false);
+                    case "revoke" -> revoke(true);
+                    case "restore" -> revoke(false);
+                    case "invite" -> invite();
+                    default ->
+                        throw ApiErrors.couldNotValidate("action", "is no change of the dashboard", text("action"));
+                };
+        ModelView after = draft.view();
+        Person person = holder.person();
+        List<String> identities = person == null
+                ? List.of(Objects.requireNonNull(holder.identity()).name())
+                : Devices.ends(after, person.id()).stream()
+                        .flatMap(device -> after.get(Identities.TYPE, device.id()).stream())
+                        .map(Identity::name)
+                        .toList();
+        return access.of(view, after, identities, request.now()).thenApply(out::setAll);
+    }
+
+    private String text(String name) {
+        return request.parameter(name).orElseThrow(() -> ApiErrors.required(name));
+    }
+
+    private static RuntimeException refusal(String field, String reason) {
+        return ApiErrors.couldNotValidate(field, PlainText.of(reason), null);
+    }
+
+    /** As {@code grant} and {@code revoke} read it. */
+    private Holder holder() {
+        String who = text("who");
+        Person person = who.startsWith("name:")
+                ? null
+                : People.byIdOrName(view, who.replaceFirst("^person:", "")).orElse(null);
+        Identity identity = who.startsWith("person:")
+                ? null
+                : view.find(Identities.TYPE, Identities.BY_NAME, who.replaceFirst("^name:", ""))
+                        .orElse(null);
+        if (person != null && identity != null) {
+            throw refusal("who", "'" + who + "' is a person and an identity: write person:" + who + " or name:" + who);
+        }
+        if (person != null) {
+            out.put("who", ReservedAttributes.PERSON + PersonNames.unique(view, person))
+                    .put("personId", person.id().value());
+        } else if (identity != null) {
+            out.put("who", "name:" + identity.name())
+                    .put("identityId", identity.id().value());
+        } else {
+            throw refusal("who", "'" + who + "' is no person or identity");
+        }
+        return new Holder(person, identity);
+    }
+
+    private Service service() {
+        Service service = view.find(Services.TYPE, Services.BY_NAME, text("service"))
+                .orElseThrow(() -> refusal("service", "no service has the name '" + text("service") + "'"));
+        out.put("serviceId", service.id().value());
+        return service;
+    }
+
+    /** The one that ends last comes first. */
+    private List<Grant> grantsOf(Holder holder, Service service) {
+        List<Grant> grants = view
+                .findAll(Grants.TYPE, Grants.BY_SERVICE, service.id().value())
+                .stream()
+                .filter(grant ->
+                        grant.holder().equals(holder.id()) && grant.expiresAt().isAfter(request.now()))
+                .sorted(Comparator.comparing(Grant::expiresAt).reversed())
+                .toList();
+        ArrayNode listed = out.putArray("held");
+        grants.forEach(grant ->
+                listed.addObject().put("id", grant.id().value()).put("expiresAt", Json.date(grant.expiresAt())));
+        out.put("version", listed.toString());
+        return grants;
+    }
+
+    private Holder grant(Holder holder, Service service) {
+        grantsOf(holder, service);
+        Grants.create(new Grant(
+                        new GrantId(IMAGINED),
+                        Entity.Meta.created(request.now(), Map.of()),
+                        holder.person() == null ? null : holder.person().id(),
+                        holder.identity() == null ? null : holder.identity().id(),
+                        service.id(),
+                        request.now().plus(Duration.ofHours(1)),
+                        IMAGINED,
+                        request.requireCaller().identityId().value(),
+                        request.requireCaller().name(),
+                        null))
+                .forEach(draft::add);
+        new UnprovenDevices(view).warning(holder.id(), service).ifPresent(warning -> out.put("warning", warning));
+        return holder;
+    }
+
+    private Holder grants(boolean end) {
+        Holder holder = holder();
+        List<Grant> grants = grantsOf(holder, service());
+        if (grants.isEmpty()) {
+            throw refusal("who", "there is no such grant any more: it has expired, or somebody has ended it");
+        }
+        if (end) {
+            grants.forEach(grant -> draft.add(new Change.Delete(Grants.TYPE, grant.id())));
+        }
+        return holder;
+    }
+
+    private Holder decide(boolean approved) {
+        AccessRequest asked = Optional.of(text("request"))
+                .filter(EntityId::isPossible)
+                .flatMap(id -> view.get(AccessRequests.TYPE, new AccessRequestId(id)))
+                .orElseThrow(() -> refusal("request", "no request has the id '" + text("request") + "'"));
+        Decider caller = Decider.of(
+                view,
+                view.get(Identities.TYPE, request.requireCaller().identityId()).orElseThrow(ApiErrors::unauthorized));
+        (approved
+                        ? AccessRequests.approve(view, asked.id(), caller, "", request.now())
+                        : AccessRequests.deny(view, asked.id(), caller, "", request.now()))
+                .forEach(draft::add);
+        out.set("request", Json.tree(RequestRow.of(view, asked, request.now())));
+        return new Holder(
+                view.get(People.TYPE, asked.holder())
+                        .filter(any -> asked.forPerson())
+                        .orElse(null),
+                view.get(Identities.TYPE, asked.holder()).orElse(null));
+    }
+
+    /** It has no version, because nothing may hold up a revocation. */
+    private Holder revoke(boolean revoked) {
+        Holder holder = holder();
+        Person person = holder.person();
+        Identity identity = holder.identity();
+        IdentityId caller = request.requireCaller().identityId();
+        if (revoked && (holder.id().equals(caller) || holder.id().value().equals(NetworkUse.user(view, caller)))) {
+            out.put("warning", "This ends your own login, and only another administrator can undo it.");
+        }
+        if (person != null) {
+            draft.add(new Change.Put<>(People.TYPE, person.withRevokedAt(revoked ? request.now() : null), person));
+        } else if (identity != null && revoked) {
+            if (identity.defaultAdmin()) {
+                throw refusal("who", "the default administrator cannot be revoked");
+            }
+            if (identity.type().equals(Identities.TYPE_ROUTER)) {
+                out.put("warning", "This disables only the router's tunneler. The router goes on carrying traffic.");
+            }
+            Devices.disable(identity, request.now(), null, view).forEach(draft::add);
+        } else if (identity != null) {
+            draft.add(new Change.Put<>(Identities.TYPE, identity.withDisabled(null, null), identity));
+        }
+        return holder;
+    }
+
+    private Holder invite() {
+        String name = text("name");
+        Person before = PersonResource.invited(view, name).orElse(null);
+        Person person = before != null
+                ? before
+                : People.create(view, new PersonId(IMAGINED), name, request.now())
+                        .withName(name);
+        List<String> groups = request.parameters("group");
+        if (!groups.isEmpty()) {
+            person = PersonResource.inGroups(person, groups, view);
+        }
+        draft.add(new Change.Put<>(People.TYPE, person, before));
+        Devices.create(person, new IdentityId(IMAGINED), "new-device", AuthPolicies.DEFAULT, null, request.now())
+                .forEach(draft::add);
+        if (before != null) {
+            out.put("version", before.id() + " " + new TreeSet<>(before.localGroups()))
+                    .put(
+                            "warning",
+                            "'" + before.name() + "' exists, and gets a further device."
+                                    + (groups.isEmpty()
+                                            ? ""
+                                            : " These groups replace those that an administrator has given them before."));
+        }
+        return new Holder(person, null);
+    }
+}

@@ -1,0 +1,210 @@
+package io.zitipekko.api.management.network;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.controller.history.RecordedUse;
+import io.zitipekko.actors.controller.history.use.NetworkUse;
+import io.zitipekko.actors.controller.status.CircuitStatus;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.ServicePolicy;
+import io.zitipekko.actors.model.id.EntityId;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.ServicePolicies;
+import io.zitipekko.actors.model.type.access.Grants;
+import io.zitipekko.actors.model.type.people.Devices;
+import io.zitipekko.actors.model.type.people.SsoAdministrators;
+import io.zitipekko.api.entity.Shapes;
+import io.zitipekko.api.http.Json;
+import io.zitipekko.transport.text.DayDuration;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.roaringbitmap.RoaringBitmap;
+
+/**
+ * The access that Dial policies give and nobody has used, by policy and by user. Grants end by themselves, and disabled
+ * identities have no access, so neither counts. One instance for each report.
+ */
+final class UnusedAccess {
+    private static final int NAMES = 10;
+
+    /** A person, or an identity that has none. The bitmaps have the numbers of services. */
+    private record User(String id, String name, boolean person, RoaringBitmap allowed, RoaringBitmap used) {}
+
+    private final ModelView view;
+    private final NetworkUse network;
+    private final Duration wanted;
+    private final Instant since;
+    private final TimeLimit time = new TimeLimit();
+    private final List<Service> services;
+    private final Map<String, Integer> numbers = new HashMap<>();
+    private final Map<String, User> users = new HashMap<>();
+    private final Map<IdentityId, User> byIdentity = new HashMap<>();
+
+    UnusedAccess(ModelView view, Collection<Service> services, NetworkUse network, Duration wanted) {
+        this.view = view;
+        this.network = network;
+        this.wanted = wanted;
+        this.since =
+                Collections.max(List.of(network.coveredSince(), network.now().minus(wanted)));
+        this.services =
+                services.stream().sorted(Comparator.comparing(Service::name)).toList();
+        this.services.forEach(service -> numbers.put(service.id().value(), numbers.size()));
+    }
+
+    /** @param open they count as use, also if they began before the history or in a gap */
+    ObjectNode report(List<CircuitStatus> open) {
+        ObjectNode report = Json.object().put("since", Json.date(since));
+        ArrayNode policies = report.putArray("policies");
+        ArrayNode listed = report.putArray("users");
+        List<String> notes = new ArrayList<>();
+        network.problems().forEach(problem -> notes.add("Records are missing: " + problem + "."));
+        if (network.earliest().isEmpty()) {
+            return conclude(report.put("text", "The use is unknown"), notes);
+        }
+        network.gapAfter(RecordedUse.ANYBODY, since)
+                .ifPresent(end ->
+                        notes.add("The history has gaps, in which this access may have been used. The latest ended at "
+                                + end.truncatedTo(ChronoUnit.SECONDS) + "."));
+        String period = RecentUse.period(Duration.between(since, network.now()));
+        report.put("text", (notes.isEmpty() ? "Not used in " : "No use is recorded in ") + period);
+        if (since.minus(RecentUse.SKEW).isAfter(network.now().minus(wanted))) {
+            notes.add("The history covers only " + period + ", not " + DayDuration.text(wanted)
+                    + ". Its age is limited by history.maxAge.");
+        }
+        int unknown = readUsers(open);
+        if (unknown > 0) {
+            notes.add("Left out, because some of their records are missing: " + unknown + " people and identities.");
+        }
+        view.all(ServicePolicies.TYPE).stream()
+                .filter(policy -> policy.type() == PolicyType.DIAL && !Grants.owns(policy))
+                .sorted(Comparator.comparing(ServicePolicy::name))
+                .forEach(policy -> add(policy, policies));
+        users.values().stream().sorted(Comparator.comparing(User::name)).forEach(user -> add(user, listed));
+        return conclude(report, notes);
+    }
+
+    private static ObjectNode conclude(ObjectNode report, List<String> notes) {
+        return report.put("complete", notes.isEmpty()).set("notes", Shapes.texts(notes));
+    }
+
+    /** @return how many are left out */
+    private int readUsers(List<CircuitStatus> open) {
+        Set<String> unknown = new HashSet<>();
+        for (Identity identity : view.all(Identities.TYPE)) {
+            String id = NetworkUse.user(view, identity.id());
+            if (network.gapAfter(id, since).isPresent()) {
+                unknown.add(id);
+            } else if (!identity.disabled(network.now()) && !SsoAdministrators.isOne(identity)) {
+                byIdentity.put(identity.id(), users.computeIfAbsent(id, first -> user(id, identity)));
+            }
+        }
+        for (CircuitStatus circuit : open) {
+            String client = circuit.tags().getOrDefault("clientId", "");
+            User user = EntityId.isPossible(client) ? byIdentity.get(new IdentityId(client)) : null;
+            if (user != null) {
+                mark(user.used(), circuit.serviceId().value());
+            }
+        }
+        return unknown.size();
+    }
+
+    private User user(String id, Identity identity) {
+        Optional<Person> person = Devices.owner(view, identity.id());
+        User user = new User(
+                id,
+                person.map(Person::name).orElse(identity.name()),
+                person.isPresent(),
+                new RoaringBitmap(),
+                new RoaringBitmap());
+        // The history does not note the end of a connection of less than a minute.
+        network.of(id).forEach((service, use) -> {
+            if (use.lastSecond() + 60 >= since.getEpochSecond()) {
+                mark(user.used(), service);
+            }
+        });
+        return user;
+    }
+
+    private void mark(RoaringBitmap some, String service) {
+        Integer number = numbers.get(service);
+        if (number != null) {
+            some.add(number);
+        }
+    }
+
+    private void add(ServicePolicy policy, ArrayNode policies) {
+        time.check();
+        RoaringBitmap given = new RoaringBitmap();
+        view.policies().selectedServices(policy.id()).forEach(service -> mark(given, service.value()));
+        if (given.isEmpty()) {
+            return;
+        }
+        Set<String> seen = new HashSet<>();
+        List<String> idle = new ArrayList<>();
+        RoaringBitmap untouched = given.clone();
+        long used = 0;
+        for (IdentityId identity : view.policies().selectedIdentities(policy.id())) {
+            User user = byIdentity.get(identity);
+            if (user != null && seen.add(user.id())) {
+                user.allowed().or(given);
+                int own = RoaringBitmap.andCardinality(given, user.used());
+                if (own == 0) {
+                    idle.add(user.name());
+                }
+                untouched.andNot(user.used());
+                used += own;
+            }
+        }
+        long pairs = given.getLongCardinality() * seen.size();
+        if (used < pairs) {
+            ObjectNode out = policies.addObject()
+                    .put("name", policy.name())
+                    .put("pairs", pairs)
+                    .put("unusedPairs", pairs - used);
+            out.putObject("users")
+                    .put("count", idle.size())
+                    .set(
+                            "first",
+                            Shapes.texts(idle.stream().sorted().limit(NAMES).toList()));
+            out.set("services", names(untouched));
+        }
+    }
+
+    private void add(User user, ArrayNode listed) {
+        RoaringBitmap unused = RoaringBitmap.andNot(user.allowed(), user.used());
+        if (!unused.isEmpty()) {
+            listed.addObject()
+                    .put("name", user.name())
+                    .put("kind", user.person() ? "person" : "identity")
+                    .put("allowed", user.allowed().getCardinality())
+                    .set("services", names(unused));
+        }
+    }
+
+    private ObjectNode names(RoaringBitmap some) {
+        return Json.object()
+                .put("count", some.getCardinality())
+                .set(
+                        "first",
+                        Shapes.texts(some.stream()
+                                .limit(NAMES)
+                                .mapToObj(number -> services.get(number).name())
+                                .toList()));
+    }
+}

@@ -1,0 +1,51 @@
+// The history as the CSV of `history --csv`. Cells.java has the same columns, and CsvCell.java the same cells.
+import { plain } from './dom.js';
+
+/** @typedef {import('./history.js').Row} Row */
+
+const FORMULA = /^\s*(?:[=+\-@'\uFF1D\uFF0B\uFF0D\uFF20].*|true|false|#n\/a|#[a-z/0]+[!?])\s*$/is;
+const OF_NUMBERS = /(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]{0,6}|(?<=[0-9. ])(?:[ap]m?|[et])/gi;
+
+/** @type {(text: string) => boolean} */
+const looksNumeric = (text) => /\p{Nd}/u.test(text) && !/^(0|[1-9][0-9]{0,10})$/.test(text) && !/\p{L}/u.test(text.replace(OF_NUMBERS, ''));
+
+/** @param {string | number | null | undefined} value */
+function cell(value) {
+  const text = plain(`${value ?? ''}`);
+  const safe = FORMULA.test(text) || looksNumeric(text) ? `'${text}` : text;
+  return /[",;\r\n\t]|^ | $/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
+}
+
+/** @type {(entity: import('./history.js').Named) => string | undefined} */
+const name = (entity) => entity?.name || entity?.id;
+
+/** @type {(row: Row, type: string) => import('./history.js').Permit[]} */
+const permits = (row, type) => row.allowedBy.filter((permit) => permit.type === type);
+
+/** @type {Record<string, (row: Row) => string | number | null | undefined>} */
+const COLUMNS = {
+  TIME: (row) => row.at,
+  KIND: (row) => row.kind,
+  RESULT: (row) => row.result,
+  COUNT: (row) => row.count,
+  PERSON: (row) => name(row.person),
+  DEVICE: (row) => name(row.device),
+  SERVICE: (row) => name(row.service),
+  HOST: (row) => name(row.host),
+  POLICIES: (row) => permits(row, 'policy').map(name).join(', '),
+  GRANTS: (row) => permits(row, 'grant').map(({ id, reason }) => (reason ? `${id} (${reason})` : id)).join(', '),
+  DURATION_MS: (row) => row.durationMillis,
+  BYTES_SENT: (row) => row.bytesSent,
+  BYTES_RECEIVED: (row) => row.bytesReceived,
+  VERIFIED: (row) => (row.kind !== 'connection' || row.result !== 'ok' ? '' : row.verified ? 'yes' : 'no'),
+  DETAIL: (row) => row.detail,
+  CONNECTION_ID: (row) => row.connectionId,
+  PERSON_ID: (row) => row.person?.id,
+  DEVICE_ID: (row) => row.device?.id,
+  SERVICE_ID: (row) => row.service?.id,
+};
+
+export const HEAD = `${Object.keys(COLUMNS).join(',')}\n`;
+
+/** @type {(row: Row) => string} */
+export const line = (row) => `${Object.values(COLUMNS).map((value) => cell(value(row))).join(',')}\n`;

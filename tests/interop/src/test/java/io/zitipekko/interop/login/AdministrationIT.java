@@ -1,0 +1,393 @@
+package io.zitipekko.interop.login;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.local.LocalNetwork;
+import io.zitipekko.local.NetworkHome;
+import io.zitipekko.management.ManagementClient;
+import io.zitipekko.node.LocalSystem;
+import io.zitipekko.overlay.TemporaryFolder;
+import io.zitipekko.sdk.ZitiContext;
+import io.zitipekko.sdk.ZitiOptions;
+import io.zitipekko.sdk.enroll.Enrollment;
+import io.zitipekko.sdk.host.BindOptions;
+import io.zitipekko.transport.address.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+
+/** An administrator runs a new network from Chromium, by keyboard and at a phone's width. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+final class AdministrationIT {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String PASSWORD = "dashboard-secret";
+    private static final String REASON = "=1+1 " + DashboardIT.HOSTILE;
+
+    private Browser browser;
+    private TemporaryFolder folder;
+    private LocalNetwork network;
+    private ManagementClient api;
+    private ActorSystem<Void> system;
+    private ZitiContext bob;
+
+    @BeforeAll
+    void start() throws IOException {
+        browser = Browser.start();
+        folder = TemporaryFolder.create("ziti-pekko-administration-");
+        NetworkHome home = new NetworkHome(folder.path().resolve("network"), FreePorts.neighbors(2), 1);
+        home.prepare();
+        network = new LocalNetwork(home);
+        network.startNewController("admin", PASSWORD);
+        api = network.login("admin", PASSWORD);
+        network.enrollRouter(0);
+        network.startRouter(0);
+        system = ActorSystem.create(Behaviors.empty(), "administration", LocalSystem.config("ziti-application"));
+        browser.emulate(360, "Mozilla/5.0 (Linux; Android 14)");
+        browser.downloadTo(folder.path());
+        logIn("admin");
+    }
+
+    @AfterAll
+    void stop() {
+        if (browser != null) {
+            browser.close();
+        }
+        if (system != null) {
+            system.terminate();
+        }
+        if (network != null) {
+            network.close();
+            folder.close();
+        }
+    }
+
+    /** Chromium also logs each answer with an error status. */
+    @AfterEach
+    void theConsoleHasNoErrorOrViolation() {
+        assertThat(browser.console()).allMatch(line -> line.matches(".* status of 40[049] .*"));
+    }
+
+    private void logIn(String name) {
+        browser.open(network.home().apiUrl());
+        browser.awaitText("Use an administrator");
+        browser.fill("[name=username]", name);
+        browser.fill("[name=password]", PASSWORD + Browser.ENTER);
+        browser.sees("Routers online");
+    }
+
+    private void open(String page, String... texts) {
+        browser.run("location.hash = '#/" + page + "'");
+        browser.sees(texts);
+    }
+
+    private void checks(String... texts) {
+        browser.sees(texts);
+        assertThat(browser.accessibilityViolations()).isEmpty();
+    }
+
+    private void press(String control, String... texts) {
+        browser.tabTo(control, Browser.ENTER);
+        browser.sees(texts);
+    }
+
+    private ZitiContext join(String name) throws IOException {
+        String token = browser.run("return document.querySelector('.token').innerText")
+                .asText()
+                .replace("ziti-pekko up ", "");
+        Path file = folder.path().resolve(name + ".json");
+        Enrollment.withOneTimeToken(token).write(file);
+        return ZitiContext.connect(system, file, ZitiOptions.DEFAULTS)
+                .toCompletableFuture()
+                .join();
+    }
+
+    /** @return the end of a connection that has carried data */
+    private CompletableFuture<Done> dial() {
+        return await().atMost(Duration.ofSeconds(60))
+                .ignoreExceptions()
+                .until(
+                        () -> {
+                            CompletableFuture<ByteString> echo = new CompletableFuture<>();
+                            CompletableFuture<Done> end = Source.single(ByteString.fromString("hello"))
+                                    .concat(Source.never())
+                                    .via(bob.outgoingConnection("db"))
+                                    .runForeach(echo::complete, system)
+                                    .toCompletableFuture();
+                            CompletableFuture.anyOf(echo, end).get(20, TimeUnit.SECONDS);
+                            return end;
+                        },
+                        end -> !end.isDone());
+    }
+
+    private void byOther(String options) throws IOException {
+        api.call("POST", "network/apply", (ObjectNode) JSON.readTree(options.replace('\'', '"')));
+    }
+
+    @Test
+    @Tag("smoke")
+    @Order(1)
+    void theNextStepsLeadToAWorkingService() throws IOException {
+        checks("Next: invite the machine");
+        press("Invite a machine", "Roles");
+        browser.tabTo("Name", "db1" + Browser.ENTER);
+        checks("Nobody gains or loses a service", "ziti-pekko invite db1");
+        press("Invite", "The token works once");
+        ZitiContext host = join("db1");
+
+        press("Overview", "Next: expose a service");
+        press("Expose a service", "Target");
+        browser.tabTo("Name", "db");
+        browser.tabTo("Hosts", "db2");
+        browser.tabTo("Target", "5432" + Browser.ENTER);
+        checks("Hosts: no identity");
+        browser.fill("[name=on]", "db1");
+        browser.tabTo("Who may ask for it", "group:support, group:ops");
+        press(
+                "Preview",
+                "db1 may host db",
+                "ziti-pekko expose db --to 5432 --on db1 --requesters group:support,group:ops",
+                "Approvers is empty");
+        press("Expose", "Clients reach it at db.ziti, port 5432");
+        host.bind("db", BindOptions.DEFAULTS.withKeepsTrying(true))
+                .to(Sink.foreach(client -> client.flow().join(Flow.create()).run(system)))
+                .run(system);
+
+        press("Overview", "Next: invite a person");
+        press("Invite a person", "Groups");
+        browser.tabTo("Name", "bob");
+        browser.fill("[name=groups]", "support");
+        press("Preview", "ziti-pekko invite --person bob --group support");
+        press("Invite", "The token works once");
+        checks();
+        bob = join("bob");
+        open("groups", "support 1");
+        checks();
+        press("support", "bob");
+    }
+
+    @Test
+    @Order(2)
+    void aGrantIsMadeExtendedAndEndedWithItsUseInView() {
+        open("person?name=bob", "Grant access");
+        press("Grant access", "Reason");
+        browser.tabTo("Service", "db");
+        browser.tabTo("Reason", REASON + Browser.ENTER);
+        checks(
+                "bob may dial db",
+                "ziti-pekko grant person:bob db --for 2h --reason '=1+1 <img src=x onerror=alert(1)> \"'\\''&amp;");
+        assertThat(api.get("grants")).isEmpty();
+        press("Grant", "This grant lets bob dial db until");
+        CompletableFuture<Done> connection = dial();
+
+        press("All grants", DashboardIT.SHOWN);
+        checks();
+        press("Extend: bob, db", "Extend a grant", "Preview");
+        press("Preview", "ziti-pekko grant person:bob db --extend 2h");
+        JsonNode grant = api.get("grants").path(0);
+        api.create(
+                "grants/" + grant.path("id").asText() + "/extend",
+                JSON.createObjectNode().put("durationSeconds", 60));
+        press("Extend", "Somebody else has changed this meanwhile");
+        press("Extend", "This grant lets bob dial db until");
+        assertThat(Instant.parse(api.get("grants").at("/0/expiresAt").asText()))
+                .isEqualTo(Instant.parse(grant.path("expiresAt").asText()).plusSeconds(7260));
+
+        press("All grants", "Granted by");
+        press(
+                "End: bob, db",
+                "bob may no longer dial db (used it ",
+                "last just now)",
+                "1 from bob on ",
+                "ziti-pekko grant person:bob db --end");
+        assertThat(connection).isNotDone();
+        press("End", "The grant has ended");
+        await().until(connection::isDone);
+    }
+
+    @Test
+    @Order(3)
+    void aRequestIsDeniedAndTheNextOneApproved() {
+        for (String verb : List.of("Deny", "Approve")) {
+            bob.post(
+                            "access-requests",
+                            JSON.createObjectNode()
+                                    .put("service", "db")
+                                    .put("durationSeconds", 3600)
+                                    .put("reason", "for " + verb))
+                    .toCompletableFuture()
+                    .join();
+            open("", "Pending requests", "for " + verb);
+            press(
+                    verb + ": bob, db",
+                    "Comment",
+                    "bob asks for db for 1h: for " + verb,
+                    verb.equals("Deny") ? "Nobody gains" : "bob may dial db");
+            press(verb, "The request is " + (verb.equals("Deny") ? "denied" : "approved"));
+        }
+        assertThat(api.get("grants").findValuesAsText("grantedBy")).containsExactly("Default Admin");
+    }
+
+    @Test
+    @Order(4)
+    void aFormRefusesAServiceThatHasChangedAndWarnsOfItsFile() throws IOException {
+        byOther("{'file': {'name': 'office', 'expose': {'wiki': {'on': 'db1', 'to': 80, 'allow': 'group:support'}}}}");
+        open("invite-person?name=bob", "Groups");
+        press("Preview", "'bob' exists", "bob on new-device may dial db, wiki");
+        press("Invite", "The token works once");
+        open("expose?service=wiki", "Target");
+        assertThat(browser.value("[name=allow]")).isEqualTo("group:support");
+        browser.fill("[name=allow]", "db1");
+        press(
+                "Preview",
+                "comes from the network file 'office'",
+                "bob may no longer dial wiki (not used in ",
+                "db1 may dial wiki",
+                "ziti-pekko expose wiki --allow db1");
+        byOther("{'merge': true, 'file': {'expose': {'wiki': {'to': 81}}}}");
+        press("Apply", "Somebody else has changed this service meanwhile");
+        assertThat(api.get("network/exposed?service=wiki").at("/options/allow").asText())
+                .isEqualTo("group:support");
+
+        open("service?name=wiki", "Who may reach it");
+        press("Change", "Target");
+        browser.fill("[name=allow]", "db1");
+        press("Preview", "Who may reach it: group:support → db1", "db1 may dial wiki");
+        api.call("POST", "people/invite", (ObjectNode)
+                JSON.readTree("{\"name\": \"dave\", \"localGroups\": [\"support\"], \"expiresAt\": \""
+                        + Instant.now().plusSeconds(600) + "\"}"));
+        press("Apply", "Check the new preview", "bob, dave may no longer dial wiki");
+        press("Apply", "port 81");
+        open("unexpose?service=wiki", "db1 may no longer dial wiki", "ziti-pekko unexpose wiki");
+        press("Remove", "It is deleted");
+        assertThat(api.find("services", "wiki")).isEmpty();
+    }
+
+    @Test
+    @Order(5)
+    void theHistoryIsFilteredAndSavedWithoutAFormula() throws IOException {
+        open("history", "created service", "Login");
+        browser.fill("[name=person]", "bob");
+        browser.tabTo("Kind", "G");
+        press("Filter", "granted by Default Admin");
+        await().until(() -> !browser.sees("Save as CSV", "Grant: =1+1").contains("created service"));
+        checks();
+        press("Save as CSV", "Saved ");
+
+        Path file = folder.path().resolve("history.csv");
+        await().until(() -> Files.exists(file));
+        assertThat(Files.readString(file))
+                .startsWith("TIME,KIND,RESULT,COUNT,PERSON,")
+                .contains(",grant,ok,1,bob,", "(=1+1 <img src=x onerror=alert(1)> \"\"'")
+                .doesNotContain(",connection,");
+        assertThat(browser.run(
+                                "return import('/dashboard/csv.js').then(({line}) => line({allowedBy: [], at: '@a', kind: '007', result: ' =b'}))")
+                        .asText())
+                .startsWith("'@a,'007,' =b,");
+    }
+
+    @Test
+    @Order(6)
+    void aRevocationHasItsReceiptAndCanBeUndone() {
+        CompletableFuture<Done> connection = dial();
+        open("person?name=bob", "Revoke");
+        checks("May reach", "History Time");
+        press("Revoke", "bob may no longer dial db (used it", "1 from bob on ", "ziti-pekko revoke person:bob");
+        press("Revoke", "The revocation is in force", "Routers: 1 of 1 confirmed", "with db: closed");
+        checks();
+        await().until(connection::isDone);
+
+        open("revoke?who=name:Default Admin", "the default administrator cannot be revoked");
+        open("person?name=bob", "Undo the revocation");
+        press("Undo the revocation", "ziti-pekko revoke person:bob --undo");
+        press("Undo the revocation", "It is undone");
+        assertThat(api.get("named-people?name=bob").at("/0/state").asText()).isEqualTo("active");
+    }
+
+    @Test
+    @Order(7)
+    void aRequestOfAnotherSiteCarriesNoLogin() {
+        assertThat(browser.run(
+                                "return fetch('/edge/management/v1/people/revoke', {method: 'POST', credentials: 'include', body: '{\"who\": \"bob\"}'}).then(answer => answer.status + document.cookie)")
+                        .asText())
+                .isEqualTo("401");
+        assertThat(browser.console()).singleElement().asString().contains("status of 401");
+        assertThat(browser.run(
+                                "return fetch('/dashboard/').then(answer => answer.headers.get('content-security-policy'))")
+                        .asText())
+                .contains("frame-ancestors 'none'");
+    }
+
+    @Test
+    @Order(8)
+    void aReadOnlyAdministratorSeesNoButtons() throws IOException {
+        String id = api.create(
+                        "identities",
+                        (ObjectNode)
+                                JSON.readTree(
+                                        "{\"name\": \"reader\", \"type\": \"Default\", \"isAdmin\": false, \"permissions\": [\"admin_readonly\"]}"))
+                .path("id")
+                .asText();
+        api.create(
+                "authenticators",
+                JSON.createObjectNode()
+                        .put("method", "updb")
+                        .put("username", "reader")
+                        .put("password", PASSWORD)
+                        .put("identityId", id));
+        browser.run("sessionStorage.clear()");
+        logIn("reader");
+
+        Map.of(
+                        "services",
+                        "db.ziti",
+                        "service?name=db",
+                        "Who may reach it",
+                        "person?name=bob",
+                        "Joins by",
+                        "identity?name=db1",
+                        "Enrollment",
+                        "grants",
+                        "Grants",
+                        "revoke?who=bob",
+                        "may only read",
+                        "network",
+                        "Serves this page")
+                .forEach((page, text) -> {
+                    open(page, text);
+                    assertThat(browser.run("return document.querySelectorAll('.action, .primary').length")
+                                    .asInt())
+                            .as(page)
+                            .isZero();
+                    checks();
+                });
+    }
+}
