@@ -69,9 +69,9 @@ expect() { # MACHINE SCRIPT PATTERN
   grep -qE "$3" "$work/out"
 }
 
-# Sets 'commands' to the lines of one of the README's examples, as MACHINE COMMAND.
-read_example() { # NUMBER LINES
+# Sets 'commands' to the lines of an example of the README or another page, as MACHINE COMMAND.
+read_example() { # NUMBER LINES [PAGE]
   mapfile -t commands < <(awk -v wanted="$1" '/^(server|db1|laptop|lead)\$ / { if (!inside) n++; inside = 1; sub(/\$ +/, " "); sub(/ +# .*/, "")
-    if (n == wanted) print; next } { inside = 0 }' "$package/README.md")
-  [ ${#commands[@]} = "$2" ] || { echo "example $1 of the README has ${#commands[@]} commands (expected: $2)"; exit 1; }
+    if (n == wanted) print; next } { inside = 0 }' "$package/${3:-README.md}")
+  [ ${#commands[@]} = "$2" ] || { echo "example $1 of ${3:-the README} has ${#commands[@]} commands (expected: $2)"; exit 1; }
 }
