@@ -1,6 +1,6 @@
 package io.zitipekko.gateway;
 
-import io.zitipekko.actors.controller.browser.BrowserCookie;
+import io.zitipekko.actors.controller.session.browser.BrowserCookie;
 import io.zitipekko.actors.tunneler.proxy.BadMessageException;
 import io.zitipekko.actors.tunneler.proxy.HttpHead;
 import io.zitipekko.actors.tunneler.proxy.MessageBody;

@@ -1,9 +1,10 @@
 package io.zitipekko.gateway;
 
-import io.zitipekko.actors.controller.browser.BrowserCookie;
-import io.zitipekko.actors.controller.browser.BrowserSession;
-import io.zitipekko.actors.controller.browser.BrowserSessions;
+import io.zitipekko.actors.controller.session.browser.BrowserCookie;
+import io.zitipekko.actors.controller.session.browser.BrowserSession;
+import io.zitipekko.actors.controller.session.browser.BrowserSessions;
 import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.policy.WebAccess;
 import io.zitipekko.actors.model.type.web.WebDomain;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -59,7 +60,9 @@ record Entrance(String name, WebDomain domain, String portal, Sites sites, Brows
         }
         Optional<String> cookie = request.cookie(BrowserCookie.APP);
         BrowserSession session = cookie.flatMap(this::session).orElse(null);
-        if (session != null && site.isPresent() && site.get().app().admits(view, session.device())) {
+        if (session != null
+                && site.isPresent()
+                && WebAccess.admits(view, site.get().app(), session.device())) {
             return new Admitted(cookie.orElseThrow(), session, site.get());
         }
         if (request.isNavigation()) {
@@ -83,7 +86,8 @@ record Entrance(String name, WebDomain domain, String portal, Sites sites, Brows
                         .filter(app -> app.service()
                                         .id()
                                         .equals(admitted.site().app().service().id())
-                                && app.admits(view, admitted.session().device()))
+                                && WebAccess.admits(
+                                        view, app, admitted.session().device()))
                         .isPresent();
     }
 

@@ -1,6 +1,6 @@
 package io.zitipekko.gateway;
 
-import io.zitipekko.actors.controller.browser.BrowserCookie;
+import io.zitipekko.actors.controller.session.browser.BrowserCookie;
 import io.zitipekko.actors.model.type.web.WebApp;
 import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.address.HostPort;

@@ -1,9 +1,9 @@
 package io.zitipekko.api.portal;
 
-import io.zitipekko.actors.controller.browser.BrowserCookie;
-import io.zitipekko.actors.controller.browser.BrowserSession;
-import io.zitipekko.actors.controller.browser.BrowserSessions;
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
+import io.zitipekko.actors.controller.session.browser.BrowserCookie;
+import io.zitipekko.actors.controller.session.browser.BrowserSession;
+import io.zitipekko.actors.controller.session.browser.BrowserSessions;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.AccessRequest;
 import io.zitipekko.actors.model.entity.Device;
@@ -11,6 +11,7 @@ import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.policy.WebAccess;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.access.AccessRequests;
 import io.zitipekko.actors.model.type.access.RequestPolicies;
@@ -83,7 +84,7 @@ final class OwnApps {
                 ? null
                 : new WebApps(view, domain).named(name).orElse(null);
         if (session != null && app != null && nonce.isPresent()) {
-            if (app.admits(view, session.device())) {
+            if (WebAccess.admits(view, app, session.device())) {
                 String ticket = browsers.ticket(session, domain.orElseThrow().host(name), nonce.get());
                 return redirect(domain.orElseThrow().origin(name) + "/.ziti/login?ticket=" + ticket + "&path=" + path);
             }
@@ -126,7 +127,7 @@ final class OwnApps {
                             .orElseThrow(ApiErrors::unauthorized)
                             .id();
                     // With a session, 'open' has recorded it.
-                    if (before.isEmpty() && app != null && !app.admits(view, device)) {
+                    if (before.isEmpty() && app != null && !WebAccess.admits(view, app, device)) {
                         browsers.refused(device, app, visit.request().peer().remoteAddress());
                     }
                     return browsers.begin(device, login, before, visit.request().source());
@@ -166,7 +167,7 @@ final class OwnApps {
         ServiceId service = app.service().id();
         Optional<IdentityId> device =
                 BrowserDevices.of(view, visit.person().id()).map(Device::id);
-        boolean allowed = device.filter(id -> app.admits(view, id)).isPresent();
+        boolean allowed = device.filter(id -> WebAccess.admits(view, app, id)).isPresent();
         boolean selected = device.filter(id -> view.policies().allows(id, service, PolicyType.DIAL))
                 .isPresent();
         boolean askable =

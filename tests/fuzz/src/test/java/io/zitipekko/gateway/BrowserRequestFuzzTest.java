@@ -3,7 +3,7 @@ package io.zitipekko.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import io.zitipekko.actors.controller.browser.BrowserCookie;
+import io.zitipekko.actors.controller.session.browser.BrowserCookie;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.type.web.WebApp;
 import io.zitipekko.actors.tunneler.proxy.BadMessageException;

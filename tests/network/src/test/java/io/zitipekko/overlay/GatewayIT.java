@@ -8,7 +8,7 @@ import com.nimbusds.jose.crypto.ECDSAVerifier;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jwt.SignedJWT;
-import io.zitipekko.actors.controller.browser.BrowserSession;
+import io.zitipekko.actors.controller.session.browser.BrowserSession;
 import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.type.Revocations;
 import io.zitipekko.overlay.WebClient.Response;

@@ -5,6 +5,7 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Device;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.policy.WebAccess;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.people.Selection;
@@ -64,9 +65,9 @@ record WebSteps(ModelView view, WebApps apps, Optional<WebDomain> domain, Functi
                             "To let their browsers in again:",
                             Fixes.line("revoke", "--undo", device.get().name()));
         }
-        boolean admitted = device.map(own -> app.admits(view, own.id()))
-                .orElseGet(() -> app.admits(
-                        Draft.assuming(view, new Change.Put<>(Identities.TYPE, standIn, null)), standIn.id()));
+        boolean admitted = device.map(own -> WebAccess.admits(view, app, own.id()))
+                .orElseGet(() -> WebAccess.admits(
+                        Draft.assuming(view, new Change.Put<>(Identities.TYPE, standIn, null)), app, standIn.id()));
         return admitted
                 ? Step.Kind.WEB.ok("a browser may open " + domain.orElseThrow().origin(app.name())
                         + (app.tls() ? "; its DNS record and the app's own certificate were" : "; its DNS record was")

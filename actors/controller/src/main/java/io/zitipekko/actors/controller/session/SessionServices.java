@@ -1,7 +1,6 @@
 package io.zitipekko.actors.controller.session;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
-import io.zitipekko.actors.controller.browser.BrowserSessions;
 import io.zitipekko.actors.controller.cleanup.Presence;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.QuorumRounds;
@@ -23,6 +22,7 @@ import io.zitipekko.actors.controller.login.external.PortalSessions;
 import io.zitipekko.actors.controller.login.password.PasswordHashing;
 import io.zitipekko.actors.controller.login.password.PasswordLogin;
 import io.zitipekko.actors.controller.login.totp.TotpEnrollments;
+import io.zitipekko.actors.controller.session.browser.BrowserSessions;
 import io.zitipekko.actors.controller.session.store.PolicyDialAuthorizer;
 import io.zitipekko.actors.controller.session.store.ServiceChanges;
 import io.zitipekko.actors.controller.session.store.ServiceSessions;

@@ -1,9 +1,6 @@
 package io.zitipekko.actors.model.type.web;
 
-import io.zitipekko.actors.model.ModelView;
-import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
-import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.transport.address.HostPort;
 import java.util.List;
 
@@ -15,9 +12,4 @@ import java.util.List;
  * @param ca verifies a target with TLS; empty for the system's CAs
  * @param origins the other origins whose pages may send requests to it
  */
-public record WebApp(Service service, String name, boolean tls, HostPort target, String ca, List<String> origins) {
-    /** Whether the rules let this identity's browser open it. A browser passes no posture check. */
-    public boolean admits(ModelView view, IdentityId device) {
-        return view.policies().allowsUnchecked(device, service.id(), PolicyType.DIAL);
-    }
-}
+public record WebApp(Service service, String name, boolean tls, HostPort target, String ca, List<String> origins) {}

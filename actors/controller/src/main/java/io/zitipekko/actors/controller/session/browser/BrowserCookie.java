@@ -1,4 +1,4 @@
-package io.zitipekko.actors.controller.browser;
+package io.zitipekko.actors.controller.session.browser;
 
 import java.time.Duration;
 import java.util.ArrayList;

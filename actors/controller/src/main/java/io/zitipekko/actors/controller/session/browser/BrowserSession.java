@@ -1,4 +1,4 @@
-package io.zitipekko.actors.controller.browser;
+package io.zitipekko.actors.controller.session.browser;
 
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.id.ApiSessionId;

@@ -1,4 +1,4 @@
-package io.zitipekko.actors.controller.browser;
+package io.zitipekko.actors.controller.session.browser;
 
 import com.nimbusds.jwt.JWTClaimsSet;
 import io.zitipekko.actors.controller.event.EventBus;
