@@ -21,7 +21,7 @@ const visible = (child) => (typeof child === 'string' ? plain(child) : child);
  */
 export function el(tag, attributes = {}, ...children) {
   const element = document.createElement(tag);
-  Object.entries(attributes).forEach(([name, value]) => element.setAttribute(name, name === 'title' || name === 'aria-label' ? plain(value) : value));
+  Object.entries(attributes).forEach(([name, value]) => element.setAttribute(name, name === 'title' ? plain(value) : value));
   element.append(...children.map(visible));
   return element;
 }

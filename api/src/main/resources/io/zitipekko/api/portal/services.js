@@ -65,7 +65,7 @@ export const services = (me) => ({
   title: 'Your services',
   tab: 'services',
   parts: [
-    me.joined ? endingLogins() : { element: el('div', { class: 'card bar' }, el('p', {}, 'Web apps open in any browser. Other services need a device that has joined.'), primary(action('Add a device', address('add')))) },
+    me.joined ? endingLogins() : { element: el('div', { class: 'card bar' }, el('p', {}, 'You reach services from a device that has joined. A web app needs only a browser.'), primary(action('Add a device', address('add')))) },
     table({ title: 'You can reach', source: 'services', load, hint: 'Search', empty: 'No service is open to you yet.', columns: SERVICES }),
     table({ title: 'Your grants', source: 'grants', load, limit: 10, columns: GRANTS }),
     table({ title: 'You can ask for', source: 'askable', load, limit: 10, hint: 'Search', columns: ASKABLE }),

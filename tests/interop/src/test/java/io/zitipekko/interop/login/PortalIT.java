@@ -301,8 +301,10 @@ final class PortalIT {
         browser.sees("Status Denied By lena");
         assertThat(model.view().get(Grants.TYPE, new GrantId("bob"))).isEmpty();
         assertThat(forced("GET", "/dashboard/data/services")).startsWith("401");
-        assertThat(browser.run("return document.cookie + localStorage.length").asText())
-                .isEqualTo("0");
+        assertThat(browser.run("return document.cookie + Object.entries(localStorage)")
+                        .asText())
+                .as("no token outlasts the tab")
+                .isEqualTo("ziti-pekko-person,lena");
         assertThat(browser.run("return fetch('.').then(answer => answer.headers.get('content-security-policy'))")
                         .asText())
                 .contains("frame-ancestors 'none'");
