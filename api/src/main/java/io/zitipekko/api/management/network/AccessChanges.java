@@ -89,7 +89,7 @@ final class AccessChanges {
         }
     }
 
-    /** A browser loses a service that stops being one, although its policy stays. */
+    /** A browser loses a service that stops being a web app, although its policy stays. */
     private RoaringBitmap webApps(ModelView view) {
         RoaringBitmap apps = new RoaringBitmap();
         if (WebApps.exist(view)) {

@@ -112,7 +112,7 @@ final class RecentUse {
         String text = String.format(
                 Locale.ROOT,
                 "used %s %s in %s, last %s",
-                what,
+                network.problems().isEmpty() ? what : what + " at least",
                 use.count() == 1 ? "once" : String.format(Locale.ROOT, "%,d times", use.count()),
                 period(Duration.between(network.earliest().orElseThrow(), network.now())),
                 age.toMinutes() < 2 ? "just now" : period(age) + " ago");

@@ -148,7 +148,11 @@ class RecentUseTest {
         history(Map.of(), "controller 'b': it is unreachable");
 
         assertThat(lossesWithout("db")).contains("carol: use unknown: controller 'b': it is unreachable");
+        assertThat(lossesWithout("db")).contains("bob: used it at least 14 times in 30 days, last 2 hours ago");
         assertThat(unused(DAY).path("text").asText()).startsWith("No use is recorded");
+
+        world.use = new NetworkUse(List.of(), List.of("its history is off"), List.of(), NOW);
+        assertThat(unused(DAY).path("text").asText()).isEqualTo("The use is unknown");
     }
 
     @Test

@@ -68,7 +68,7 @@ public final class UnusedCommand implements Callable<Integer> {
 
     private static void print(JsonNode report) {
         if (report.path("users").isEmpty()) {
-            PlanOutput.println("No unused access was found.");
+            PlanOutput.println(report.path("text").asText() + ": nothing to list.");
             return;
         }
         PlanOutput.println(report.path("text").asText() + ":");

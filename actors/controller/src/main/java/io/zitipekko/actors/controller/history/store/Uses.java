@@ -150,7 +150,7 @@ final class Uses {
 
     private Map<String, Instant> gaps(List<Gap> unwritten) throws SQLException {
         Map<String, Instant> gaps = new HashMap<>();
-        // A gap with a name but no id is of strangers' refusals.
+        // A gap with a name but no id has only refusals of unauthenticated callers.
         sql.rows(
                         "SELECT iif(person_id = '', device_id, person_id), max(end) FROM gaps WHERE device_id <> '' OR device = '' GROUP BY 1",
                         row -> Map.entry(row.getString(1), HistoryRecord.timeOf(row.getLong(2))))
