@@ -124,7 +124,7 @@ public final class StubFabric implements FabricDirectory {
     }
 
     @Override
-    public List<LostCircuit> circuitsLostIn(ModelView view, Instant now) {
+    public List<LostCircuit> circuitsLost(ModelView before, ModelView after, Instant now) {
         return List.of();
     }
 

@@ -20,7 +20,7 @@ public record AccessPreview(FabricDirectory fabric, UseHistory history, Executor
         access.compare(before, after, identities, now);
         ObjectNode report = Json.object();
         return RecentUse.addTo(
-                        access.addTo(report, fabric.circuitsLostIn(after, now), before, after), history, executor)
+                        access.addTo(report, fabric.circuitsLost(before, after, now), before, after), history, executor)
                 .thenApply(added -> report);
     }
 }

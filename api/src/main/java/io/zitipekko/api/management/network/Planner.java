@@ -413,7 +413,7 @@ final class Planner {
         List<LostCircuit> lost = List.of();
         if (!draft.changes().isEmpty()) {
             access.compare(new AccessMatrix(before, numbers), will, time);
-            lost = reading.fabric().circuitsLostIn(after, reading.now());
+            lost = reading.fabric().circuitsLost(before, after, reading.now());
         }
         losses.addAll(access.addTo(report, lost, before, after));
         // A command about one service says nothing about the others.

@@ -79,8 +79,8 @@ public interface FabricDirectory {
     /** All circuits, those of other controllers included, ordered by id. */
     List<CircuitStatus> circuits();
 
-    /** The circuits of all controllers that would be closed if the model had this state. */
-    List<LostCircuit> circuitsLostIn(ModelView view, Instant now);
+    /** The circuits of all controllers that a change of the model would close. Not those that it finds closing already. */
+    List<LostCircuit> circuitsLost(ModelView before, ModelView after, Instant now);
 
     Optional<TerminatorStatus> terminator(TerminatorId id);
 

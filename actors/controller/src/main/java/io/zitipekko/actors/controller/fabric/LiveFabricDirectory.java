@@ -184,12 +184,14 @@ final class LiveFabricDirectory implements FabricDirectory {
     }
 
     @Override
-    public List<LostCircuit> circuitsLostIn(ModelView view, Instant now) {
+    public List<LostCircuit> circuitsLost(ModelView before, ModelView after, Instant now) {
         Map<String, CircuitUpdate> all = new HashMap<>();
         state.others().circuits().all().forEach(circuit -> all.put(circuit.id(), circuit));
         state.circuits().toUpdates(state.cluster().self()).forEach(circuit -> all.put(circuit.id(), circuit));
         return all.values().stream()
-                .flatMap(circuit -> CircuitAccess.lost(circuit, view, now)
+                .flatMap(circuit -> CircuitAccess.lost(circuit, after, now)
+                        .filter(reason ->
+                                CircuitAccess.lost(circuit, before, now).isEmpty())
                         .map(reason -> new LostCircuit(
                                 Optional.ofNullable(circuit.dialer()).map(IdentityId::new),
                                 new ServiceId(circuit.service()),

@@ -12,6 +12,7 @@ import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.ApiSession;
 import io.zitipekko.actors.model.entity.Identity;
@@ -31,6 +32,7 @@ import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.Terminators;
 import io.zitipekko.actors.model.type.trust.OwnEnds;
+import io.zitipekko.actors.model.writer.Draft;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.channel.message.Results;
@@ -516,6 +518,13 @@ class CircuitsTest {
         Map<Integer, com.google.protobuf.ByteString> told =
                 route(egress, 0).getEgress().getPeerDataMap();
         assertThat(told.get(ControlHeader.DIALER_IDENTITY_ID).toStringUtf8()).isEqualTo("dialer");
+
+        ModelView without = Draft.assuming(network.model.view(), Samples.delete(ServicePolicies.TYPE, "p1"));
+        assertThat(network.directory().circuitsLost(network.model.view(), without, network.clock.instant()))
+                .hasSize(1);
+        assertThat(network.directory().circuitsLost(without, without, network.clock.instant()))
+                .as("a later change is not blamed for it")
+                .isEmpty();
 
         network.change(Samples.delete(ServicePolicies.TYPE, "p1"));
         assertThat(unrouted(egress, opened.circuitId()).getNow()).isTrue();
