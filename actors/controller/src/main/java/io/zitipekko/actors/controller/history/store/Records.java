@@ -273,8 +273,19 @@ final class Records {
                 by(change.author()),
                 Changes.subject(entity).map(EntityId::value).orElse(""));
         Named subject = record.otherDevice().equals(Named.NONE) ? record.otherPerson() : record.otherDevice();
-        return record.service(entity instanceof Service service ? named(service) : Named.NONE)
+        return record.service(entity instanceof Service service ? named(service) : exposedBy(entity))
                 .detail(Changes.describe(change, subject.name()));
+    }
+
+    /** The service whose config or policy this is. One that is created or deleted with its parts has a record of its own. */
+    private Named exposedBy(Entity part) {
+        return part.meta().tags().get(Services.EXPOSED_TAG) instanceof String name
+                ? view.find(Services.TYPE, Services.BY_NAME, name)
+                        .filter(service ->
+                                before.get(Services.TYPE, service.id()).isPresent())
+                        .map(Records::named)
+                        .orElse(Named.NONE)
+                : Named.NONE;
     }
 
     /** What the entry's commit has done to {@code verified: auto}. */
