@@ -103,7 +103,7 @@ public final class DashboardRoutes {
             case "routers" -> tables.routers();
             case "links" -> tables.links(router);
             case "services" -> tables.services();
-            case "service" -> tables.service(service.get(), Names.MANY);
+            case "service" -> tables.service(service.get());
             case "hosts" -> tables.hosts(service.get());
             case "circuits" -> tables.circuits(service.get());
             case "people" -> people.people(request.parameter("group"), search);

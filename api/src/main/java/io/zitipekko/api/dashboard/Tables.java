@@ -24,7 +24,7 @@ record Tables(Snapshot network, FabricDirectory fabric, Search search, Instant n
 
     /**
      * @param allowed the roles of its Dial policies
-     * @param ends what it demands of the ends of its connections
+     * @param ends what it demands of the ends of its connections; empty in a list
      */
     record ServiceRow(
             String name,
@@ -82,10 +82,15 @@ record Tables(Snapshot network, FabricDirectory fabric, Search search, Instant n
                                 network.addresses(service).dialed().stream(),
                                 network.addresses(service).targets().stream())
                         .flatMap(Function.identity()),
-                service -> service(service, Names.FEW));
+                service -> row(service, Names.FEW, ""));
     }
 
-    ServiceRow service(Service service, int mostNames) {
+    /** Only this row tells of the ends, because that looks at each identity that may use the service. */
+    ServiceRow service(Service service) {
+        return row(service, Names.MANY, Connection.ends(network.view, service));
+    }
+
+    private ServiceRow row(Service service, int mostNames, String ends) {
         ServiceAddresses addresses = network.addresses(service);
         return new ServiceRow(
                 service.name(),
@@ -100,7 +105,7 @@ record Tables(Snapshot network, FabricDirectory fabric, Search search, Instant n
                         mostNames),
                 Names.of(new AccessTables(network, now).roles(service, PolicyType.DIAL), mostNames),
                 Names.of(Names.roles(service.roleAttributes()), mostNames),
-                Connection.ends(network.view, service),
+                ends,
                 circuitsOf(service).size());
     }
 

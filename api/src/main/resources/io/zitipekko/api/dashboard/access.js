@@ -25,6 +25,7 @@ const reason = ({ policy, roles, checks, grant }) => lines(
 /** @type {Column<Access>} */
 const WHY = ['Why', (row) => lines(
   el('div', { class: 'reasons' }, ...row.reasons.map(reason)),
+  ['revoked', 'deactivated', 'disabled'].includes(row.state) ? state('bad', `Not while ${row.state}`) : '',
   row.reasonCount > row.reasons.length ? `And ${count(row.reasonCount - row.reasons.length)} more` : '',
   row.allowed < row.devices ? `Only ${row.allowed} of ${row.devices} devices` : '',
   row.routed ? '' : state('warn', 'The router policies leave no router'))];

@@ -1,5 +1,4 @@
 // The history as the CSV of `history --csv`. Cells.java has the same columns, and CsvCell.java the same cells.
-import { plain } from './dom.js';
 
 /** @typedef {import('./history.js').Row} Row */
 
@@ -9,9 +8,16 @@ const OF_NUMBERS = /(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]{0,6
 /** @type {(text: string) => boolean} */
 const looksNumeric = (text) => /\p{Nd}/u.test(text) && !/^(0|[1-9][0-9]{0,10})$/.test(text) && !/\p{L}/u.test(text.replace(OF_NUMBERS, ''));
 
+/**
+ * As TerminalText.java writes them.
+ * @type {(text: string) => string}
+ */
+const escaped = (text) => text.replace(/(?![\n\t]|\u200c|\u200d)[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu,
+  (found) => found.replace(/[^]/g, (unit) => (unit === '\r' ? '\\r' : `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`)));
+
 /** @param {string | number | null | undefined} value */
 function cell(value) {
-  const text = plain(`${value ?? ''}`);
+  const text = escaped(`${value ?? ''}`);
   const safe = FORMULA.test(text) || looksNumeric(text) ? `'${text}` : text;
   return /[",;\r\n\t]|^ | $/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }

@@ -74,6 +74,11 @@ export function expose(existing) {
     version = now.version;
   }
 
+  /** @param {unknown} error */
+  function explained(error) {
+    throw existing && hasStatus(error, 409) ? new Error('Somebody else has changed this service meanwhile, so nothing was changed. Reload the page.', { cause: error }) : error;
+  }
+
   async function prepare() {
     const service = existing || name.value.trim();
     const changed = Object.entries(values()).filter(([key, value]) => JSON.stringify(value) !== JSON.stringify(before[key]));
@@ -81,13 +86,11 @@ export function expose(existing) {
     const request = { merge: true, versions: { [service]: version }, file: { expose: { [service]: Object.fromEntries(changed) } } };
     const options = changed.map(([key, value]) => (key === 'web' ? [value ? 'web' : 'no-web', true] : [key, [value].flat().join(',')]));
     return {
-      report: await plan(request).catch((error) => {
-        throw existing && hasStatus(error, 409) ? new Error('Somebody else has changed this service meanwhile, so nothing was changed. Reload the page.', { cause: error }) : error;
-      }),
-      about: existing ? changed.map(([key, value]) => p(`${LABELS[key]}: `, shown(before[key]), ' → ', shown(value))) : [],
+      report: await plan(request).catch(explained),
+      about: changed.map(([key, value]) => p(`${LABELS[key]}: `, ...(existing ? [shown(before[key]), ' → '] : []), shown(value))),
       command: command('expose', [service], Object.fromEntries(options)),
       verb: existing ? 'Apply' : 'Expose',
-      make: async () => [...reached((await manage('POST', 'network/apply', request)).exposed), p('Open ', to('service', service))],
+      make: async () => [...reached((await manage('POST', 'network/apply', request).catch(explained)).exposed), p('Open ', to('service', service))],
     };
   }
 

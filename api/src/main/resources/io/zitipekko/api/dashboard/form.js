@@ -109,7 +109,8 @@ export function change(fields, prepare, load) {
     const heading = el('h2', { tabindex: '-1' }, title);
     outcome.replaceChildren(heading, ...children);
     outcome.hidden = false;
-    heading.focus();
+    heading.focus({ preventScroll: true });
+    outcome.scrollIntoView({ block: 'nearest' });
   }
 
   /** @param {Prepared} prepared */

@@ -54,10 +54,10 @@ const SERVICE = ['Service', (row) => name(row.service)];
 /** @type {(coverage: Coverage, alone: boolean) => Child[][]} */
 function notes({ id, problem, oldest, gaps }, alone) {
   if (problem) return [[state('bad', 'Incomplete'), ' Records of controller ', named(id), ` are missing: ${problem}.`]];
-  const where = alone ? [] : [' of controller ', named(id)];
+  const where = () => (alone ? [] : [' of controller ', named(id)]);
   return [
-    ...(oldest || !gaps.some((gap) => gap.cause === 'removed') ? [['The history', ...where, ...(oldest ? [' starts at ', time(oldest, true)] : [' is empty']), '.']] : []),
-    ...gaps.map((gap) => ['Gap in the history', ...where, ' from ', time(gap.from, true), ' to ', time(gap.to, true),
+    ...(oldest || !gaps.some((gap) => gap.cause === 'removed') ? [['The history', ...where(), ...(oldest ? [' starts at ', time(oldest, true)] : [' is empty']), '.']] : []),
+    ...gaps.map((gap) => ['Gap in the history', ...where(), ' from ', time(gap.from, true), ' to ', time(gap.to, true),
       ...(gap.device ? [', for ', name(gap.device)] : []), `: ${gap.text}.`]),
   ];
 }
@@ -94,17 +94,26 @@ async function save(of, progress) {
 export function wholeHistory(chosen) {
   /** @type {(name: string, ...words: string[]) => HTMLSelectElement} */
   const choice = (key, ...words) => el('select', { name: key }, el('option', { value: '' }, 'Any'), ...words.map((word) => el('option', { value: word }, label(word))));
+  const [since, until] = ['since', 'until'].map((key) => input(key, { type: 'datetime-local' }));
   const controls = [
     input('person'), input('device'), input('service'),
     choice('kind', 'connection', 'login', 'request', 'grant', 'change'), choice('result', 'ok', 'refused', 'failed'),
-    input('since', { type: 'datetime-local' }), input('until', { type: 'datetime-local' }),
+    since, until,
   ];
   controls.forEach((control) => (control.value = chosen.get(control.name) ?? ''));
   const given = () => controls.filter(({ value }) => value);
   const element = el('form', { class: 'card bar question' },
     ...controls.map((control) => field(label(control.name), control)), el('button', { type: 'submit' }, 'Filter'));
+  const checkPeriod = () => until.setCustomValidity(until.value && since.value >= until.value ? 'Since is not before Until: swap them.' : '');
+  element.addEventListener('input', () => {
+    checkPeriod();
+    // The file would not have the filters that the fields show.
+    element.classList.add('edited');
+  });
+  checkPeriod();
   element.addEventListener('submit', (submit) => {
     submit.preventDefault();
+    element.classList.remove('edited');
     location.hash = address('history', Object.fromEntries(given().map((control) => [control.name, control.value])));
   });
   const of = given().map(({ name: key, type, value }) => [key, type === 'datetime-local' ? new Date(value).toISOString() : value]);

@@ -72,17 +72,18 @@ export function inviteMachine(wanted) {
 export function invitePerson(wanted) {
   const name = input('name', { required: '', value: wanted });
   const groups = list('groups');
+  const device = input('device');
 
   async function prepare() {
-    const [person, group] = [name.value.trim(), entries(groups)];
+    const [person, group, host] = [name.value.trim(), entries(groups), device.value.trim()];
     const report = await previewOf('invite', { name: person, group });
     return {
       report,
-      command: command('invite', [], { person, group: group.join(',') || undefined }),
+      command: command('invite', host ? [host] : [], { person, group: group.join(',') || undefined }),
       verb: 'Invite',
       async make() {
         const expiresAt = expiry();
-        return handOver((await manage('POST', 'people/invite', { name: person, expiresAt, ...(group.length > 0 && { localGroups: group }) })).jwt, expiresAt);
+        return handOver((await manage('POST', 'people/invite', { name: person, host, expiresAt, ...(group.length > 0 && { localGroups: group }) })).jwt, expiresAt);
       },
     };
   }
@@ -90,6 +91,7 @@ export function invitePerson(wanted) {
   const fields = [
     field('Name', name, 'People who log in by SSO need no invitation: send them the network’s URL.'),
     field('Groups', groups, 'Optional, one on each line. Policies match them as group:NAME.'),
+    field('Device', device, 'Optional: what to call their device, such as laptop.'),
   ];
   return { title: 'Invite a person', tab: 'people', parts: [change(fields, prepare)] };
 }

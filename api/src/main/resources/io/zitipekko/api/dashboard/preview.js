@@ -69,7 +69,9 @@ export function effects(report) {
   const warnings = [...new Set([...(report.warnings ?? []).map(({ message }) => message), report.warning ?? ''])].filter(Boolean);
   const { groups, count: closing } = report.connections;
   const unlisted = groups.reduce((left, group) => left - group.count, closing);
-  const holders = new Map(report.grants?.items.map((grant) => [JSON.stringify([grant.holder, grant.service]), grant]));
+  // A grant that stays matters only beside a loss, which it may undo.
+  const grants = report.grants?.items.filter((grant) => grant.ends || report.access.loses.pairs > 0);
+  const holders = new Map(grants?.map((grant) => [JSON.stringify([grant.holder, grant.service]), grant]));
   return [
     ...section('Warnings', warnings.map((text) => item('warn', text))),
     ...section('Access', [

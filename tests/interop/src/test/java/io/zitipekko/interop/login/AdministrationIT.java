@@ -10,6 +10,7 @@ import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.node.LocalSystem;
+import io.zitipekko.overlay.Commands;
 import io.zitipekko.overlay.TemporaryFolder;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiOptions;
@@ -173,9 +174,14 @@ final class AdministrationIT {
         browser.tabTo("Who may ask for it", "group:support, group:ops");
         press(
                 "Preview",
+                "Who may ask for it: group:support, group:ops",
                 "db1 may host db",
                 "ziti-pekko expose db --to 5432 --on db1 --requesters group:support,group:ops",
                 "Approvers is empty");
+        assertThat(browser.run("return document.querySelector('.primary').getBoundingClientRect().bottom < innerHeight")
+                        .asBoolean())
+                .as("the whole preview is in view")
+                .isTrue();
         press("Expose", "Clients reach it at db.ziti, port 5432");
         host.bind("db", BindOptions.DEFAULTS.withKeepsTrying(true))
                 .to(Sink.foreach(client -> client.flow().join(Flow.create()).run(system)))
@@ -185,7 +191,8 @@ final class AdministrationIT {
         press("Invite a person", "Groups");
         browser.tabTo("Name", "bob");
         browser.fill("[name=groups]", "support");
-        press("Preview", "ziti-pekko invite --person bob --group support");
+        browser.fill("[name=device]", "laptop");
+        press("Preview", "ziti-pekko invite laptop --person bob --group support");
         press("Invite", "The token works once");
         checks();
         bob = join("bob");
@@ -210,6 +217,10 @@ final class AdministrationIT {
 
         press("All grants", DashboardIT.SHOWN);
         checks();
+        assertThat(browser.run("return document.querySelector('td .actions').getBoundingClientRect().right")
+                        .asInt())
+                .as("the buttons are in view")
+                .isLessThanOrEqualTo(360);
         press("Extend: bob, db", "Extend a grant", "Preview");
         press("Preview", "ziti-pekko grant person:bob db --extend 2h");
         JsonNode grant = api.get("grants").path(0);
@@ -226,7 +237,7 @@ final class AdministrationIT {
                 "End: bob, db",
                 "bob may no longer dial db (used it ",
                 "last just now)",
-                "1 from bob on ",
+                "1 from bob on laptop to db",
                 "ziti-pekko grant person:bob db --end");
         assertThat(connection).isNotDone();
         press("End", "The grant has ended");
@@ -286,6 +297,8 @@ final class AdministrationIT {
                         + Instant.now().plusSeconds(600) + "\"}"));
         press("Apply", "Check the new preview", "bob, dave may no longer dial wiki");
         press("Apply", "port 81");
+        open("history?service=wiki", "created service 'wiki'", "updated service policy 'wiki.dial'");
+        assertThat(browser.sees("updated config 'wiki.host'")).doesNotContain("created config");
         open("unexpose?service=wiki", "db1 may no longer dial wiki", "ziti-pekko unexpose wiki");
         press("Remove", "It is deleted");
         assertThat(api.find("services", "wiki")).isEmpty();
@@ -297,6 +310,7 @@ final class AdministrationIT {
         open("history", "created service", "Login");
         browser.fill("[name=person]", "bob");
         browser.tabTo("Kind", "G");
+        assertThat(browser.sees("Filter")).doesNotContain("Save as CSV");
         press("Filter", "granted by Default Admin");
         await().until(() -> !browser.sees("Save as CSV", "Grant: =1+1").contains("created service"));
         checks();
@@ -308,15 +322,25 @@ final class AdministrationIT {
                 .startsWith("TIME,KIND,RESULT,COUNT,PERSON,")
                 .contains(",grant,ok,1,bob,", "(=1+1 <img src=x onerror=alert(1)> \"\"'")
                 .doesNotContain(",connection,");
+        Commands commands = new Commands(folder.path().resolve("logins"));
+        String authorities = network.home().authorities().toString();
+        commands.run("login", network.home().apiAddress(), "-u", "admin", "-p", PASSWORD, "--ca", authorities);
+        assertThat(Files.readString(file))
+                .isEqualTo(commands.run("history", "--csv", "--person", "bob", "--kind", "grant"));
         assertThat(browser.run(
                                 "return import('/dashboard/csv.js').then(({line}) => line({allowedBy: [], at: '@a', kind: '007', result: ' =b'}))")
                         .asText())
                 .startsWith("'@a,'007,' =b,");
+
+        open("history?since=2026-12-24T10:00&until=2026-12-23T10:00", "No records");
+        assertThat(browser.run("return document.querySelector('[name=until]').validationMessage")
+                        .asText())
+                .startsWith("Since is not before Until");
     }
 
     @Test
     @Order(6)
-    void aRevocationHasItsReceiptAndCanBeUndone() {
+    void aRevocationHasItsReceiptAndCanBeUndone() throws IOException {
         CompletableFuture<Done> connection = dial();
         open("person?name=bob", "Revoke");
         checks("May reach", "History Time");
@@ -326,7 +350,9 @@ final class AdministrationIT {
         await().until(connection::isDone);
 
         open("revoke?who=name:Default Admin", "the default administrator cannot be revoked");
-        open("person?name=bob", "Undo the revocation");
+        byOther("{'file': {'expose': {'nas': {'on': 'db1', 'to': 445, 'allow': 'group:support'}}}}");
+        open("service?name=nas", "verification auto: lifted by ");
+        open("person?name=bob", "Undo the revocation", "Not while revoked");
         press("Undo the revocation", "ziti-pekko revoke person:bob --undo");
         press("Undo the revocation", "It is undone");
         assertThat(api.get("named-people?name=bob").at("/0/state").asText()).isEqualTo("active");

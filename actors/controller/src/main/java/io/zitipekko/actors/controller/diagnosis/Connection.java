@@ -25,7 +25,9 @@ public record Connection(String kind, String from, String to, String protection,
             return "verification required";
         }
         if (AutoVerification.isOn(view, service)) {
-            return "encrypted, verification auto";
+            AutoVerification rule = new AutoVerification(view);
+            return "encrypted, verification auto"
+                    + liftedBy(Stream.of(PolicyType.values()).flatMap(type -> rule.lifters(service, type).stream()));
         }
         return service.encryptionRequired() ? "encrypted, verification optional" : "encryption not required";
     }
@@ -50,7 +52,11 @@ public record Connection(String kind, String from, String to, String protection,
         Stream<String> lifters = Stream.concat(
                 ofHost ? Stream.empty() : rule.lifters(service, PolicyType.BIND).stream(),
                 ofClient ? Stream.empty() : rule.lifters(service, PolicyType.DIAL).stream());
+        return "encrypted, " + demanded + liftedBy(lifters);
+    }
+
+    private static String liftedBy(Stream<String> lifters) {
         String names = Names.some(lifters);
-        return "encrypted, " + demanded + (names.isEmpty() ? "" : ": lifted by " + names);
+        return names.isEmpty() ? "" : ": lifted by " + names;
     }
 }
