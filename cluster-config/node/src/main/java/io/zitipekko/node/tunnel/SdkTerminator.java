@@ -69,13 +69,17 @@ final class SdkTerminator implements Terminator {
     public synchronized void update(Binding other) {
         Binding before = binding;
         binding = other;
-        if (!before.service().name().equals(other.service().name())
-                || before.service().encrypted() != other.service().encrypted()
+        if (before.service().encrypted() != other.service().encrypted()
                 || before.service().requiresVerification() != other.service().requiresVerification()
                 || before.service().autoVerified() != other.service().autoVerified()
                 || before.maxRouters() != other.maxRouters()) {
             close();
             live = bind(other);
+        } else if (!before.service().name().equals(other.service().name())) {
+            // The SDK binds by name. Until it has done so anew, dials need the former terminator.
+            LiveBinding former = live;
+            live = bind(other);
+            var unused = live.whenBound().whenComplete((bound, failure) -> former.unbind());
         } else if (!before.rank().equals(other.rank())) {
             live.update(other.rank().cost(), precedence(other));
         }
