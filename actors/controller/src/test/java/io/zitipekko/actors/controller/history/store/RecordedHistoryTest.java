@@ -87,7 +87,9 @@ class RecordedHistoryTest {
     private final EventBus events = new EventBus();
     private volatile Instant now = START;
     private volatile CompletableFuture<Long> freeSpace = CompletableFuture.completedFuture(Long.MAX_VALUE);
-    private Duration longestQuery = RecordedHistory.LONGEST_QUERY;
+    /** It runs on the real clock. After half of it, a query answers without the records that still wait. */
+    private Duration longestQuery = Duration.ofMinutes(1);
+
     private RecordedHistory history;
 
     @TempDir
