@@ -76,6 +76,8 @@ import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.ScimTokens;
 import io.zitipekko.actors.model.type.people.Selection;
 import io.zitipekko.actors.model.type.people.SsoProviders;
+import io.zitipekko.actors.model.type.web.WebApps;
+import io.zitipekko.actors.model.type.web.WebKeys;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -145,6 +147,12 @@ class ReleasedDataFoldersTest {
             assertHostsAndCircuits(model);
             if (!WITHOUT_HISTORY.contains(release)) {
                 assertHistory(view);
+            }
+
+            if (writer.has(WebKeys.TYPE.since())) {
+                assertThat(WebApps.of(view, service(view, "wiki"))).isPresent();
+                assertThat(only(view, WebKeys.TYPE).id())
+                        .isEqualTo(service(view, "wiki").id());
             }
 
             Service web = service(view, "web");
@@ -272,13 +280,14 @@ class ReleasedDataFoldersTest {
     private static void assertServices(ModelView view) {
         assertThat(view.all(Services.TYPE))
                 .as("the log after the snapshot renames one and deletes one")
+                .filteredOn(service -> WebApps.of(view, service).isEmpty())
                 .extracting(Service::name, Service::encryptionRequired)
                 .containsExactlyInAnyOrder(tuple("web", true), tuple("database", false), tuple("after-snapshot", true));
         Service web = service(view, "web");
         assertThat(web.terminatorStrategy()).isEqualTo("weighted");
         assertThat(web.maxIdleTimeMillis()).isEqualTo(3_600_000);
         assertThat(web.meta().tags()).isEqualTo(Map.of("owner", "Zoë"));
-        Config config = only(view, Configs.TYPE);
+        Config config = view.find(Configs.TYPE, Configs.BY_NAME, "web-port").orElseThrow();
         assertThat(web.configs()).containsExactly(config.id());
         assertThat(config.data()).hasToString("{\"port\":8080}");
         assertThat(view.get(ConfigTypes.TYPE, config.configTypeId()).map(ConfigType::name))
