@@ -68,11 +68,14 @@ final class ThirdRouter {
             network.shrink();
             deleted = false;
         }
-        if (network.routerCount() > INDEX) {
-            enable();
-        } else {
+        boolean isNew = network.routerCount() <= INDEX;
+        if (isNew) {
             network.growTo(INDEX + 1);
-            LocalNetwork.awaitUntil("the third router accepts SDKs", this::takesSdks);
+        } else {
+            enable();
+        }
+        LocalNetwork.awaitUntil("the third router accepts SDKs", this::takesSdks);
+        if (isNew) {
             warmUp();
         }
     }
@@ -103,7 +106,7 @@ final class ThirdRouter {
                         .toList());
     }
 
-    /** Whether the router accepts SDKs. A new router knows no identities until it has the data model. */
+    /** Whether the router accepts SDKs. Until it has the data model, it knows no identities, nor that it is enabled. */
     private boolean takesSdks() {
         try {
             victims(1, new OneEvent(this::disable)).connect();
