@@ -3,6 +3,7 @@ package io.zitipekko.interop.driver;
 import java.io.File;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
 import java.nio.channels.AsynchronousServerSocketChannel;
 import java.nio.channels.AsynchronousSocketChannel;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -58,6 +60,7 @@ public final class JavaSdkDriver {
     private JavaSdkDriver() {}
 
     public static void main(String[] args) throws Exception {
+        runTlsOnOneThread();
         switch (args[0]) {
             case "enroll":
                 enroll(Path.of(args[1]), Path.of(args[2]));
@@ -83,6 +86,23 @@ public final class JavaSdkDriver {
         System.out.println("@done");
         System.out.flush();
         Runtime.getRuntime().halt(0);
+    }
+
+    /**
+     * The SDK drives one TLS handshake from two coroutines. On a busy machine they write its records at once or out of order, and
+     * any server refuses that. The SDK has no setting for their threads.
+     */
+    private static void runTlsOnOneThread() throws ReflectiveOperationException {
+        Class<?> type = Class.forName("org.openziti.net.nio.AsyncTLSChannel$DefaultGroup");
+        Field group = type.getField("INSTANCE");
+        Field dispatcher = type.getSuperclass().getDeclaredField("dispatcher");
+        group.setAccessible(true);
+        dispatcher.setAccessible(true);
+        dispatcher.set(
+                group.get(null),
+                Class.forName("kotlinx.coroutines.ExecutorsKt")
+                        .getMethod("from", Executor.class)
+                        .invoke(null, Executors.newSingleThreadExecutor()));
     }
 
     private static void enroll(Path token, Path store) throws Exception {
