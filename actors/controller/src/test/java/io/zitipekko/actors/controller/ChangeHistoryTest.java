@@ -27,6 +27,7 @@ import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.ServicePolicyId;
 import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
@@ -93,6 +94,40 @@ class ChangeHistoryTest {
     @AfterEach
     void stop() {
         history.close().toCompletableFuture().join();
+    }
+
+    @Test
+    void aChangeOfAPolicyNamesWhomItHasGainedAndLost() {
+        commit(ROOT, put(DB), put(Samples.identity("c4r0l", "carol", new String[0])), put(dialing("p", "", "#staff")));
+        commit(ROOT, replace(ServicePolicies.TYPE, dialing("p", "", "#staff"), dialing("p", "", "#eng", "@c4r0l")));
+
+        assertThat(details(query()))
+                .contains("updated service policy 'p': identityRoles; added: '#eng', '@carol'; removed: '#staff'");
+    }
+
+    @Test
+    void aTagNeitherAddsAPolicyToAServicesHistoryNorHidesAChangeFromIt() {
+        commit(ROOT, put(DB));
+        commit(ROOT, put(dialing("db.dial", "db", "#staff")), put(dialing("other", "db", "#staff")));
+        commit(ROOT, replace(ServicePolicies.TYPE, dialing("db.dial", "db", "#staff"), dialing("db.dial", "", "#all")));
+
+        assertThat(details(query().service(new Named("db", ""))))
+                .filteredOn(detail -> detail.contains("service policy"))
+                .containsExactlyInAnyOrder(
+                        "created service policy 'db.dial'",
+                        "updated service policy 'db.dial': tags, identityRoles; added: '#all'; removed: '#staff'");
+    }
+
+    private static ServicePolicy dialing(String name, String exposed, String... who) {
+        return new ServicePolicy(
+                new ServicePolicyId(name),
+                Entity.Meta.created(THEN, Map.of(Services.EXPOSED_TAG, exposed)),
+                name,
+                PolicyType.DIAL,
+                Semantic.ANY_OF,
+                List.of(who),
+                List.of("@db"),
+                List.of());
     }
 
     @Test

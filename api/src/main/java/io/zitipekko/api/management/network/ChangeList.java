@@ -16,6 +16,7 @@ import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.type.Authenticators;
+import io.zitipekko.actors.model.type.ExposedParts;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.Grants;
@@ -117,7 +118,7 @@ final class ChangeList {
         Map<String, Boolean> inShortForm = new HashMap<>();
         int unlisted = 0;
         for (Item item : items) {
-            String service = Ownership.exposed(item.either().entity());
+            String service = ExposedParts.serviceOf(item.either().entity());
             if (service != null && inShortForm.getOrDefault(service, false)) {
                 continue;
             }

@@ -8,6 +8,7 @@ import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.type.AuthPolicies;
+import io.zitipekko.actors.model.type.ExposedParts;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.api.entity.Shapes;
 import io.zitipekko.api.http.Json;
@@ -91,7 +92,7 @@ final class EntityForms {
     <E extends Entity> boolean leavesAsIs(Section<E> section, ObjectNode body, E stored, Entities entities) {
         E wanted = section.resource().entity(body, stored, stored.meta().updatedAt());
         return wanted.equals(stored)
-                || Objects.equals(Ownership.exposed(wanted), Ownership.exposed(stored))
+                || Objects.equals(ExposedParts.serviceOf(wanted), ExposedParts.serviceOf(stored))
                         && same(written(section, wanted, entities), written(section, stored, entities));
     }
 

@@ -2,14 +2,7 @@ package io.zitipekko.api.management.network;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.actors.model.entity.Config;
-import io.zitipekko.actors.model.entity.EdgeRouterPolicy;
-import io.zitipekko.actors.model.entity.Entity;
-import io.zitipekko.actors.model.entity.RequestPolicy;
 import io.zitipekko.actors.model.entity.RoleExpression;
-import io.zitipekko.actors.model.entity.Service;
-import io.zitipekko.actors.model.entity.ServiceEdgeRouterPolicy;
-import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.type.ExposedParts;
 import io.zitipekko.actors.model.type.web.WebApps;
@@ -54,20 +47,6 @@ record Exposure(
 
     static Place place(String service) {
         return Place.FILE.key(NetworkFile.EXPOSE).key(service);
-    }
-
-    /** Whether the entity has the type and the name of one of the service's {@link #parts}. */
-    static boolean hasPart(String service, Entity entity) {
-        return entity instanceof Service same && same.name().equals(service)
-                || entity instanceof Config config
-                        && List.of(service + INTERCEPT, service + HOST, service + VERIFIED, service + WEB)
-                                .contains(config.name())
-                || entity instanceof ServicePolicy access
-                        && List.of(service + BIND, service + DIAL).contains(access.name())
-                || entity instanceof RequestPolicy requests && requests.name().equals(service + REQUESTS)
-                || entity instanceof EdgeRouterPolicy users && users.name().equals(service + ROUTERS)
-                || entity instanceof ServiceEdgeRouterPolicy carriers
-                        && carriers.name().equals(service + ROUTERS);
     }
 
     /** Empty if the short form has a mistake. */

@@ -13,6 +13,7 @@ import io.zitipekko.actors.model.id.ConfigId;
 import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.type.Configs;
 import io.zitipekko.actors.model.type.EdgeRouterPolicies;
+import io.zitipekko.actors.model.type.ExposedParts;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.RequestPolicies;
@@ -45,7 +46,7 @@ final class Exposures {
         this.forms = forms;
         this.entities = entities;
         Stored.all(sections, entities).forEach(stored -> {
-            String service = Ownership.exposed(stored.entity());
+            String service = ExposedParts.serviceOf(stored.entity());
             if (service != null) {
                 parts.computeIfAbsent(service, first -> new ArrayList<>(Exposure.PARTS))
                         .add(stored);
@@ -131,7 +132,7 @@ final class Exposures {
         out.put("to", target.toString());
         set(out, "allow", names(Sections.IDENTITIES, dial.identityRoles()));
         entities.find(RequestPolicies.TYPE, RequestPolicies.BY_NAME, name + Exposure.REQUESTS)
-                .filter(policy -> name.equals(Ownership.exposed(policy)))
+                .filter(policy -> name.equals(ExposedParts.serviceOf(policy)))
                 .ifPresent(policy -> addRequests(out, policy));
         List<String> addresses = intercept
                 .data()
@@ -174,7 +175,7 @@ final class Exposures {
 
     private Optional<ConfigId> ownConfig(String service, String suffix) {
         return entities.find(Configs.TYPE, Configs.BY_NAME, service + suffix)
-                .filter(config -> service.equals(Ownership.exposed(config)))
+                .filter(config -> service.equals(ExposedParts.serviceOf(config)))
                 .map(Config::id);
     }
 

@@ -6,6 +6,7 @@ import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.type.Ephemeral;
+import io.zitipekko.actors.model.type.ExposedParts;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.api.entity.Shapes;
 import java.util.List;
@@ -50,7 +51,7 @@ final class Kept {
     }
 
     private boolean isInFile(Stored<?> stored) {
-        String exposed = Ownership.exposed(stored.entity());
+        String exposed = ExposedParts.serviceOf(stored.entity());
         return file.declares(stored.section().key(), stored.name())
                 || exposed != null && file.exposed().containsKey(exposed);
     }
@@ -99,7 +100,7 @@ final class Kept {
     /** A service in short form counts once. */
     private static void add(ObjectNode kept, String reason, Stream<Stored<?>> entities, PlanRequest request) {
         List<String> names = entities.map(stored -> {
-                    String exposed = Ownership.exposed(stored.entity());
+                    String exposed = ExposedParts.serviceOf(stored.entity());
                     return exposed == null ? stored.section().noun() + " " + stored.name() : "service " + exposed;
                 })
                 .distinct()

@@ -8,6 +8,7 @@ import io.zitipekko.actors.model.entity.AuthPolicy;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.type.Ephemeral;
+import io.zitipekko.actors.model.type.ExposedParts;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.api.management.entity.Reading;
@@ -36,7 +37,7 @@ final class NetworkExport {
                 .services()
                 .forEach(service -> exposures.shortForm(service).ifPresent(form -> shortForms.put(service, form)));
         Stored.all(sections, view).forEach(stored -> {
-            String exposed = Ownership.exposed(stored.entity());
+            String exposed = ExposedParts.serviceOf(stored.entity());
             if (exposed == null || !shortForms.containsKey(exposed)) {
                 ObjectNode fields = stored.written(forms, view);
                 if (!isLeftOut(stored.entity(), fields)) {

@@ -2,6 +2,7 @@ package io.zitipekko.api.management.network;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.type.ExposedParts;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.api.http.Json;
 import org.jspecify.annotations.Nullable;
@@ -20,13 +21,6 @@ final class Ownership {
         return entity.meta().tags().get(FILE) instanceof String name ? name : null;
     }
 
-    /** The name must fit, too: a copy of a part has its tags, and anybody who may edit an entity can set them. */
-    static @Nullable String exposed(Entity entity) {
-        return entity.meta().tags().get(EXPOSED) instanceof String service && Exposure.hasPart(service, entity)
-                ? service
-                : null;
-    }
-
     /**
      * The tags of an entry with these two. An entity that exists keeps its owner.
      *
@@ -39,7 +33,7 @@ final class Ownership {
         if (entry.exposed() != null) {
             set(tags, EXPOSED, entry.exposed());
         } else if (before != null) {
-            set(tags, EXPOSED, exposed(before));
+            set(tags, EXPOSED, ExposedParts.serviceOf(before));
         }
         return tags;
     }

@@ -12,6 +12,7 @@ import io.zitipekko.actors.model.entity.Config;
 import io.zitipekko.actors.model.entity.ConfigType;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.type.ExposedParts;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.writer.Draft;
 import io.zitipekko.api.http.Json;
@@ -291,8 +292,8 @@ final class Planner {
         }
         String exposed = entry.exposed();
         boolean own = exposed == null
-                || exposed.equals(Ownership.exposed(stored))
-                || Ownership.exposed(stored) == null
+                || exposed.equals(ExposedParts.serviceOf(stored))
+                || ExposedParts.serviceOf(stored) == null
                         && file.name() != null
                         && Objects.equals(file.name(), Ownership.file(stored));
         return own ? null : "exists, and was not made by expose for this service: delete it, or choose another name";

@@ -74,7 +74,7 @@ final class Renaming {
         }
         String former = exposed.get(0);
         Service service = find(former)
-                .filter(found -> Ownership.exposed(found) != null)
+                .filter(found -> ExposedParts.serviceOf(found) != null)
                 .orElseThrow(() -> ApiErrors.couldNotValidate(
                         "rename",
                         find(former).isEmpty()

@@ -6,6 +6,7 @@ import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.entity.Config;
 import io.zitipekko.actors.model.entity.EdgeRouterPolicy;
 import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.RequestPolicy;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServiceEdgeRouterPolicy;
 import io.zitipekko.actors.model.entity.ServicePolicy;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The entities that {@code expose} makes for a service. They are named after it, so they follow when it is renamed. */
 public final class ExposedParts {
@@ -41,6 +43,29 @@ public final class ExposedParts {
         this.service = service;
         this.former = former;
         this.entities = entities;
+    }
+
+    /**
+     * The name of the service that the entity is a part of. Its type and name must fit, too: a copy of a part has its tags, and
+     * anybody who may edit an entity can set them.
+     */
+    public static @Nullable String serviceOf(Entity entity) {
+        return entity.meta().tags().get(Services.EXPOSED_TAG) instanceof String service && hasPart(service, entity)
+                ? service
+                : null;
+    }
+
+    private static boolean hasPart(String service, Entity entity) {
+        return entity instanceof Service same && same.name().equals(service)
+                || entity instanceof Config config
+                        && List.of(service + INTERCEPT, service + HOST, service + VERIFIED, service + WEB)
+                                .contains(config.name())
+                || entity instanceof ServicePolicy access
+                        && List.of(service + BIND, service + DIAL).contains(access.name())
+                || entity instanceof RequestPolicy requests && requests.name().equals(service + REQUESTS)
+                || entity instanceof EdgeRouterPolicy users && users.name().equals(service + ROUTERS)
+                || entity instanceof ServiceEdgeRouterPolicy carriers
+                        && carriers.name().equals(service + ROUTERS);
     }
 
     /**

@@ -32,13 +32,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Selects and describes changes of the model. Of changed fields it gives the names and never the values, which may be
- * secrets. Only a person's groups are listed.
+ * secrets. Only a person's groups and a service policy's identity roles are listed.
  */
 final class Changes {
     private static final Pattern ADMINISTRATIVE = Pattern.compile("\\S+ /(edge/management|fabric)/");
@@ -155,6 +156,22 @@ final class Changes {
             return what + origin + admission(entity.meta().tags());
         }
         return entity instanceof Person ? what + access((Person) change.before(), (Person) change.after()) : what;
+    }
+
+    /** Whom an updated service policy has gained and lost. Empty for other changes. */
+    static String roles(EntityChangeEvent change, UnaryOperator<String> named) {
+        return change.before() instanceof ServicePolicy before && change.after() instanceof ServicePolicy after
+                ? roles("added", after, before, named) + roles("removed", before, after, named)
+                : "";
+    }
+
+    private static String roles(String how, ServicePolicy in, ServicePolicy notIn, UnaryOperator<String> named) {
+        Set<String> others = Set.copyOf(notIn.identityRoles());
+        List<String> roles = in.identityRoles().stream()
+                .filter(role -> !others.contains(role))
+                .map(role -> quoted(named.apply(role)))
+                .toList();
+        return roles.isEmpty() ? "" : "; " + how + ": " + list(roles);
     }
 
     private static String fields(EntityChangeEvent change) {

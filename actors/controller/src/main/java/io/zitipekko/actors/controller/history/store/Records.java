@@ -40,6 +40,7 @@ import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.ServicePolicyId;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.ExposedParts;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
@@ -273,19 +274,27 @@ final class Records {
                 by(change.author()),
                 Changes.subject(entity).map(EntityId::value).orElse(""));
         Named subject = record.otherDevice().equals(Named.NONE) ? record.otherPerson() : record.otherDevice();
-        return record.service(entity instanceof Service service ? named(service) : exposedBy(entity))
-                .detail(Changes.describe(change, subject.name()));
+        return record.service(entity instanceof Service service ? named(service) : exposedBy(change))
+                .detail(Changes.describe(change, subject.name()) + Changes.roles(change, this::role));
+    }
+
+    /** With a name instead of an id, which means nothing once its identity is deleted. */
+    private String role(String stored) {
+        return stored.startsWith("@")
+                ? party(stored.substring(1)).map(party -> "@" + party.name()).orElse(stored)
+                : stored;
     }
 
     /** The service whose config or policy this is. One that is created or deleted with its parts has a record of its own. */
-    private Named exposedBy(Entity part) {
-        return part.meta().tags().get(Services.EXPOSED_TAG) instanceof String name
-                ? view.find(Services.TYPE, Services.BY_NAME, name)
-                        .filter(service ->
-                                before.get(Services.TYPE, service.id()).isPresent())
-                        .map(Records::named)
-                        .orElse(Named.NONE)
-                : Named.NONE;
+    private Named exposedBy(EntityChangeEvent change) {
+        return Stream.of(change.after(), change.before())
+                .filter(Objects::nonNull)
+                .flatMap(part -> Stream.ofNullable(ExposedParts.serviceOf(part)))
+                .flatMap(name -> view.find(Services.TYPE, Services.BY_NAME, name).stream())
+                .filter(service -> before.get(Services.TYPE, service.id()).isPresent())
+                .map(Records::named)
+                .findFirst()
+                .orElse(Named.NONE);
     }
 
     /** What the entry's commit has done to {@code verified: auto}. */
