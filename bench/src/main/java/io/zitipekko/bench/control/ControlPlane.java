@@ -49,7 +49,7 @@ public final class ControlPlane {
         }
     }
 
-    static String password(String user, String password) {
+    public static String password(String user, String password) {
         return JSON.createObjectNode()
                 .put("username", user)
                 .put("password", password)

@@ -34,17 +34,22 @@ public final class PeerNetwork extends Nodes {
     /** Starts the nodes, and waits until they are linked. The program writes only into {@code folder}. */
     public static PeerNetwork start(Path program, Nodes ours, Path folder) {
         copy(ours.home().folder().resolve("pki"), folder.resolve("pki"));
-        Launcher launcher = new Launcher(program, ours.launcher().logs().resolve("peer"), Map.of())
+        PeerNetwork network = new PeerNetwork(
+                launcher(program, ours.launcher(), folder),
+                prepared(folder, 0, ours.home().address()));
+        network.awaitMeshOrClose();
+        return network;
+    }
+
+    /** Starts the program so that it writes only into {@code folder}. */
+    public static Launcher launcher(Path program, Launcher ours, Path folder) {
+        return new Launcher(program, ours.logs().resolve("peer"), Map.of())
                 .with(Map.of(
                         "HOME", folder.toString(),
                         "TMPDIR", folder.toString(),
                         "ZITI_CHECK_VERSION", "false",
                         // The Go SDK runs lsb_release for each dial if it finds it, which would hide the nodes' work.
                         "PATH", folder.resolve("no-programs").toString()));
-        PeerNetwork network =
-                new PeerNetwork(launcher, prepared(folder, 0, ours.home().address()));
-        network.awaitMeshOrClose();
-        return network;
     }
 
     private static void init(Launcher launcher, RunningProcess controller, String password) {

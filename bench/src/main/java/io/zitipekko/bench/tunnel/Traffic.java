@@ -8,9 +8,13 @@ import io.zitipekko.bench.process.Agent;
 import io.zitipekko.bench.report.Figure;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
+import java.io.IOException;
+import java.net.Socket;
 import java.time.Duration;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -50,6 +54,32 @@ public record Traffic(Sizes sizes, Servers servers, Route route) {
     /** A tunneler accepts a connection before it has dialed, so only an answer proves the circuit. */
     private void dial() {
         Echo.close(Echo.connect(route.echo().getHostString(), route.echo().getPort()));
+    }
+
+    /**
+     * Opens circuits, several at once, and runs {@code meanwhile} when all are open. Each must still work afterwards.
+     *
+     * @return the circuits opened per second
+     */
+    public double hold(int count, Runnable meanwhile) {
+        Queue<Socket> open = new ConcurrentLinkedQueue<>();
+        try {
+            long began = System.nanoTime();
+            Echo.each(
+                    count,
+                    i -> open.add(Echo.connect(
+                            route.echo().getHostString(), route.echo().getPort())));
+            double rate = count * 1e9 / (System.nanoTime() - began);
+            meanwhile.run();
+            for (Socket socket : open) {
+                Echo.exchange(socket);
+            }
+            return rate;
+        } catch (IOException e) {
+            throw new BenchException("one of " + count + " open circuits was lost: " + e, e);
+        } finally {
+            open.forEach(Echo::close);
+        }
     }
 
     /** What {@link #bulk} sends. */

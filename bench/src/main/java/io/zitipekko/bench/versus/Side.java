@@ -25,9 +25,23 @@ final class Side {
     private static final String CONTROLLER_DIAL_CPU = "dial.cpu.controller";
     private static final String COLD_DIALS = "dial.cold";
     private static final String START = "start.controller";
+    private static final String OPENED = "scale.opened";
+    private static final String CROWDED_RATE = "scale.throughput";
+    private static final String CROWDED_ROUTER = "scale.router";
+    private static final String CROWDED_CONTROLLER = "scale.controller";
 
-    static final List<String> FIGURES =
-            List.of(ROUTER_CPU, RATE, ROUND_TRIP, DIAL_CPU, CONTROLLER_DIAL_CPU, COLD_DIALS, START);
+    static final List<String> FIGURES = List.of(
+            ROUTER_CPU,
+            RATE,
+            ROUND_TRIP,
+            DIAL_CPU,
+            CONTROLLER_DIAL_CPU,
+            OPENED,
+            CROWDED_RATE,
+            CROWDED_ROUTER,
+            CROWDED_CONTROLLER,
+            COLD_DIALS,
+            START);
 
     private static final Duration COLD_FOR = Duration.ofSeconds(5);
 
@@ -76,6 +90,19 @@ final class Side {
         rounds.addCpu(DIAL_CPU, "ms", spent, dials);
         rounds.add(
                 CONTROLLER_DIAL_CPU, "ms", spent.getOrDefault(nodes.controller().role(), 0.0) / dials);
+    }
+
+    void crowdedTurn(int circuits) {
+        double opened = traffic.hold(circuits, () -> {
+            nodes.settle();
+            long router =
+                    Math.max(nodes.router(0).residentKib(), nodes.router(1).residentKib());
+            rounds.add(CROWDED_ROUTER, "MiB", router / 1024.0);
+            rounds.add(CROWDED_CONTROLLER, "MiB", nodes.controller().residentKib() / 1024.0);
+            rounds.add(CROWDED_RATE, "MB/s", traffic.bulk());
+        });
+        rounds.add(OPENED, "/s", opened);
+        nodes.settle();
     }
 
     void coldTurn() {

@@ -4,12 +4,15 @@ import io.zitipekko.bench.Bench;
 import io.zitipekko.bench.Setting;
 import io.zitipekko.bench.footprint.Commands;
 import io.zitipekko.bench.footprint.Footprint;
+import io.zitipekko.bench.process.Launcher;
 import io.zitipekko.bench.process.Namespaces;
 import io.zitipekko.bench.process.Nodes;
 import io.zitipekko.bench.process.PeerNetwork;
 import io.zitipekko.bench.report.Rounds;
 import io.zitipekko.bench.tunnel.Servers;
 import io.zitipekko.bench.tunnel.Tunnelers;
+import io.zitipekko.local.NetworkHome;
+import io.zitipekko.transport.address.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,6 +31,8 @@ public final class VersusBench implements Bench {
     private static final int MOST_RESTARTS = 3;
     /** Both networks together warm up for this multiple of {@code --warmup}. */
     private static final int WARMUPS = 5;
+    /** The figures of scale are taken with this multiple of {@code --circuits}. */
+    private static final int CROWD = 5;
 
     @Override
     public String name() {
@@ -46,7 +51,7 @@ public final class VersusBench implements Bench {
 
     @Override
     public List<String> figures(Setting setting) {
-        return Stream.of(Footprint.figures(Footprint.ROLES), Commands.FIGURES, Side.FIGURES)
+        return Stream.of(Footprint.figures(Footprint.ROLES), Commands.FIGURES, Side.FIGURES, List.of(Failover.FIGURE))
                 .flatMap(List::stream)
                 .map(name -> PREFIX + name)
                 .toList();
@@ -63,6 +68,7 @@ public final class VersusBench implements Bench {
         Rounds theirs = new Rounds();
         try {
             measure(setting, ours, theirs);
+            failOver(setting, ours, theirs);
         } finally {
             // All at once, so that no progress line is in the table.
             ours.against(theirs, PREFIX).forEach(setting.report()::add);
@@ -100,6 +106,20 @@ public final class VersusBench implements Bench {
         }
     }
 
+    private static void failOver(Setting setting, Rounds ours, Rounds theirs) throws IOException {
+        int kills = setting.sizes().rounds();
+        setting.progress().say("versus: three controllers of each, whose leader is killed %d times", kills);
+        Failover.measure(setting.launcher(), cluster(setting, "cluster"), kills, ours);
+        NetworkHome home = cluster(setting, "peer-cluster");
+        Launcher peer = PeerNetwork.launcher(setting.peer().orElseThrow(), setting.launcher(), home.folder());
+        Failover.measure(peer, home, kills, theirs);
+    }
+
+    private static NetworkHome cluster(Setting setting, String folder) {
+        int port = FreePorts.neighbors(NetworkHome.ports(Failover.CONTROLLERS, 1));
+        return new NetworkHome(setting.folder().resolve(folder), port, 1, port, Failover.CONTROLLERS);
+    }
+
     private static void takeTurns(Setting setting, List<Side> sides) {
         long began = System.nanoTime();
         int warmups = 0;
@@ -111,6 +131,9 @@ public final class VersusBench implements Bench {
         for (int i = 0; i < setting.sizes().rounds(); i++) {
             sides.forEach(Side::warmTurn);
         }
+        int circuits = CROWD * setting.sizes().circuits();
+        setting.progress().say("versus: %d open circuits", circuits);
+        sides.forEach(side -> side.crowdedTurn(circuits));
         for (int i = 0; i < Math.min(MOST_RESTARTS, setting.sizes().rounds()); i++) {
             setting.progress().say("versus: restart of all nodes, round %d", i + 1);
             sides.forEach(Side::coldTurn);
