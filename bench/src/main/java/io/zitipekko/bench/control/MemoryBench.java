@@ -23,7 +23,7 @@ public final class MemoryBench implements Bench {
     private static final double NOISE_KIB = 16;
     // Fewer objects would be lost in the ups and downs of a heap, also in a quick run.
     private static final int FEWEST_CIRCUITS = 300;
-    private static final int FEWEST_CONNECTIONS = 20;
+    private static final int FEWEST_CONNECTIONS = 200;
     private static final int FEWEST_IDENTITIES = 1_000;
 
     @Override
