@@ -2,6 +2,7 @@ package io.zitipekko.actors.fleet;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  * ends is ended, too; it would keep the process alive. Thread-safe.
  */
 public final class FleetLifecycle {
+    /** Less than Pekko allows for a phase of the node's own shutdown, after which it would warn. */
+    private static final int LONGEST_END_SECONDS = 4;
+
     private @Nullable ActorSystem<?> system;
     private boolean over;
 
@@ -39,9 +43,14 @@ public final class FleetLifecycle {
         return over;
     }
 
-    /** The node ends. Completes when this member has left the cluster. */
+    /** The node ends. Completes when this member has left the cluster, or has used up its time. The others then find it unreachable. */
     public synchronized CompletionStage<Done> end() {
         over = true;
-        return system == null ? CompletableFuture.completedFuture(Done.getInstance()) : FleetSystem.end(system);
+        return system == null
+                ? CompletableFuture.completedFuture(Done.getInstance())
+                : FleetSystem.end(system)
+                        .toCompletableFuture()
+                        .copy()
+                        .completeOnTimeout(Done.getInstance(), LONGEST_END_SECONDS, TimeUnit.SECONDS);
     }
 }
