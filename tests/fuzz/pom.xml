@@ -34,7 +34,11 @@
   <profiles>
     <profile>
       <id>fuzz</id>
-      <properties><fuzz.duration>2m</fuzz.duration><fuzz.phase>test</fuzz.phase><fuzz.hooks>true</fuzz.hooks></properties>
+      <properties>
+        <fuzz.duration>2m</fuzz.duration><fuzz.phase>test</fuzz.phase><fuzz.hooks>true</fuzz.hooks>
+        <!-- Without verification, classes that Jazzer has instrumented can crash the JVM in a garbage collection. -->
+        <surefire.jvm.extra>-XX:+BytecodeVerificationRemote</surefire.jvm.extra>
+      </properties>
       <build>
         <plugins>
           <plugin>
