@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.zitipekko.actors.controller.session.browser.BrowserCookie;
 import io.zitipekko.actors.tunneler.proxy.BadMessageException;
 import io.zitipekko.actors.tunneler.proxy.HttpHead;
 import java.util.List;
@@ -65,6 +66,7 @@ class BrowserRequestTest {
         "GET /a#b HTTP/1.1|Host: wiki.example.com, 400",
         "GET http://other/ HTTP/1.1|Host: wiki.example.com, 400",
         "GET https://wiki.example.com.evil.example/ HTTP/1.1|Host: wiki.example.com, 400",
+        "GET https://wiki.example.cow/ HTTP/1.1|Host: wiki.example.com, 400",
         "OPTIONS * HTTP/1.1|Host: wiki.example.com, 400",
         "PRI * HTTP/2.0, 400",
         "POST / HTTP/1.0|Host: wiki.example.com|Transfer-Encoding: chunked, 400",
@@ -133,6 +135,24 @@ class BrowserRequestTest {
     })
     void onlyAWebSocketUpgrades(String head, boolean upgrades) throws BadMessageException {
         assertThat(request(head + "|Host: wiki.example.com").isWebSocket()).isEqualTo(upgrades);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "OPTIONS / HTTP/1.1|Access-Control-Request-Method: PUT, true",
+        "OPTIONS / HTTP/1.1, false",
+        "PUT / HTTP/1.1|Access-Control-Request-Method: PUT, false"
+    })
+    void onlyOptionsThatAskForAMethodAreAPreflight(String head, boolean preflight) throws BadMessageException {
+        assertThat(request(head + "|Host: wiki.example.com").isPreflight()).isEqualTo(preflight);
+    }
+
+    @Test
+    void aCookieCountsOnlyIfItCameOnce() throws BadMessageException {
+        assertThat(get("Cookie: a=b; __Host-ziti-app=t").cookie(BrowserCookie.APP))
+                .contains("t");
+        assertThat(get("Cookie: __Host-ziti-app=t|Cookie: __Host-ziti-app=u").cookie(BrowserCookie.APP))
+                .isEmpty();
     }
 
     @Test

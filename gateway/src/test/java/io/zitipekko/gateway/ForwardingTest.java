@@ -23,9 +23,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ForwardingTest {
-    private final Forwarding forwarding = new Forwarding(
-            new WebApp(Samples.service("wiki"), "wiki", false, new HostPort("10.0.0.5", 8080), "", List.of()),
-            BrowserRequestTest.ORIGIN);
+    private static final WebApp WIKI =
+            new WebApp(Samples.service("wiki"), "wiki", false, new HostPort("10.0.0.5", 8080), "", List.of());
+
+    private final Forwarding forwarding = new Forwarding(WIKI, BrowserRequestTest.ORIGIN);
 
     private String forwarded(String headers) throws BadMessageException {
         return forwarding
@@ -90,12 +91,22 @@ class ForwardingTest {
         "http://10.0.0.5:8081/a, http://10.0.0.5:8081/a",
         "https://wiki.example.com:9443/a, https://wiki.example.com:9443/a",
         "https://login.example.com/?to=http://10.0.0.5:8080, https://login.example.com/?to=http://10.0.0.5:8080",
+        "http://wiki.example.com:80/a, https://wiki.example.com/a",
+        "https://wiki.example.com:80/a, https://wiki.example.com:80/a",
         "//10.0.0.5:8080/a, https://wiki.example.com/a",
         "http://localhost:8080/a, http://localhost:8080/a",
         "/a, /a"
     })
     void aRedirectToTheAppItselfLeadsToItsPublicName(String location, String passed) {
         assertThat(forwarding.toBrowser("location", location)).isEqualTo(passed);
+    }
+
+    @Test
+    void theAppLearnsAnUnusualPublicPort() throws BadMessageException {
+        assertThat(new Forwarding(WIKI, "https://wiki.example.com:8443")
+                        .request(BrowserRequestTest.get("A: b"), InetAddress.getLoopbackAddress(), "jwt")
+                        .utf8String())
+                .contains("\r\nX-Forwarded-Port: 8443\r\n");
     }
 
     @Test

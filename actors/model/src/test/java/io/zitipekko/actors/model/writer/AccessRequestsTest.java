@@ -98,6 +98,35 @@ class AccessRequestsTest {
     }
 
     @Test
+    void aDeviceAsksForNobodyButItsOwner() {
+        commit(put(RequestPolicies.TYPE, Samples.requestPolicy("p2", "@web", "#all", "@eve")));
+        AccessRequest forBob = new AccessRequest(
+                new AccessRequestId("r2"),
+                request().meta(),
+                new IdentityId("laptop"),
+                BOB.id(),
+                true,
+                new ServiceId("web"),
+                60,
+                "incident",
+                request().expiresAt(),
+                Status.PENDING,
+                null);
+
+        assertThatThrownBy(() -> commit(put(AccessRequests.TYPE, forBob)))
+                .hasMessageContaining("no request policy allows");
+    }
+
+    @Test
+    void aDeviceMayAskForAsLongAsItsPoliciesAllow() {
+        Service db = Samples.service("db", "prod");
+
+        assertThat(RequestPolicies.longest(model.view(), identity("laptop"), db))
+                .contains(Duration.ofSeconds(POLICY.maxDurationSeconds()));
+        assertThat(RequestPolicies.longest(model.view(), identity("eve"), db)).isEmpty();
+    }
+
+    @Test
     void anIdentityWithoutAPersonCannotApproveItselfEither() {
         commit(put(RequestPolicies.TYPE, Samples.requestPolicy("p2", "@web", "#all", "#all")));
         commit(ask("r2", "eve", "web", HOUR));

@@ -20,6 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.apache.pekko.actor.testkit.typed.Effect;
+import org.apache.pekko.actor.testkit.typed.javadsl.BehaviorTestKit;
 import org.junit.jupiter.api.Test;
 
 /** A router that has only a circuit's route, as that of its host has. */
@@ -136,6 +138,18 @@ final class GrantExpiryTest {
         assertThat(List.of("bob", "web", "stranger", "router")).allMatch(this::isOpen);
         assertThat(told).singleElement().matches(change -> change.touches(ALICE));
         assertThat(model.catalog().everything(ALICE).getServicesList()).isEmpty();
+    }
+
+    @Test
+    void itsActorTicksByItself() {
+        routeAlice("0");
+        BehaviorTestKit<GrantExpiry.Tick> actor = BehaviorTestKit.create(GrantExpiry.create(expiry));
+        Effect.TimerScheduled<?> timer = actor.expectEffectClass(Effect.TimerScheduled.class);
+        assertThat(timer.duration()).isEqualTo(GrantExpiry.TICK);
+
+        actor.run(GrantExpiry.Tick.INSTANCE);
+
+        assertThat(isOpen("alice")).isFalse();
     }
 
     @Test
