@@ -10,6 +10,7 @@ import java.net.URI;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Connects to a controller that cannot be verified yet. First gets the certificate that the controller presents, and
  * uses it only to check the signature of an enrollment token. If the signature is good, an SSL context trusts exactly
- * this certificate. The certificate must name the host both times.
+ * its key, because the controller may renew the certificate meanwhile. The certificate must name the host both times.
  */
 final class PinnedLeaf {
     private PinnedLeaf() {}
@@ -45,12 +46,12 @@ final class PinnedLeaf {
         return presented;
     }
 
-    /** An SSL context that trusts only this certificate. */
+    /** An SSL context that trusts only this certificate's key. */
     static SSLContext trusting(X509Certificate leaf) {
         return SslContexts.anonymousClient(new Leaf(leaf, new AtomicReference<>()));
     }
 
-    /** Trusts one certificate, or any when {@code expected} is null. The JDK's check of names would refuse underscores. */
+    /** Trusts one key, or any when {@code expected} is null. The JDK's check of names would refuse underscores. */
     private static final class Leaf extends PeerTrust {
         private final @Nullable X509Certificate expected;
         private final AtomicReference<X509Certificate> seen;
@@ -65,9 +66,12 @@ final class PinnedLeaf {
             if (chain.length == 0) {
                 throw new CertificateException("the controller presented no certificate");
             }
-            if (expected != null && !expected.equals(chain[0])) {
+            if (expected != null
+                    && !Arrays.equals(
+                            expected.getPublicKey().getEncoded(),
+                            chain[0].getPublicKey().getEncoded())) {
                 throw new CertificateException(
-                        "the controller presented a different certificate from the one that signed the token");
+                        "the controller presented a different key from the one that signed the token");
             }
             if (host == null || !CertificateNames.covers(chain[0], host)) {
                 throw new CertificateException("the controller's certificate is not for host '" + host + "' but for "

@@ -45,12 +45,34 @@ class HostWithUnderscoreTest {
     @Test
     void thePinnedCertificateMustNameIt() throws Exception {
         KeyPair keys = KeyPairs.p256();
-        X509Certificate leaf = CertificateAuthority.selfSignedRoot(
+        X509Certificate leaf = leafOf(keys);
+
+        handshake(server(keys, leaf), leaf, HOST);
+        assertThatThrownBy(() -> handshake(server(keys, leaf), leaf, "other_host"))
+                .hasMessageContaining("not for host 'other_host'");
+    }
+
+    @Test
+    void thePinOutlastsARenewalButNotANewKey() throws Exception {
+        KeyPair keys = KeyPairs.p256();
+        KeyPair other = KeyPairs.p256();
+        X509Certificate pinned = leafOf(keys);
+
+        handshake(server(keys, leafOf(keys)), pinned, HOST);
+        assertThatThrownBy(() -> handshake(server(other, leafOf(other)), pinned, HOST))
+                .hasMessageContaining("from the one that signed the token");
+    }
+
+    private static X509Certificate leafOf(KeyPair keys) {
+        return CertificateAuthority.selfSignedRoot(
                         CertificateSubject.commonName("root"), KeyPairs.p256(), "test", Duration.ofDays(1))
                 .issueServer(
                         CertificateSubject.of(
                                 "ctrl", keys.getPublic(), AlternativeNames.hosts(List.of(HOST), List.of())),
                         Duration.ofDays(1));
+    }
+
+    private static SSLContext server(KeyPair keys, X509Certificate leaf) throws Exception {
         SSLContext server = SSLContext.getInstance("TLS");
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, null);
@@ -58,10 +80,7 @@ class HostWithUnderscoreTest {
         KeyManagerFactory managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         managers.init(store, new char[0]);
         server.init(managers.getKeyManagers(), null, null);
-
-        handshake(server, leaf, HOST);
-        assertThatThrownBy(() -> handshake(server, leaf, "other_host"))
-                .hasMessageContaining("not for host 'other_host'");
+        return server;
     }
 
     private static void handshake(SSLContext server, X509Certificate leaf, String host) throws IOException {
