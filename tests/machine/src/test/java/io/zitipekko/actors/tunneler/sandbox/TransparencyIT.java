@@ -68,18 +68,29 @@ final class TransparencyIT {
                 printf '%s|' "$@" | od -c; cat "$1" - <&8; ls /proc/self/fd | sort -n | tr '\\n' ' '
                 grep -E 'SigIgn|Umask' /proc/self/status; cat /proc/self/limits; nice
                 """);
-        String script =
+
+        assertSameInTheSandbox(
                 """
-                chmod +x report; umask 037; ulimit -Sn 100; trap '' HUP PIPE
                 "$@" ./report <(echo piped) $'caf\\xe9' '' -- '@a b' 8<<<eight 9</dev/null
+                """,
+                "piped",
+                "eight",
+                "351");
+        assertSameInTheSandbox(
+                """
                 env -i PATH="$PATH" LC_ALL=C a.b=$'\\xff\\n' parts=7 JAVA_TOOL_OPTIONS=-Xwrong big="$(seq 20000)" \\
                   "$@" env | grep -avx '[0-9]*' 3<&- | od -c
-                """;
-        Files.writeString(folder.resolve("compare"), script);
+                """,
+                "377");
+    }
+
+    private static void assertSameInTheSandbox(String script, String... expected) throws Exception {
+        Files.writeString(
+                folder.resolve("compare"), "chmod +x report; umask 037; ulimit -Sn 100; trap '' HUP PIPE\n" + script);
 
         String plain = host.run(inFolder("bash -e compare env"));
 
-        assertThat(plain).contains("piped", "eight", "351", "377");
+        assertThat(plain).contains(expected);
         assertThat(host.run(inFolder("bash -e compare ./sandbox --"))).isEqualTo(plain);
     }
 
