@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * OpenZiti's own Java SDK, unmodified: it enrolled with tokens of our controller, hosts in one process and dials from another; its
+ * OpenZiti's own Java SDK, as published: it enrolled with tokens of our controller, hosts in one process and dials from another; its
  * client is at another router than its host. The driver compares SHA-256 of what it sent with what came back, and fails otherwise.
  */
 @ExtendWith(SharedNetwork.Extension.class)

@@ -32,7 +32,7 @@ import org.openziti.ZitiContext;
 import org.openziti.identity.Enroller;
 
 /**
- * A small application on OpenZiti's own Java SDK, unmodified, run in a JVM of its own by the interop tests. Speaks lines on standard
+ * A small application on OpenZiti's own Java SDK, as published, run in a JVM of its own by the interop tests. Speaks lines on standard
  * output: what a test waits for starts with {@code @}.
  *
  * <pre>
