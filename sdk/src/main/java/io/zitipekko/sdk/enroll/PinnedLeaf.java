@@ -7,10 +7,10 @@ import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.PeerTrust;
 import io.zitipekko.transport.tls.SslContexts;
 import java.net.URI;
+import java.security.MessageDigest;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
@@ -67,7 +67,7 @@ final class PinnedLeaf {
                 throw new CertificateException("the controller presented no certificate");
             }
             if (expected != null
-                    && !Arrays.equals(
+                    && !MessageDigest.isEqual(
                             expected.getPublicKey().getEncoded(),
                             chain[0].getPublicKey().getEncoded())) {
                 throw new CertificateException(
