@@ -14,7 +14,7 @@ export class Refused extends Error {
    * @param {string} reason
    */
   constructor(status, reason) {
-    super(`The controller answered ${status}: ${reason}`);
+    super(`${reason.charAt(0).toUpperCase()}${reason.slice(1)}`);
     this.status = status;
     this.reason = reason;
   }
@@ -55,7 +55,7 @@ export async function call(method, path, token, body, headers) {
   if (!response.ok) {
     // A proxy's error page is not JSON.
     const { error } = await response.json().catch(() => ({}));
-    const reason = error?.cause?.reason ?? error?.cause?.message ?? error?.message ?? response.statusText;
+    const reason = error?.cause?.reason ?? error?.cause?.message ?? error?.message ?? `the controller answered with status ${response.status}`;
     throw new Refused(response.status, reason);
   }
   return (await response.json()).data;

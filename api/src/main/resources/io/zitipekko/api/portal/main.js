@@ -1,5 +1,5 @@
 // Logs the person in, shows the page that the address names, and polls for it.
-import { hasStatus } from '../dashboard/api.js';
+import { describe, hasStatus } from '../dashboard/api.js';
 import { address, button, el, update } from '../dashboard/dom.js';
 import * as sso from '../dashboard/sso.js';
 import { add, forgetInvitation } from './add.js';
@@ -7,7 +7,7 @@ import { adoptQuery, app } from './app.js';
 import { device, devices } from './devices.js';
 import { approvals, request } from './requests.js';
 import { ask, services } from './services.js';
-import { PERSON, forget, hasSession, open, reason, send } from './session.js';
+import { PERSON, forget, hasSession, open, send } from './session.js';
 
 const POLL_MILLIS = 5000;
 
@@ -20,7 +20,7 @@ let parts = [];
 let justLoggedIn = false;
 
 /** @type {(error: unknown) => HTMLElement} */
-const problem = (error) => el('p', { class: 'error', role: 'alert' }, reason(error));
+const problem = (error) => el('p', { class: 'error', role: 'alert' }, describe(error));
 
 /** @type {(...children: import('../dashboard/dom.js').Child[]) => HTMLElement} */
 const note = (...children) => el('p', { class: 'muted' }, ...children);
@@ -63,7 +63,7 @@ function logOut() {
   send('POST', 'logout', {}).then(() => {
     history.replaceState(null, '', location.pathname);
     logIn(note('You are logged out.'));
-  }, (error) => offerLogout(problem(`You are still logged in to web apps. ${reason(error)}`)));
+  }, (error) => offerLogout(problem(`You are still logged in to web apps. ${describe(error)}`)));
 }
 
 /**
@@ -103,7 +103,7 @@ async function reported(work) {
   } catch (error) {
     if (asked !== parts) return;
     if (hasStatus(error, 401)) return logIn(note('Your session has ended. Log in again.'), !justLoggedIn);
-    update(notice, reason(error));
+    update(notice, describe(error));
     main.classList.toggle('missing', hasStatus(error, 404));
   }
 }

@@ -1,7 +1,7 @@
 // What several pages of the portal are made of.
+import { describe } from '../dashboard/api.js';
 import { button, el, update } from '../dashboard/dom.js';
 import { refreshNow } from '../dashboard/table.js';
-import { reason } from './session.js';
 
 /** @typedef {import('../dashboard/dom.js').Child} Child */
 /** @typedef {{title: string, tab: string, parts: import('../dashboard/table.js').Part[]}} Page */
@@ -38,7 +38,7 @@ export function changes() {
       update(done, await change());
       if (done.textContent) done.focus();
     } catch (error) {
-      update(failed, reason(error));
+      update(failed, describe(error));
     }
     busy = false;
     refreshNow();

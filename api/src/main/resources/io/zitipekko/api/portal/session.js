@@ -1,5 +1,5 @@
 // The person's session, and all requests. The token is in sessionStorage: it survives a reload, but not the tab.
-import { Refused, call, describe } from '../dashboard/api.js';
+import { call } from '../dashboard/api.js';
 
 /** @typedef {{name: string, approver: boolean, joined: boolean, url: string, signer: string, apps: boolean}} Me */
 
@@ -24,9 +24,3 @@ export async function open(idToken) {
   sessionStorage.setItem(KEY, token);
   for (const storage of [sessionStorage, localStorage]) storage.setItem(PERSON, person);
 }
-
-/**
- * Without the status, which tells these readers nothing.
- * @type {(error: unknown) => string}
- */
-export const reason = (error) => (error instanceof Refused ? `${error.reason.charAt(0).toUpperCase()}${error.reason.slice(1)}` : describe(error));

@@ -227,7 +227,7 @@ final class DashboardIT {
                 "unhosted – #staff in policy dial");
 
         browser.run("location.hash = '#/person?name=<b>nobody'");
-        sees("no person has the name '<b>nobody'");
+        assertThat(sees("No person has the name '<b>nobody'")).doesNotContain("controller answered");
     }
 
     @Test
