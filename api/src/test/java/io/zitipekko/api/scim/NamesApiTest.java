@@ -401,6 +401,20 @@ class NamesApiTest {
         assertThat(administers("b")).isTrue();
     }
 
+    @Test
+    void aGroupFromALoginKeepsItsKeyAlsoIfNoRuleNamesIt() {
+        company.loggedIn("a", "eng");
+        String member = company.user("bob@example.com", "b");
+        String group = group("eng", null, member);
+
+        rename(group, "dev");
+        company.send("DELETE", "Groups/" + group, "");
+        group("eng", null, member);
+
+        assertThat(company.person("a").groups()).containsExactly(atLogin("dev"));
+        assertThat(company.person("b").groups()).containsExactly("eng~2");
+    }
+
     private Answer post(String path, String body) {
         return world.post(path, body.replace('\'', '"'));
     }

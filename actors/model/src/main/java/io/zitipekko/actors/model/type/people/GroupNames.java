@@ -190,12 +190,14 @@ public final class GroupNames {
                 .toList();
     }
 
-    /** Remembers what a group was called before a rename or its deletion, if a rule has its key. */
+    /** Remembers what a group was called before a rename or its deletion, if a rule or a person's last login has its key. */
     static List<Change> remember(Entities entities, Group before) {
         boolean named = FormerNames.of(entities, GROUP + before.key()).isPresent()
                 || Groups.provider(entities, before)
                         .filter(provider -> isNamed(entities, provider, spellings(before)))
-                        .isPresent();
+                        .isPresent()
+                || entities.findAll(People.TYPE, People.BY_GROUP, before.key()).stream()
+                        .anyMatch(member -> member.loginGroups().contains(before.key()));
         return named
                 ? FormerNames.remember(
                         entities,
