@@ -1,22 +1,51 @@
 package io.zitipekko.api.management.network;
 
 import io.zitipekko.api.http.answer.ApiErrors;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.function.LongSupplier;
 
-/** Ends a plan that takes too long, because its caller decides how much work it is. */
+/**
+ * Ends a plan that takes too long, because its caller decides how much work it is. It counts the CPU time of the thread
+ * that made it, so a busy machine only delays a plan, until the caller would give up.
+ */
 final class TimeLimit {
-    static final Duration LONGEST = Duration.ofSeconds(25);
+    private static final Duration CPU_TIME = Duration.ofSeconds(25);
+    static final Duration LONGEST = Duration.ofSeconds(50);
 
-    private final long end = System.nanoTime() + LONGEST.toNanos();
+    private final LongSupplier nanos;
+    private final LongSupplier cpuNanos;
+    private final long start;
+    private final long cpuStart;
+
+    TimeLimit() {
+        this(System::nanoTime, ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime);
+    }
+
+    TimeLimit(LongSupplier nanos, LongSupplier cpuNanos) {
+        this.nanos = nanos;
+        this.cpuNanos = cpuNanos;
+        this.start = nanos.getAsLong();
+        this.cpuStart = cpuNanos.getAsLong();
+    }
 
     /** @throws ApiError 503 if the time is up */
     void check() {
-        if (System.nanoTime() - end >= 0) {
-            throw ApiErrors.timeout()
-                    .because(
-                            "UNHANDLED",
-                            "planning takes more than " + LONGEST.toSeconds()
-                                    + " s, so no change was made: split the file, or retry when the controller is less busy");
+        long elapsed = nanos.getAsLong() - start;
+        // Reading the CPU time is a system call, and that time is never the longer one.
+        if (elapsed < CPU_TIME.toNanos()) {
+            return;
         }
+        if (cpuNanos.getAsLong() - cpuStart >= CPU_TIME.toNanos()) {
+            throw refusal(CPU_TIME.toSeconds() + " s of CPU time", "split the file");
+        }
+        if (elapsed >= LONGEST.toNanos()) {
+            throw refusal(LONGEST.toSeconds() + " s", "retry when the controller is less busy, or split the file");
+        }
+    }
+
+    private static RuntimeException refusal(String limit, String remedy) {
+        return ApiErrors.timeout()
+                .because("UNHANDLED", "planning takes more than " + limit + ", so no change was made: " + remedy);
     }
 }

@@ -1,0 +1,48 @@
+package io.zitipekko.api.management.network;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import io.zitipekko.api.http.answer.ApiError;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+final class TimeLimitTest {
+    private final AtomicLong nanos = new AtomicLong(SECONDS.toNanos(-7));
+    private final AtomicLong cpuNanos = new AtomicLong(SECONDS.toNanos(1000));
+    private final TimeLimit limit = new TimeLimit(nanos::get, cpuNanos::get);
+
+    @Test
+    void tooMuchWorkEndsAPlan() {
+        pass(24, 24);
+        assertThatCode(limit::check).doesNotThrowAnyException();
+
+        pass(1, 1);
+
+        assertThat(refusal()).contains("more than 25 s of CPU time", "split the file");
+    }
+
+    @Test
+    void aBusyMachineOnlyDelaysAPlanUntilItsCallerWouldGiveUp() {
+        pass(49, 3);
+        assertThatCode(limit::check).doesNotThrowAnyException();
+
+        pass(1, 0);
+
+        assertThat(refusal()).contains("more than 50 s", "less busy");
+    }
+
+    private void pass(int seconds, int cpuSeconds) {
+        nanos.addAndGet(SECONDS.toNanos(seconds));
+        cpuNanos.addAndGet(SECONDS.toNanos(cpuSeconds));
+    }
+
+    private String refusal() {
+        return catchThrowableOfType(ApiError.class, limit::check)
+                .reason()
+                .orElseThrow()
+                .toString();
+    }
+}
