@@ -134,11 +134,14 @@ final class SessionEndsTest extends EdgeTestBase {
                         "as-oidc", "host", world.hostLeaf, world.clock.instant().plus(HOUR)),
                 world.hostLeaf);
         byToken.bind(1, world.token("not-stored", "as-oidc", "host", "Bind"), Headers.EMPTY);
+        assertThat(byToken.next(1).contentType()).isEqualTo(EdgeContentType.BIND_SUCCESS);
 
         world.controllers.reconnect();
         assertThat(validated()).isEmpty();
 
-        world.host().bind(1, world.bindToken(), Headers.EMPTY);
+        TestSdk byLegacySession = world.host();
+        byLegacySession.bind(1, world.bindToken(), Headers.EMPTY);
+        assertThat(byLegacySession.next(1).contentType()).isEqualTo(EdgeContentType.BIND_SUCCESS);
         world.controllers.reconnect();
         assertThat(validated()).containsExactly("bind-session");
     }
