@@ -4,7 +4,7 @@
 
 export const MANAGEMENT = '/edge/management/v1';
 const KEY = 'ziti-pekko-session';
-/** A plan may take 25 s. */
+/** A plan may take 25 s of CPU time. */
 const TIMEOUT_MILLIS = 40_000;
 
 /** An answer with an error status. */

@@ -7,7 +7,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Ends a plan that takes too long, because its caller decides how much work it is. It counts the CPU time of the thread
- * that made it, so a busy machine only delays a plan, until the caller would give up.
+ * that made it, so a busy machine only delays a plan, within the CLI's timeout.
  */
 final class TimeLimit {
     private static final Duration CPU_TIME = Duration.ofSeconds(25);
