@@ -8,12 +8,9 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.zxing.BinaryBitmap;
-import com.google.zxing.DecodeHintType;
-import com.google.zxing.RGBLuminanceSource;
 import com.google.zxing.ReaderException;
-import com.google.zxing.common.HybridBinarizer;
-import com.google.zxing.qrcode.QRCodeReader;
+import com.google.zxing.common.BitMatrix;
+import com.google.zxing.qrcode.decoder.Decoder;
 import com.sun.net.httpserver.HttpServer;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
@@ -44,6 +41,7 @@ import io.zitipekko.provider.FakeProvider;
 import io.zitipekko.sdk.auth.TokenClaims;
 import io.zitipekko.sdk.enroll.Enrollment;
 import io.zitipekko.transport.address.FreePorts;
+import java.awt.Color;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -398,8 +396,7 @@ final class PortalIT {
         browser.tabTo("Add a device", Browser.ENTER);
         browser.sees("It works once");
         browser.tabTo("Save the file", Browser.ENTER);
-        browser.run("document.querySelector('.qr').scrollIntoView({block: 'center'})");
-        String token = decoded(browser.screenshot());
+        String token = qrCodeOnScreen();
         IdentityId id = new IdentityId(
                 TokenClaims.of(token).flatMap(claims -> claims.text("sub")).orElseThrow());
         Path file = folder.path()
@@ -433,15 +430,33 @@ final class PortalIT {
         assertThat(model.view().get(Identities.TYPE, id)).isEmpty();
     }
 
-    private static String decoded(byte[] png) throws IOException, ReaderException {
-        BufferedImage image = ImageIO.read(new ByteArrayInputStream(png));
-        int width = image.getWidth();
-        int[] pixels = image.getRGB(0, 0, width, image.getHeight(), null, 0, width);
-        return new QRCodeReader()
-                .decode(
-                        new BinaryBitmap(new HybridBinarizer(new RGBLuminanceSource(width, image.getHeight(), pixels))),
-                        Map.of(DecodeHintType.TRY_HARDER, true))
-                .getText();
+    /** Reads the screen at the center of each dot. ZXing's own search misses 2 % of flawless codes of this size. */
+    private String qrCodeOnScreen() throws IOException, ReaderException {
+        JsonNode box = browser.run(
+                """
+                const qr = document.querySelector('.qr');
+                qr.scrollIntoView({block: 'center'});
+                const {x, y, width} = qr.getBoundingClientRect();
+                return {x, y, width, dots: qr.viewBox.baseVal.width, scale: devicePixelRatio}""");
+        BufferedImage screen = ImageIO.read(new ByteArrayInputStream(browser.screenshot()));
+        int dots = box.get("dots").asInt();
+        double dot = box.get("width").asDouble() / dots;
+        double scale = box.get("scale").asDouble();
+        assertThat(dot).as("CSS pixels of a dot").isGreaterThan(3);
+        int margin = 4;
+        BitMatrix code = new BitMatrix(dots - 2 * margin);
+        for (int y = 0; y < dots; y++) {
+            for (int x = 0; x < dots; x++) {
+                int color = screen.getRGB((int) ((box.get("x").asDouble() + (x + 0.5) * dot) * scale), (int)
+                        ((box.get("y").asDouble() + (y + 0.5) * dot) * scale));
+                if (color != Color.WHITE.getRGB()) {
+                    assertThat(color).as("dot %d, %d", x, y).isEqualTo(Color.BLACK.getRGB());
+                    assertThat(List.of(x, y)).as("a dark dot").allMatch(at -> at >= margin && at < dots - margin);
+                    code.set(x - margin, y - margin);
+                }
+            }
+        }
+        return new Decoder().decode(code).getText();
     }
 
     @Test
