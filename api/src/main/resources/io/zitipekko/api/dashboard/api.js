@@ -4,8 +4,8 @@
 
 export const MANAGEMENT = '/edge/management/v1';
 const KEY = 'ziti-pekko-session';
-/** A plan may take 25 s of CPU time. */
-const TIMEOUT_MILLIS = 40_000;
+/** A plan may take 50 s. */
+const TIMEOUT_MILLIS = 60_000;
 
 /** An answer with an error status. */
 export class Refused extends Error {

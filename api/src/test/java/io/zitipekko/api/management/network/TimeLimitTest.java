@@ -1,12 +1,17 @@
 package io.zitipekko.api.management.network;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.zitipekko.api.http.answer.ApiError;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 final class TimeLimitTest {
@@ -32,6 +37,17 @@ final class TimeLimitTest {
         pass(1, 0);
 
         assertThat(refusal()).contains("more than 50 s", "less busy");
+    }
+
+    @Test
+    void theDashboardWaitsLongerThanAPlanMayTake() throws IOException {
+        try (InputStream script = TimeLimit.class.getResourceAsStream("/io/zitipekko/api/dashboard/api.js")) {
+            Matcher timeout =
+                    Pattern.compile("TIMEOUT_MILLIS = ([\\d_]+)").matcher(new String(script.readAllBytes(), UTF_8));
+
+            assertThat(timeout.find()).isTrue();
+            assertThat(Long.parseLong(timeout.group(1).replace("_", ""))).isGreaterThan(TimeLimit.LONGEST.toMillis());
+        }
     }
 
     private void pass(int seconds, int cpuSeconds) {
