@@ -45,7 +45,9 @@ public enum CapabilityLevel {
     /** Release 0.4.0. Controllers share a public certificate and their history, and tell each other their settings. */
     SHARED(9),
     /** A controller knows the keys of web apps, and tells who has used which service. */
-    WEB(10);
+    WEB(10),
+    /** Release 0.5.0. A controller keeps an administrator's decisions beyond the entities that carried them. */
+    DECISIONS(11);
 
     /** The level of this build. */
     public static final CapabilityLevel CURRENT = values()[values().length - 1];
