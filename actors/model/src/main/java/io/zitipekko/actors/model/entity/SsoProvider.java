@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param deviceCodes whether clients offer logins by device code
  * @param boundOnly whether devices, too, need a login that is bound to this network
  * @param appsForbidden the opposite of {@link #allowsApps}, because providers that were stored without it allow them
+ * @param appGrants whether a grant to one of its people works on their apps, and so lifts {@code verified: auto}
  * @param authPolicyId that of new devices
  */
 @RecordBuilder
@@ -49,6 +50,7 @@ public record SsoProvider(
         boolean deviceCodes,
         boolean boundOnly,
         boolean appsForbidden,
+        boolean appGrants,
         AuthPolicyId authPolicyId)
         implements Entity, SsoProviderBuilder.With {
 
