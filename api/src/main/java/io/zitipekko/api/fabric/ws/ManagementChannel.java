@@ -43,7 +43,7 @@ final class ManagementChannel {
     /** The largest request is a filter for terminators with one for identities, 16 KiB each. */
     private static final int LONGEST_REQUEST = 64 << 10;
 
-    private static final Duration SESSION_CHECK = Duration.ofSeconds(2);
+    private static final Duration SESSION_CHECK = Duration.ofMillis(500);
 
     private final Map<Integer, ManagementRequest> requests;
     private final Proposal.Author author;

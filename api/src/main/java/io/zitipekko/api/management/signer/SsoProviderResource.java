@@ -169,6 +169,14 @@ public final class SsoProviderResource extends EntityResource<SsoProvider> {
                     "a controller would still let OpenZiti's apps in: upgrade all controllers first, or allow them with --apps",
                     false);
         }
+        if (before != null
+                && provider.loginPeriodSeconds() > before.loginPeriodSeconds()
+                && !Controllers.allHave(context.model().view(), CapabilityLevel.DECISIONS)) {
+            throw ApiErrors.couldNotValidate(
+                    "loginPeriodSeconds",
+                    "a controller would let expired devices in again: upgrade all controllers first",
+                    provider.loginPeriodSeconds());
+        }
         return provider;
     }
 
@@ -252,8 +260,10 @@ public final class SsoProviderResource extends EntityResource<SsoProvider> {
         return discover(stored)
                 .handle((discovery, failure) -> Optional.ofNullable(discovery))
                 .thenCompose(discovery -> change(request, before -> {
+                    // The discovery may have taken seconds, in which logins began and ended.
+                    Instant now = context.api().clock().instant();
                     SsoProvider after =
-                            read(Fields.patch(body, before), before.id().value(), request.now());
+                            read(Fields.patch(body, before), before.id().value(), now);
                     return List.of(new Change.Put<>(
                             SsoProviders.TYPE,
                             discovery.map(found -> discovered(after, found)).orElse(after),

@@ -176,11 +176,10 @@ public final class SsoCommand {
                             + (options.hasRule()
                                     ? " Who may join, from each next login: " + TerminalText.line(rule(changed)) + "."
                                     : ""));
-            if (body.path("loginPeriodSeconds").asLong()
-                    > before.path("loginPeriodSeconds").asLong()) {
+            if (body.has("loginPeriodSeconds")) {
                 Invocation.out()
-                        .println(
-                                "The longer period counts from each device's last login, so expired devices may work again.");
+                        .println("The period counts from each device's last login, also for its open connections."
+                                + " Expired devices stay expired until their owners log in.");
             }
             if (options.apps != null) {
                 printApps(changed);

@@ -41,6 +41,9 @@ public final class ExpiryReaper extends AbstractBehavior<ExpiryReaper.Command> {
     /** The deletion of many grants would take the time that their circuits need to close. */
     private static final Duration CLOSING = Duration.ofSeconds(5);
 
+    /** The interval for work that closes connections. Its batches are large, too. */
+    private static final Duration URGENT = Duration.ofMillis(250);
+
     /** Messages to this actor. */
     public sealed interface Command {}
 
@@ -60,12 +63,13 @@ public final class ExpiryReaper extends AbstractBehavior<ExpiryReaper.Command> {
             InstantSource clock,
             String what,
             Proposal.Author author,
+            int batchSize,
             BiFunction<ModelView, Instant, Stream<Change>> due) {
         super(context);
         this.model = model;
         this.clock = clock;
         this.due = due;
-        this.batchSize = author.equals(Grants.EXPIRY) ? 2 * GRANTS_AT_ONCE : Deletions.BATCH;
+        this.batchSize = batchSize;
         this.deletions = new Deletions<>(context, model, "the deletion of " + what, author);
     }
 
@@ -123,6 +127,17 @@ public final class ExpiryReaper extends AbstractBehavior<ExpiryReaper.Command> {
                 model, clock, "login warnings", Proposal.Author.CONTROLLER, Duration.ofSeconds(10), LoginWarnings::due);
     }
 
+    /** Ends the tokens that outlast a login which an administrator has shortened. */
+    public static Behavior<Command> ofShortenedLogins(Model model, Duration longestToken, InstantSource clock) {
+        return create(
+                model,
+                clock,
+                "tokens of ended logins",
+                Proposal.Author.CONTROLLER,
+                URGENT,
+                new ShortenedLogins(longestToken)::due);
+    }
+
     /** Stores that pending access requests have expired, and later deletes them like the decided ones. */
     public static Behavior<Command> ofRequests(Model model, InstantSource clock) {
         return create(
@@ -144,7 +159,7 @@ public final class ExpiryReaper extends AbstractBehavior<ExpiryReaper.Command> {
                 clock,
                 "expired grants",
                 Grants.EXPIRY,
-                Duration.ofMillis(250),
+                URGENT,
                 (view, now) -> view.expiredGrants().values().stream()
                         .filter(grant -> view.expiredGrants().size() <= Deletions.BATCH || !isClosing(grant, now))
                         .flatMap(grant -> Stream.of(
@@ -165,7 +180,8 @@ public final class ExpiryReaper extends AbstractBehavior<ExpiryReaper.Command> {
             BiFunction<ModelView, Instant, Stream<Change>> due) {
         Behavior<Command> reaper = Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(new Sweep(), interval);
-            return new ExpiryReaper(context, model, clock, what, author, due);
+            int batchSize = interval.equals(URGENT) ? 2 * GRANTS_AT_ONCE : Deletions.BATCH;
+            return new ExpiryReaper(context, model, clock, what, author, batchSize, due);
         }));
         return Behaviors.supervise(reaper)
                 .onFailure(SupervisorStrategy.restartWithBackoff(Duration.ofSeconds(1), Duration.ofSeconds(10), 0.1));

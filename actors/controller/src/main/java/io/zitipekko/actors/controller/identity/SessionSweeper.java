@@ -17,6 +17,7 @@ import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Orphans;
 import io.zitipekko.actors.model.type.PostureChecks;
 import io.zitipekko.actors.model.type.Sessions;
+import io.zitipekko.actors.model.type.people.SsoProviders;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -149,6 +150,10 @@ final class SessionSweeper extends AbstractBehavior<SessionSweeper.Command> {
                             || change.type() == ApiSessions.TYPE
                             || change.type() == Sessions.TYPE && after.count(PostureChecks.TYPE) > 0)) {
                 unchecked.add(change.id());
+            }
+            // A shorter login period brings the ends of sessions closer.
+            if (change.type() == SsoProviders.TYPE) {
+                add(after.all(ApiSessions.TYPE));
             }
             // A login may have been under way when its identity was disabled.
             if (change instanceof Change.Put<?> put && put.entity() instanceof ApiSession session) {

@@ -5,6 +5,7 @@ import io.zitipekko.actors.model.entity.Entity.Meta;
 import io.zitipekko.actors.model.id.AuthPolicyId;
 import io.zitipekko.actors.model.id.ExternalJwtSignerId;
 import io.zitipekko.actors.model.id.SsoProviderId;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param boundOnly whether devices, too, need a login that is bound to this network
  * @param appsForbidden the opposite of {@link #allowsApps}, because providers that were stored without it allow them
  * @param appGrants whether a grant to one of its people works on their apps, and so lifts {@code verified: auto}
+ * @param tightenedAt when the period last got shorter, or apps were forbidden; null if never. Only the writer sets it
+ * @param lapsed the logins that a longer period must not revive; null if it never got longer. Only the writer sets it
  * @param authPolicyId that of new devices
  */
 @RecordBuilder
@@ -51,6 +54,8 @@ public record SsoProvider(
         boolean boundOnly,
         boolean appsForbidden,
         boolean appGrants,
+        @Nullable Instant tightenedAt,
+        @Nullable Lapsed lapsed,
         AuthPolicyId authPolicyId)
         implements Entity, SsoProviderBuilder.With {
 
@@ -69,6 +74,9 @@ public record SsoProvider(
         KEYCLOAK,
         AUTHENTIK
     }
+
+    /** The logins up to this time had ended under this period when it got longer. */
+    public record Lapsed(Instant loginsUntil, long periodSeconds) {}
 
     /** The URLs from the issuer's discovery document. */
     public record Endpoints(String keys, String authorization, String token) {}

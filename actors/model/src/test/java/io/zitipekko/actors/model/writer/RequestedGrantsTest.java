@@ -17,6 +17,7 @@ import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.RequestPolicy;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.AccessRequestId;
+import io.zitipekko.actors.model.id.GrantId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Identities;
@@ -89,7 +90,12 @@ final class RequestedGrantsTest {
                         alice(ALICE.withLoginGroups(Set.of()).withLocalGroups(Set.of("staff"))),
                         both),
                 arguments("a lockout", kiosk(KIOSK.withDisabled(THEN, THEN.plusSeconds(60))), both),
-                arguments("a shorter limit", policy(POLICY.withMaxDurationSeconds(1)), both),
+                arguments("a limit that has not passed", policy(POLICY.withMaxDurationSeconds(1)), both),
+                arguments(
+                        "a limit that has passed",
+                        policy(POLICY.withMaxDurationSeconds(1)
+                                .withMeta(POLICY.meta().touched(THEN.plusSeconds(1)))),
+                        none),
                 arguments("a deleted approver", delete(Identities.TYPE, "lead"), both),
                 arguments("a deleted device of hers", delete(Identities.TYPE, "laptop"), both));
     }
@@ -102,6 +108,21 @@ final class RequestedGrantsTest {
         assertThat(grants(model.view())).as(cause).isEqualTo(left);
         assertThat(model.view().policies().allows(KIOSK.id(), DB.id(), PolicyType.DIAL))
                 .isEqualTo(left.contains("kiosks"));
+    }
+
+    @Test
+    void aShorterLimitCutsAGrantForGoodUnlessAnAdministratorHasExtendedIt() {
+        Grant kiosks = model.view().get(Grants.TYPE, new GrantId("kiosks")).orElseThrow();
+        Grant extended = kiosks.withExpiresAt(kiosks.expiresAt().plusSeconds(60))
+                .withMeta(kiosks.meta().touched(THEN.plusSeconds(1)));
+        commit(List.of(replace(Grants.TYPE, kiosks, extended)));
+
+        commit(List.of(policy(POLICY.withMaxDurationSeconds(10))));
+        commit(List.of(replace(RequestPolicies.TYPE, POLICY.withMaxDurationSeconds(10), POLICY)));
+
+        assertThat(model.view().all(Grants.TYPE))
+                .map(Grant::expiresAt)
+                .containsExactlyInAnyOrder(THEN.plusSeconds(10), extended.expiresAt());
     }
 
     @Test

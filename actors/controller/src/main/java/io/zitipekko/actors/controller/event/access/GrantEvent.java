@@ -6,7 +6,7 @@ import io.zitipekko.actors.model.entity.Grant;
 import java.time.Instant;
 
 /**
- * A grant began, got another end, or is over. {@code eventType}: {@code created}, {@code extended}, {@code ended} (early)
+ * A grant began, got another end, or is over. {@code eventType}: {@code created}, {@code extended}, {@code shortened}, {@code ended} (early)
  * or {@code expired}.
  *
  * @param holderName of the grant's person or identity

@@ -238,7 +238,7 @@ final class Records {
                 .detail(
                         switch (event.eventType()) {
                             case "created" -> "granted by " + grant.grantedBy() + until;
-                            case "extended" -> "extended by " + nameOf(event.author()) + until;
+                            case "extended", "shortened" -> event.eventType() + " by " + nameOf(event.author()) + until;
                             case "ended" ->
                                 RequestedGrants.ends(grant, view)
                                         ? "ended, because its holder may no longer ask"

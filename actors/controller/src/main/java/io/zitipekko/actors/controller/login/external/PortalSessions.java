@@ -8,6 +8,7 @@ import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.id.PersonId;
+import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.token.InvalidTokenException;
@@ -33,6 +34,7 @@ public final class PortalSessions {
 
     private static final String TYPE = "portal";
     private static final String VERSION = "z_pv";
+    private static final String DOMAIN = "z_dom";
 
     private final Model model;
     private final ExternalTokens external;
@@ -78,6 +80,7 @@ public final class PortalSessions {
                     .thenApply(person -> tokens.sign(new JWTClaimsSet.Builder()
                             .subject(person.id().value())
                             .claim(VERSION, version(person))
+                            .claim(DOMAIN, verified.of(provider).domain().orElse(""))
                             .expirationTime(Date.from(clock.instant().plus(LIFETIME)))
                             .claim("z_t", TYPE)
                             .build()));
@@ -105,13 +108,14 @@ public final class PortalSessions {
                 .filter(person -> !person.blocked() && version(person).equals(claims.getClaim(VERSION)))
                 .flatMap(person -> SsoProviders.of(view, person)
                         .filter(provider -> SsoLogins.mayJoin(view, provider, person))
+                        // Tokens of release 0.4.0 name no domain.
+                        .filter(provider -> !(claims.getClaim(DOMAIN) instanceof String domain)
+                                || SsoClaims.admits(provider, domain))
                         .map(provider -> new Session(
                                 person,
                                 provider,
                                 claims.getExpirationTime().toInstant().minus(LIFETIME))))
                 // A login period can be shorter than a session.
-                .filter(session -> clock.instant()
-                        .isBefore(
-                                session.loginAt().plusSeconds(session.provider().loginPeriodSeconds())));
+                .filter(session -> clock.instant().isBefore(LoginPeriods.end(session.provider(), session.loginAt())));
     }
 }

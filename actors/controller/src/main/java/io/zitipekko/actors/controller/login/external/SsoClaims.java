@@ -173,19 +173,27 @@ public record SsoClaims(SsoProvider provider, JWTClaimsSet claims, Optional<JWTC
         if (provider.domains().isEmpty()) {
             return;
         }
-        // Anybody can make a Google account with a company's address, but only the Workspace's own have 'hd'.
-        String domain = provider.preset() == Preset.GOOGLE
-                ? text("hd")
-                        .orElseThrow(() ->
-                                new SsoRefusal("this Google account belongs to no Workspace: use your work account"))
-                : email().filter(address -> address.matches("[^@]+@[^@]+"))
-                        .orElseThrow(this::unverified)
-                        .replaceFirst("[^@]+@", "");
-        // Unicode's rules would turn the Kelvin sign into a k.
-        if (!domain.matches("\\p{ASCII}+") || !provider.domains().contains(domain.toLowerCase(Locale.ROOT))) {
+        String domain = domain().orElseThrow(() -> provider.preset() == Preset.GOOGLE
+                ? new SsoRefusal("this Google account belongs to no Workspace: use your work account")
+                : unverified());
+        if (!admits(provider, domain)) {
             throw new SsoRefusal(
                     "the domain '" + PlainText.of(domain) + "' may not join this network: use your work account");
         }
+    }
+
+    /** Anybody can make a Google account with a company's address, but only the Workspace's own have {@code hd}. */
+    Optional<String> domain() {
+        return provider.preset() == Preset.GOOGLE
+                ? text("hd")
+                : email().filter(address -> address.matches("[^@]+@[^@]+"))
+                        .map(address -> address.replaceFirst("[^@]+@", ""));
+    }
+
+    static boolean admits(SsoProvider provider, String domain) {
+        // Unicode's rules would turn the Kelvin sign into a k.
+        return provider.domains().isEmpty()
+                || (domain.matches("\\p{ASCII}+") && provider.domains().contains(domain.toLowerCase(Locale.ROOT)));
     }
 
     private SsoRefusal unverified() {

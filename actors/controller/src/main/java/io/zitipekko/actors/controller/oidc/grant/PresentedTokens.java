@@ -46,6 +46,8 @@ record PresentedTokens(Model model, OidcTokens tokens, InstantSource clock) {
                             : "invalid " + kind + " token");
         }
         ModelView view = model.view();
+        // First, because the end of a shortened login also revokes its tokens.
+        checkPeriod(view, claims);
         if (!stands(view, claims)) {
             throw new OidcException(Code.INVALID_GRANT, "the token was revoked");
         }
@@ -79,9 +81,7 @@ record PresentedTokens(Model model, OidcTokens tokens, InstantSource clock) {
             throw new OidcException(Code.INVALID_GRANT, "the certificate used to log in has expired: log in again");
         }
         ModelView view = model.view();
-        if (!clock.instant().isBefore(TokenLogins.periodEnd(view, claims))) {
-            throw new OidcException(Code.INVALID_GRANT, "the SSO login has expired: log in again");
-        }
+        checkPeriod(view, claims);
         Identity identity = view.get(Identities.TYPE, claims.identityId())
                 .filter(known -> !known.disabled(clock.instant()))
                 .orElseThrow(
@@ -92,6 +92,12 @@ record PresentedTokens(Model model, OidcTokens tokens, InstantSource clock) {
                     "the identity's authentication policy no longer allows this login: log in again");
         }
         return identity;
+    }
+
+    private void checkPeriod(ModelView view, OidcClaims claims) {
+        if (!clock.instant().isBefore(TokenLogins.periodEnd(view, claims))) {
+            throw new OidcException(Code.INVALID_GRANT, "the SSO login has expired: log in again");
+        }
     }
 
     /**

@@ -12,12 +12,14 @@ import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.people.People;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Ends the grant of an approved request when its holder may no longer ask for the service. */
+/** Ends the grant of an approved request when its holder may no longer ask for the service, or for so long. */
 public final class RequestedGrants {
     private RequestedGrants() {}
 
@@ -40,14 +42,17 @@ public final class RequestedGrants {
         return ended(entities.all(Grants.TYPE).stream(), entities);
     }
 
-    /** Whether this rule ends a grant, whose holder and service are still there. */
+    /** Whether the holder may no longer ask for the service, while both are still there. */
     public static boolean ends(Grant grant, Entities entities) {
         return entities.get(Services.TYPE, grant.serviceId()).isPresent()
                 && (grant.personId() == null
                                 ? entities.get(Identities.TYPE, grant.holder())
                                 : entities.get(People.TYPE, grant.holder()))
                         .isPresent()
-                && !ended(Stream.of(grant), entities).isEmpty();
+                && grant.requestId() != null
+                && allowing(grant, policies(grant.serviceId(), entities), entities)
+                        .findAny()
+                        .isEmpty();
     }
 
     private static List<Grant> concerning(EntityType.Place changed, Entities entities) {
@@ -65,27 +70,48 @@ public final class RequestedGrants {
     private static List<Change> ended(Stream<Grant> grants, Entities entities) {
         Map<ServiceId, List<RequestPolicy>> policies = new HashMap<>();
         return grants.filter(grant -> grant.requestId() != null)
-                .filter(grant -> !mayAsk(
+                .flatMap(grant -> limited(
                         grant,
-                        policies.computeIfAbsent(
-                                grant.serviceId(),
-                                id -> RequestPolicies.of(
-                                        entities,
-                                        entities.get(Services.TYPE, id).orElseThrow())),
-                        entities))
-                .<Change>map(grant -> new Change.Delete(Grants.TYPE, grant.id()))
+                        allowing(
+                                grant,
+                                policies.computeIfAbsent(grant.serviceId(), id -> policies(id, entities)),
+                                entities))
+                        .stream())
                 .toList();
     }
 
+    private static List<RequestPolicy> policies(ServiceId service, Entities entities) {
+        return RequestPolicies.of(entities, entities.get(Services.TYPE, service).orElseThrow());
+    }
+
+    private static Optional<Change> limited(Grant grant, Stream<RequestPolicy> allowing) {
+        RequestPolicy longest = allowing.max(Comparator.comparingLong(RequestPolicy::maxDurationSeconds))
+                .orElse(null);
+        if (longest == null) {
+            return Optional.of(new Change.Delete(Grants.TYPE, grant.id()));
+        }
+        Instant end = grant.meta().createdAt().plusSeconds(longest.maxDurationSeconds());
+        // An administrator may extend a grant beyond the limit. Nothing else changes its metadata.
+        if (!grant.expiresAt().isAfter(end)
+                || !grant.meta().updatedAt().equals(grant.meta().createdAt())) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                end.isAfter(longest.meta().updatedAt())
+                        ? new Change.Put<>(Grants.TYPE, grant.withExpiresAt(end), grant)
+                        : new Change.Delete(Grants.TYPE, grant.id()));
+    }
+
     /** A lockout for a time does not count, because a stranger's wrong passwords can cause one. */
-    private static boolean mayAsk(Grant grant, List<RequestPolicy> policies, Entities entities) {
-        Stream<List<String>> requesters = policies.stream().map(RequestPolicy::requesterRoles);
+    private static Stream<RequestPolicy> allowing(Grant grant, List<RequestPolicy> policies, Entities entities) {
         if (grant.personId() != null) {
             Person person = entities.get(People.TYPE, grant.holder()).orElseThrow();
-            return !person.blocked() && requesters.anyMatch(roles -> RequestPolicies.selects(roles, person));
+            return policies.stream()
+                    .filter(policy -> !person.blocked() && RequestPolicies.selects(policy.requesterRoles(), person));
         }
         Identity identity = entities.get(Identities.TYPE, grant.holder()).orElseThrow();
-        return !identity.disabled(Instant.MAX)
-                && requesters.anyMatch(roles -> RequestPolicies.selects(roles, identity));
+        return policies.stream()
+                .filter(policy ->
+                        !identity.disabled(Instant.MAX) && RequestPolicies.selects(policy.requesterRoles(), identity));
     }
 }

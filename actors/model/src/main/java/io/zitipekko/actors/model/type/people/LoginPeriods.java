@@ -36,9 +36,34 @@ public final class LoginPeriods {
         Instant last =
                 Objects.requireNonNullElse(device.lastLogin(), device.meta().createdAt());
         Instant start = last.isAfter(tokenLogin) ? tokenLogin : last;
+        return provider(entities, identity)
+                .map(provider -> Apps.forbiddenBy(entities, identity).isPresent()
+                        ? start.truncatedTo(ChronoUnit.SECONDS)
+                        : end(provider, start));
+    }
+
+    /** The end of any login at this provider. */
+    public static Instant end(SsoProvider provider, Instant login) {
         // Tokens have their times in whole seconds.
-        return provider(entities, identity).map(provider -> start.truncatedTo(ChronoUnit.SECONDS)
-                .plusSeconds(Apps.forbiddenBy(entities, identity).isPresent() ? 0 : provider.loginPeriodSeconds()));
+        Instant start = login.truncatedTo(ChronoUnit.SECONDS);
+        SsoProvider.Lapsed lapsed = provider.lapsed();
+        return start.plusSeconds(
+                lapsed == null || start.isAfter(lapsed.loginsUntil())
+                        ? provider.loginPeriodSeconds()
+                        : Math.min(provider.loginPeriodSeconds(), lapsed.periodSeconds()));
+    }
+
+    /** The changed provider, with what it must remember of its former settings. */
+    static SsoProvider remembering(SsoProvider provider, SsoProvider before) {
+        Instant now = provider.meta().updatedAt();
+        long period = before.loginPeriodSeconds();
+        SsoProvider.Lapsed lapsed = before.lapsed();
+        Instant ended = now.minusSeconds(period);
+        if (provider.loginPeriodSeconds() > period && (lapsed == null || ended.isAfter(lapsed.loginsUntil()))) {
+            lapsed = new SsoProvider.Lapsed(ended, period);
+        }
+        boolean tightened = provider.loginPeriodSeconds() < period || (before.allowsApps() && !provider.allowsApps());
+        return provider.withLapsed(lapsed).withTightenedAt(tightened ? now : before.tightenedAt());
     }
 
     /** How long before the end a person is told. */

@@ -11,6 +11,7 @@ import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.entity.SsoProvider.Preset;
 import io.zitipekko.actors.model.id.ExternalJwtSignerId;
 import io.zitipekko.actors.model.id.SsoProviderId;
+import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.FieldRules;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
@@ -94,6 +95,15 @@ public final class SsoProviders {
                             Stream.ofNullable(provider.adminGroup())
                                     .filter(group -> before == null || !group.equals(before.adminGroup())))
                     .forEach(group -> checkGroup(entities, provider, group));
+        }
+
+        /** A controller of release 0.4.0 would drop these fields, and then fail to change the provider. */
+        @Override
+        public SsoProvider completed(SsoProvider provider, Entities entities) {
+            return entities.get(TYPE, provider.id())
+                    .filter(before -> Controllers.allHave(entities, CapabilityLevel.DECISIONS))
+                    .map(before -> LoginPeriods.remembering(provider, before))
+                    .orElse(provider);
         }
 
         @Override
