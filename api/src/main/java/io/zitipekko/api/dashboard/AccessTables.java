@@ -3,6 +3,7 @@ package io.zitipekko.api.dashboard;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.PostureCheck;
 import io.zitipekko.actors.model.entity.RequestPolicy;
@@ -12,6 +13,7 @@ import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.PostureChecks;
 import io.zitipekko.actors.model.type.ServicePolicies;
@@ -19,6 +21,8 @@ import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.access.RequestPolicies;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.Selection;
+import io.zitipekko.actors.model.type.people.Subject;
+import io.zitipekko.actors.model.writer.Draft;
 import io.zitipekko.api.dashboard.Search.Found;
 import io.zitipekko.transport.text.DayDuration;
 import java.time.Duration;
@@ -28,6 +32,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +53,7 @@ record AccessTables(Snapshot network, Instant now) {
 
     /**
      * @param allowed how many of the {@code devices} have the access
+     * @param newDevice whether the row is about a device that the person has yet to add
      * @param routed whether the router policies leave one of them a router for the service
      * @param reasons the first few of {@code reasonCount}
      */
@@ -57,6 +64,7 @@ record AccessTables(Snapshot network, Instant now) {
             Names addresses,
             int allowed,
             int devices,
+            boolean newDevice,
             boolean routed,
             List<Reason> reasons,
             int reasonCount) {}
@@ -77,19 +85,30 @@ record AccessTables(Snapshot network, Instant now) {
     }
 
     Found<AccessRow> to(Service service, PolicyType type, Search search) {
-        Set<IdentityId> allowed = network.view.policies().identities(service.id(), type);
+        ModelView view = network.view;
+        Set<IdentityId> allowed = view.policies().identities(service.id(), type);
+        Set<PersonId> people = view.policies().policiesOf(service.id()).stream()
+                .filter(id -> Grants.ofPolicy(view, id)
+                        .filter(grant -> view.expiredGrants().containsKey(grant.id()))
+                        .isEmpty())
+                .flatMap(id -> view.get(ServicePolicies.TYPE, id).stream())
+                .filter(policy -> policy.type() == type)
+                .flatMap(policy -> Subject.newDevicesOf(view, policy))
+                .map(Person::id)
+                .collect(Collectors.toSet());
         return search.in(
                 network.owners.stream()
-                        .filter(owner ->
-                                owner.identities().stream().anyMatch(identity -> allowed.contains(identity.id())))
+                        .filter(owner -> (owner.person() != null
+                                        && people.contains(owner.person().id()))
+                                || owner.identities().stream().anyMatch(identity -> allowed.contains(identity.id())))
                         .toList(),
                 owner -> Stream.of(owner.name()),
                 owner -> row(owner, service, type));
     }
 
     Found<AccessRow> of(Owner owner, PolicyType type, Search search) {
-        List<Set<ServiceId>> allowed = owner.identities().stream()
-                .map(identity -> network.view.policies().services(identity.id(), type))
+        List<Set<ServiceId>> allowed = Stream.concat(owner.identities().stream(), newDevice(owner).stream())
+                .map(identity -> Draft.having(network.view, identity).policies().services(identity.id(), type))
                 .toList();
         return search.in(
                 network.services.stream()
@@ -97,6 +116,11 @@ record AccessTables(Snapshot network, Instant now) {
                         .toList(),
                 service -> Stream.concat(Stream.of(service.name()), network.addresses(service).dialed().stream()),
                 service -> row(owner, service, type));
+    }
+
+    private Optional<Identity> newDevice(Owner owner) {
+        return Optional.ofNullable(owner.person())
+                .flatMap(person -> Subject.of(network.view, person).newDevice());
     }
 
     /** @param owner empty for the grants of everybody. A device also has those of its person */
@@ -139,10 +163,13 @@ record AccessTables(Snapshot network, Instant now) {
     }
 
     private AccessRow row(Owner owner, Service service, PolicyType type) {
-        ModelView view = network.view;
-        List<Identity> allowed = owner.identities().stream()
-                .filter(identity -> view.policies().allows(identity.id(), service.id(), type))
-                .toList();
+        Optional<Identity> next = newDevice(owner);
+        ModelView view = next.map(device -> Draft.having(network.view, device)).orElse(network.view);
+        Predicate<Identity> may = identity -> view.policies().allows(identity.id(), service.id(), type);
+        List<Identity> stored = owner.identities().stream().filter(may).toList();
+        Optional<Identity> needed =
+                next.filter(may).filter(any -> stored.stream().allMatch(identity -> identity.disabled(now)));
+        List<Identity> allowed = needed.map(List::of).orElse(stored);
         List<ServicePolicy> policies = allowed.stream()
                 .flatMap(identity -> view.policies().grants(identity.id(), service.id(), type).stream())
                 .distinct()
@@ -153,8 +180,9 @@ record AccessTables(Snapshot network, Instant now) {
                 network.state(owner, now),
                 service.name(),
                 Names.of(network.addresses(service).dialed().stream(), Names.FEW),
-                allowed.size(),
+                stored.size(),
                 owner.identities().size(),
+                needed.isPresent(),
                 allowed.stream().anyMatch(identity -> !view.policies()
                         .routers(identity.id(), service.id(), type)
                         .isEmpty()),

@@ -2,6 +2,7 @@ package io.zitipekko.api.dashboard;
 
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.type.people.Subject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,10 @@ record Owner(String name, @Nullable Person person, List<Identity> identities) {
 
     static Owner of(Identity identity) {
         return new Owner(identity.name(), null, List.of(identity));
+    }
+
+    static Owner of(Subject subject) {
+        return new Owner(subject.name(), subject.person(), subject.identities());
     }
 
     Ref ref() {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.history.use.NetworkUse;
 import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.AccessRequest;
 import io.zitipekko.actors.model.entity.Entity;
@@ -27,6 +28,7 @@ import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.PersonNames;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
+import io.zitipekko.actors.model.type.people.Subject;
 import io.zitipekko.actors.model.writer.Draft;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.api.http.RequestContext;
@@ -65,6 +67,12 @@ final class Previews {
                     ? person.id()
                     : Objects.requireNonNull(identity).id();
         }
+
+        Optional<Subject> in(Entities state) {
+            return person != null
+                    ? state.get(People.TYPE, id()).map(found -> Subject.of(state, found))
+                    : state.get(Identities.TYPE, id()).map(found -> Subject.of(state, found));
+        }
     }
 
     Previews(ModelView view, RequestContext request) {
@@ -87,15 +95,7 @@ final class Previews {
                     default ->
                         throw ApiErrors.couldNotValidate("action", "is no change of the dashboard", text("action"));
                 };
-        ModelView after = draft.view();
-        Person person = holder.person();
-        List<String> identities = person == null
-                ? List.of(Objects.requireNonNull(holder.identity()).name())
-                : Devices.ends(after, person.id()).stream()
-                        .flatMap(device -> after.get(Identities.TYPE, device.id()).stream())
-                        .map(Identity::name)
-                        .toList();
-        return access.of(view, after, identities, request.now()).thenApply(out::setAll);
+        return access.of(view, draft.view(), holder::in, request.now()).thenApply(out::setAll);
     }
 
     private String text(String name) {

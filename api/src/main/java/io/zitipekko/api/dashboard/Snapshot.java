@@ -18,7 +18,6 @@ import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
-import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.EdgeRouters;
@@ -26,10 +25,10 @@ import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.people.DeviceNames;
-import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.Groups;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.SsoAdministrators;
+import io.zitipekko.actors.model.type.people.Subject;
 import io.zitipekko.actors.model.type.web.WebApps;
 import io.zitipekko.actors.model.type.web.WebDomain;
 import io.zitipekko.api.http.answer.ApiErrors;
@@ -192,7 +191,7 @@ final class Snapshot {
                         .toList(),
                 Identity::name);
         identitiesOnline = identities.stream().filter(this::isOnline).count();
-        owners = sorted(owners(view, identities), Owner::name);
+        owners = sorted(Subject.all(view).map(Owner::of).toList(), Owner::name);
         people = owners.stream().filter(owner -> owner.person() != null).toList();
         groups = Stream.concat(
                         view.all(Groups.TYPE).stream().map(Group::key),
@@ -254,22 +253,6 @@ final class Snapshot {
                             joinedRouters.contains(router.id().value()));
                 })
                 .toList();
-    }
-
-    private static List<Owner> owners(ModelView view, List<Identity> identities) {
-        List<Owner> owners = new ArrayList<>();
-        Map<PersonId, List<Identity>> devices = new HashMap<>();
-        for (Identity identity : identities) {
-            view.get(Devices.TYPE, identity.id())
-                    .ifPresentOrElse(
-                            device -> devices.computeIfAbsent(device.personId(), first -> new ArrayList<>(2))
-                                    .add(identity),
-                            () -> owners.add(Owner.of(identity)));
-        }
-        view.all(People.TYPE)
-                .forEach(person ->
-                        owners.add(new Owner(person.name(), person, devices.getOrDefault(person.id(), List.of()))));
-        return owners;
     }
 
     Service service(String name) {

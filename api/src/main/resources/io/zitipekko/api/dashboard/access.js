@@ -12,7 +12,7 @@ import { table } from './table.js';
 /** @typedef {{kind: 'person' | 'identity', name: string}} Who */
 /** @typedef {{who: Who, service: string, expiresAt: string, reason: string, grantedBy: string}} Grant */
 /** @typedef {{policy: string, roles: Names, checks: Names, grant: Grant | null}} Reason */
-/** @typedef {{who: Who, state: string, service: string, addresses: Names, allowed: number, devices: number, routed: boolean, reasons: Reason[], reasonCount: number}} Access */
+/** @typedef {{who: Who, state: string, service: string, addresses: Names, allowed: number, devices: number, newDevice: boolean, routed: boolean, reasons: Reason[], reasonCount: number}} Access */
 
 /** @type {(reason: Reason) => HTMLElement} */
 const reason = ({ policy, roles, checks, grant }) => lines(
@@ -25,7 +25,8 @@ const reason = ({ policy, roles, checks, grant }) => lines(
 /** @type {Column<Access>} */
 const WHY = ['Why', (row) => lines(
   el('div', { class: 'reasons' }, ...row.reasons.map(reason)),
-  ['revoked', 'deactivated', 'disabled'].includes(row.state) ? state('bad', `Not while ${row.state}`) : '',
+  row.newDevice ? 'With a new device' : '',
+  !row.newDevice && ['revoked', 'deactivated', 'disabled'].includes(row.state) ? state('bad', `Not while ${row.state}`) : '',
   row.reasonCount > row.reasons.length ? `And ${count(row.reasonCount - row.reasons.length)} more` : '',
   row.allowed < row.devices ? `Only ${row.allowed} of ${row.devices} devices` : '',
   row.routed ? '' : state('warn', 'The router policies leave no router'))];

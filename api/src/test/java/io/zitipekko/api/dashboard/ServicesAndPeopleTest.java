@@ -88,6 +88,27 @@ final class ServicesAndPeopleTest {
     }
 
     @Test
+    void aPersonWithoutADeviceMayReachWhatTheirFirstOneWill() {
+        network.service("db", "any");
+        network.service("wiki", "any");
+        network.person("ben", "finance");
+        network.person("cat", "sales");
+        network.person("dan", "sales");
+        network.dial("a", Semantic.ANY_OF, "db", "#group:finance");
+        network.dial("b", Semantic.ALL_OF, "db", "#group:sales", "#managed");
+        network.grant("cat", "db", NOW.plusSeconds(1));
+        Snapshot snapshot = network.snapshot();
+        AccessTables access = new AccessTables(snapshot, NOW);
+
+        assertThat(access.to(snapshot.service("db"), PolicyType.DIAL, ALL).rows())
+                .extracting(row -> row.who().name(), ServicesAndPeopleTest::why)
+                .containsExactly(tuple("ben", "a [group:finance]"), tuple("cat", "grant-cat-db [person:cat]"));
+        assertThat(access.of(snapshot.person("ben"), PolicyType.DIAL, ALL).rows())
+                .extracting(AccessRow::service)
+                .containsExactly("db");
+    }
+
+    @Test
     void aGrantIsListedForItsPersonAndTheirDevicesUntilItsEnd() {
         network.service("db", "any");
         network.person("alice", "staff", "laptop");

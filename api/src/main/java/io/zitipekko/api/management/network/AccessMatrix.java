@@ -78,6 +78,10 @@ final class AccessMatrix {
      */
     record Rights(RoaringBitmap granted, RoaringBitmap allowed, RoaringBitmap unchecked) {
         static final Rights NONE = new Rights(new RoaringBitmap(), new RoaringBitmap(), new RoaringBitmap());
+
+        RoaringBitmap checked() {
+            return RoaringBitmap.andNot(allowed, unchecked);
+        }
     }
 
     AccessMatrix(ModelView view, Numbers numbers) {

@@ -18,14 +18,16 @@ import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.ExposedParts;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.Grants;
-import io.zitipekko.actors.model.type.people.DeviceNames;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.Selection;
+import io.zitipekko.actors.model.type.people.Subject;
 import io.zitipekko.api.entity.Shapes;
 import io.zitipekko.api.http.Json;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -208,14 +210,13 @@ final class ChangeList {
                                             .isEmpty()));
             out.put("autoVerified", AutoVerification.isOn(view, service));
             out.set("clients", names(view, service, PolicyType.DIAL, client -> client.disabledAt() == null));
-            view.find(
-                            Identities.TYPE,
-                            Identities.BY_NAME,
-                            out.path("clients").path(0).asText())
-                    .flatMap(client -> Devices.owner(view, client.id()))
-                    .filter(owner -> DeviceNames.allDevices(view, owner, device -> view.policies()
-                            .withoutGrants()
-                            .allows(device.id(), service.id(), PolicyType.DIAL)))
+            view.policies().policiesOf(service.id()).stream()
+                    .flatMap(id -> view.get(ServicePolicies.TYPE, id).stream())
+                    .filter(policy -> policy.type() == PolicyType.DIAL && !Grants.owns(policy))
+                    .flatMap(policy -> Subject.newDevicesOf(view, policy))
+                    // A person with a device can be checked further.
+                    .max(Comparator.comparing(
+                            person -> !Devices.ends(view, person.id()).isEmpty()))
                     .ifPresent(owner -> out.put(
                             "person", Selection.written(view, "#" + new Selection.OfPerson(owner).attribute())));
         });

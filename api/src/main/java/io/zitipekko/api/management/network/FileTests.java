@@ -3,19 +3,16 @@ package io.zitipekko.api.management.network;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.model.ModelView;
-import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.RoleExpression;
 import io.zitipekko.actors.model.entity.Service;
-import io.zitipekko.actors.model.id.IdentityId;
-import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
-import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
-import io.zitipekko.actors.model.type.people.SsoAdministrators;
+import io.zitipekko.actors.model.type.people.Subject;
+import io.zitipekko.actors.model.writer.Draft;
 import io.zitipekko.api.entity.Words;
 import io.zitipekko.api.http.Json;
 import java.time.Instant;
@@ -24,16 +21,16 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
  * The tests of a network file, such as {@code #guests may not dial db}. Both kinds err on the safe side: "may" needs a service
- * policy and a router in common, while "may not" fails by a service policy alone.
+ * policy and a router in common, while "may not" fails by a service policy alone. A person without a usable device is tested with
+ * a new one, and a blocked person may do nothing.
  */
 final class FileTests {
     private static final Pattern SENTENCE = Pattern.compile("(.+?) may( not)? (dial|bind|host) (.+)");
@@ -45,7 +42,7 @@ final class FileTests {
     /** @param who a role of identities, as {@code what} is one of services */
     private record Test(Place place, String sentence, String who, boolean may, PolicyType type, String what) {}
 
-    private record Subject(String who, PolicyType type) {}
+    private record Actor(String who, PolicyType type) {}
 
     FileTests(JsonNode sentences, References references, Findings findings) {
         this.findings = findings;
@@ -70,23 +67,27 @@ final class FileTests {
 
     /** Reports each failing test as a problem, and returns the counts. */
     ObjectNode run(AccessMatrix access, TimeLimit time) {
-        Map<Subject, List<Test>> bySubject = new LinkedHashMap<>();
-        tests.forEach(test -> bySubject
-                .computeIfAbsent(new Subject(test.who(), test.type()), first -> new ArrayList<>())
+        Map<Actor, List<Test>> byActor = new LinkedHashMap<>();
+        tests.forEach(test -> byActor.computeIfAbsent(new Actor(test.who(), test.type()), first -> new ArrayList<>())
                 .add(test));
         int before = findings.count();
-        bySubject.forEach((subject, same) -> run(subject, same, access, time));
+        byActor.forEach((actor, same) -> run(actor, same, access, time));
         int failed = findings.count() - before;
         return Json.object().put("passed", tests.size() - failed).put("failed", failed);
     }
 
-    private void run(Subject subject, List<Test> same, AccessMatrix access, TimeLimit time) {
-        Collection<Identity> identities = identities(same.get(0), access.view());
+    private void run(Actor actor, List<Test> same, AccessMatrix access, TimeLimit time) {
+        List<Subject> subjects = Subject.withRole(access.view(), actor.who()).toList();
+        List<Person> blocked = subjects.stream()
+                .filter(Subject::blocked)
+                .flatMap(subject -> Stream.ofNullable(subject.person()))
+                .toList();
+        List<Identity> identities = identities(same.get(0), subjects, access.view());
         RoaringBitmap forAll = access.services(RoleExpression.ALL).clone();
         RoaringBitmap forAny = new RoaringBitmap();
         for (Identity identity : identities) {
             time.check();
-            AccessMatrix.Rights rights = access.of(identity, subject.type());
+            AccessMatrix.Rights rights = access.of(identity, actor.type());
             forAll.and(rights.allowed());
             forAny.or(rights.granted());
         }
@@ -98,8 +99,28 @@ final class FileTests {
                 fail(test, "no service has the role attribute '" + test.what().substring(1) + "'");
             } else if (!wrong.isEmpty()) {
                 fail(test, reason(test, identities, wrong.first(), access, time));
+            } else if (!test.may()) {
+                warnOfReturn(test, blocked, access, time);
+            } else if (identities.isEmpty() && !blocked.isEmpty()) {
+                fail(test, state(blocked.get(0)));
             }
         }
+    }
+
+    /** A provider or {@code revoke --undo} lets a person in again, and no test runs then. */
+    private void warnOfReturn(Test test, List<Person> blocked, AccessMatrix access, TimeLimit time) {
+        for (Person person : blocked) {
+            time.check();
+            if (RoaringBitmap.intersects(
+                    access.of(Subject.newDevice(person), test.type()).granted(), access.services(test.what()))) {
+                findings.warning(test.place(), "'" + test.sentence() + "' holds only while " + state(person));
+                return;
+            }
+        }
+    }
+
+    private static String state(Person blocked) {
+        return blocked.name() + (blocked.revokedAt() != null ? " is revoked" : " is deactivated");
     }
 
     private void fail(Test test, String reason) {
@@ -107,41 +128,27 @@ final class FileTests {
     }
 
     /** An attribute that nobody has yet is tested with an imagined identity. Otherwise each of its tests would pass. */
-    private Collection<Identity> identities(Test test, ModelView view) {
-        String name = test.who().substring(1);
-        if (test.who().startsWith("@")) {
-            return view.get(Identities.TYPE, new IdentityId(name)).stream().toList();
-        }
-        Collection<Identity> all = test.who().equals(RoleExpression.ALL)
-                ? view.all(Identities.TYPE)
-                : view.findAll(Identities.TYPE, Identities.BY_ROLE_ATTRIBUTE, name);
-        List<Identity> found = all.stream()
-                .filter(identity -> !SsoAdministrators.isOne(identity))
+    private List<Identity> identities(Test test, List<Subject> subjects, ModelView view) {
+        List<Identity> found = subjects.stream()
+                .filter(subject -> !subject.blocked())
+                .flatMap(subject -> Stream.concat(
+                        subject.identities().stream(),
+                        subject
+                                .newDevice()
+                                .filter(any -> subject.usable(view, Instant.MAX).isEmpty())
+                                .stream()))
                 .toList();
-        if (!found.isEmpty()) {
+        String name = test.who().substring(1);
+        if (!found.isEmpty()
+                || test.who().startsWith("@")
+                || (name.startsWith(ReservedAttributes.PERSON) && !subjects.isEmpty())) {
             return found;
-        }
-        Optional<Person> person = name.startsWith(ReservedAttributes.PERSON)
-                ? People.byId(view, name.substring(ReservedAttributes.PERSON.length()))
-                : Optional.empty();
-        if (person.isPresent()) {
-            return imagined("a new device of " + person.get().name(), ReservedAttributes.of(person.get()));
         }
         findings.warning(
                 test.place(),
                 "no identity has the role attribute '" + name
                         + "' yet, so its tests assume one that has only this attribute");
-        return imagined("a new identity with " + test.who(), Set.of(name));
-    }
-
-    private static List<Identity> imagined(String name, Set<String> attributes) {
-        return List.of(Identities.unconfigured(
-                new IdentityId(UUID.randomUUID().toString()),
-                Entity.Meta.created(Instant.EPOCH, Map.of()),
-                name,
-                Identities.TYPE_DEFAULT,
-                attributes,
-                null));
+        return List.of(Subject.imagined("a new identity with " + test.who(), Set.of(name)));
     }
 
     private static String reason(
@@ -160,7 +167,11 @@ final class FileTests {
                         : "no " + Words.of(test.type()) + " policy selects " + pair;
             }
             if (!test.may() && rights.granted().contains(number)) {
-                return view.policies().withoutGrants().grants(identity.id(), service.id(), test.type()).stream()
+                return Draft.having(view, identity)
+                                .policies()
+                                .withoutGrants()
+                                .grants(identity.id(), service.id(), test.type())
+                                .stream()
                                 .flatMap(id -> view.get(ServicePolicies.TYPE, id).stream())
                                 .map(policy -> "policy '" + policy.name() + "'")
                                 .findFirst()

@@ -4,16 +4,18 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Grant;
-import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.access.Grants;
+import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
+import io.zitipekko.actors.model.type.people.Subject;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The grants that a plan leaves alone, and those that end with a service or an identity that it deletes. */
 record PlannedGrants(ModelView before, ModelView after) {
@@ -43,9 +45,13 @@ record PlannedGrants(ModelView before, ModelView after) {
                             grant.expiresAt().truncatedTo(ChronoUnit.SECONDS).toString())
                     .put("ends", !stays(grant));
             if (!stays(grant)) {
-                List<String> holders = before.policies().selectedIdentities(grant.policyId()).stream()
-                        .flatMap(id -> before.get(Identities.TYPE, id).stream())
-                        .map(Identity::name)
+                List<Affected> holders = Stream.concat(
+                                Stream.ofNullable(grant.personId())
+                                        .flatMap(id -> before.get(People.TYPE, id).stream())
+                                        .map(person -> Affected.whole(Subject.of(before, person), List.of())),
+                                Stream.ofNullable(grant.identityId())
+                                        .flatMap(id -> before.get(Identities.TYPE, id).stream())
+                                        .map(one -> Affected.device(Subject.of(before, one), one, before)))
                         .toList();
                 losses.add(new RecentUse.Loss(out, before, holders, Set.of(grant.serviceId()), FEW));
             }

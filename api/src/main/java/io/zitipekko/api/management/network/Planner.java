@@ -416,7 +416,7 @@ final class Planner {
             access.compare(new AccessMatrix(before, numbers), will, time);
             lost = reading.fabric().circuitsLost(before, after, reading.now());
         }
-        losses.addAll(access.addTo(report, lost, before, after));
+        losses.addAll(access.addTo(report, lost, before));
         // A command about one service says nothing about the others.
         boolean whole =
                 file.name() != null || (exposed.isEmpty() && request.unexpose().isEmpty());

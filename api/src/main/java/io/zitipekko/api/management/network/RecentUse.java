@@ -9,9 +9,7 @@ import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.ServiceId;
-import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
-import io.zitipekko.actors.model.type.people.DeviceNames;
 import io.zitipekko.api.http.Json;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,16 +32,15 @@ final class RecentUse {
     static final Duration SKEW = Duration.ofMinutes(1);
 
     /**
-     * Identities that may no longer dial some services.
+     * Those who may no longer dial some services.
      *
      * @param out gets the field {@code use}
-     * @param identities their names
      * @param most how many of them are named
      */
-    record Loss(ObjectNode out, Entities before, List<String> identities, Set<ServiceId> services, int most) {}
+    record Loss(ObjectNode out, Entities before, List<Affected> who, Set<ServiceId> services, int most) {}
 
     /** @param services the ids of those that were used */
-    private record User(List<String> identities, Use use, List<String> services) {}
+    private record User(List<Affected> who, Use use, List<String> services) {}
 
     private final NetworkUse network;
 
@@ -62,15 +59,11 @@ final class RecentUse {
 
     /** The latest users one by one, then the other users together, then those without any use. */
     private void describe(Loss loss) {
-        Map<String, List<String>> identities = new LinkedHashMap<>();
-        for (String name : loss.identities()) {
-            loss.before().find(Identities.TYPE, Identities.BY_NAME, name).ifPresent(identity -> identities
-                    .computeIfAbsent(NetworkUse.user(loss.before(), identity.id()), first -> new ArrayList<>())
-                    .add(name));
-        }
+        Map<String, List<Affected>> subjects = loss.who().stream()
+                .collect(Collectors.groupingBy(Affected::subject, LinkedHashMap::new, Collectors.toList()));
         List<User> users = new ArrayList<>();
-        Map<String, List<String>> idle = new TreeMap<>();
-        identities.forEach((user, names) -> {
+        Map<String, List<Affected>> idle = new TreeMap<>();
+        subjects.forEach((user, names) -> {
             Map<String, Use> all = network.of(user);
             List<String> used = all.keySet().stream()
                     .filter(id -> EntityId.isPossible(id) && loss.services().contains(new ServiceId(id)))
@@ -116,14 +109,14 @@ final class RecentUse {
                 use.count() == 1 ? "once" : String.format(Locale.ROOT, "%,d times", use.count()),
                 period(Duration.between(network.earliest().orElseThrow(), network.now())),
                 age.toMinutes() < 2 ? "just now" : period(age) + " ago");
-        part(loss, users.stream().flatMap(user -> user.identities().stream()).toList(), text)
+        part(loss, users.stream().flatMap(user -> user.who().stream()).toList(), text)
                 .put("count", use.count())
                 .put("lastUsedAt", Json.date(last));
     }
 
-    private static ObjectNode part(Loss loss, List<String> identities, String text) {
+    private static ObjectNode part(Loss loss, List<Affected> who, String text) {
         ObjectNode part = loss.out().withArray("use").addObject().put("text", text);
-        part.set("who", Json.tree(DeviceNames.byPerson(loss.before(), identities, loss.most())));
+        part.set("who", Affected.json(who, loss.most()));
         return part;
     }
 

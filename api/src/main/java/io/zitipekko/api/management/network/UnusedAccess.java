@@ -7,17 +7,14 @@ import io.zitipekko.actors.controller.history.use.NetworkUse;
 import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Identity;
-import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
-import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.access.Grants;
-import io.zitipekko.actors.model.type.people.Devices;
-import io.zitipekko.actors.model.type.people.SsoAdministrators;
+import io.zitipekko.actors.model.type.people.Subject;
 import io.zitipekko.api.entity.Shapes;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.transport.text.DayDuration;
@@ -32,13 +29,14 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
  * The access that Dial policies give and nobody has used, by policy and by user. Grants end by themselves, and disabled
- * identities have no access, so neither counts. One instance for each report.
+ * identities and blocked people have no access, so these do not count. One instance for each report.
  */
 final class UnusedAccess {
     private static final int NAMES = 10;
@@ -105,13 +103,17 @@ final class UnusedAccess {
 
     /** @return how many are left out */
     private int readUsers(List<CircuitStatus> open) {
-        Set<String> unknown = new HashSet<>();
-        for (Identity identity : view.all(Identities.TYPE)) {
-            String id = NetworkUse.user(view, identity.id());
-            if (network.gapAfter(id, since).isPresent()) {
-                unknown.add(id);
-            } else if (!identity.disabled(network.now()) && !SsoAdministrators.isOne(identity)) {
-                byIdentity.put(identity.id(), users.computeIfAbsent(id, first -> user(id, identity)));
+        int unknown = 0;
+        for (Subject subject : Subject.all(view).toList()) {
+            List<Identity> enabled = subject.identities().stream()
+                    .filter(identity -> !identity.disabled(network.now()))
+                    .toList();
+            if (network.gapAfter(subject.id(), since).isPresent()) {
+                unknown++;
+            } else if (!enabled.isEmpty() || subject.newDevice().isPresent()) {
+                User user = user(subject);
+                users.put(subject.id(), user);
+                enabled.forEach(identity -> byIdentity.put(identity.id(), user));
             }
         }
         for (CircuitStatus circuit : open) {
@@ -121,19 +123,14 @@ final class UnusedAccess {
                 mark(user.used(), circuit.serviceId().value());
             }
         }
-        return unknown.size();
+        return unknown;
     }
 
-    private User user(String id, Identity identity) {
-        Optional<Person> person = Devices.owner(view, identity.id());
+    private User user(Subject subject) {
         User user = new User(
-                id,
-                person.map(Person::name).orElse(identity.name()),
-                person.isPresent(),
-                new RoaringBitmap(),
-                new RoaringBitmap());
+                subject.id(), subject.name(), subject.person() != null, new RoaringBitmap(), new RoaringBitmap());
         // The history does not note the end of a connection of less than a minute.
-        network.of(id).forEach((service, use) -> {
+        network.of(subject.id()).forEach((service, use) -> {
             if (use.lastSecond() + 60 >= since.getEpochSecond()) {
                 mark(user.used(), service);
             }
@@ -159,9 +156,14 @@ final class UnusedAccess {
         List<String> idle = new ArrayList<>();
         RoaringBitmap untouched = given.clone();
         long used = 0;
-        for (IdentityId identity : view.policies().selectedIdentities(policy.id())) {
-            User user = byIdentity.get(identity);
-            if (user != null && seen.add(user.id())) {
+        List<User> selected = Stream.concat(
+                        view.policies().selectedIdentities(policy.id()).stream().map(byIdentity::get),
+                        Subject.newDevicesOf(view, policy)
+                                .map(person -> users.get(person.id().value())))
+                .filter(Objects::nonNull)
+                .toList();
+        for (User user : selected) {
+            if (seen.add(user.id())) {
                 user.allowed().or(given);
                 int own = RoaringBitmap.andCardinality(given, user.used());
                 if (own == 0) {

@@ -13,6 +13,7 @@ import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.GroupNames;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
+import io.zitipekko.actors.model.type.people.Subject;
 import io.zitipekko.transport.tls.TlsPorts;
 import java.util.Collection;
 import java.util.HashMap;
@@ -104,7 +105,9 @@ final class Warnings {
             }
             if (role.startsWith("#")
                     && !role.equals(RoleExpression.ALL)
-                    && !selected.hasAttribute(entities, role.substring(1))) {
+                    && !selected.hasAttribute(entities, role.substring(1))
+                    && !(selected.key().equals(Sections.IDENTITIES)
+                            && Subject.withRole(entities, role).findAny().isPresent())) {
                 findings.warning(
                         entry.placeOf(key),
                         "'" + role + "' selects nothing: no " + selected.noun() + " has the role attribute '"

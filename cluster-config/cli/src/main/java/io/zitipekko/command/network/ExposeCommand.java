@@ -279,7 +279,7 @@ public final class ExposeCommand extends ServiceCommand {
                 .forEach(host -> PlanOutput.println("Its host " + host.asText()
                         + " has not enrolled yet: run 'up' there with its token. For a new token: "
                         + PlanOutput.command("invite", host.asText())));
-        if (!exposed.path("clients").isEmpty()) {
+        if (exposed.has("person") || !exposed.path("clients").isEmpty()) {
             PlanOutput.println("Check the whole way with: "
                     + PlanOutput.command(
                             "explain",

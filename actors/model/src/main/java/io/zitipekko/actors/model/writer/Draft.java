@@ -4,6 +4,9 @@ import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.people.Subject;
 import io.zitipekko.actors.model.view.EntityTables;
 import io.zitipekko.actors.model.view.ModelState;
 import java.util.ArrayList;
@@ -33,6 +36,13 @@ public final class Draft {
     public static ModelView assuming(ModelView base, Change change) {
         ModelState state = (ModelState) base;
         return state.decided(List.of(change), state.entities().with(change));
+    }
+
+    /** The state in which the policies can be asked about this identity, which may be imagined. */
+    public static ModelView having(ModelView base, Identity identity) {
+        return identity.id().equals(Subject.IMAGINED)
+                ? assuming(base, new Change.Put<>(Identities.TYPE, identity, null))
+                : base;
     }
 
     /** @throws ModelException if the writer would refuse the change; the draft then stays as it was */

@@ -4,16 +4,8 @@ import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.id.IdentityId;
-import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.type.Identities;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,13 +16,6 @@ import java.util.regex.Pattern;
 public final class DeviceNames {
     /** What {@link Identities#generatedName} puts after the person's name. */
     private static final Pattern GENERATED = Pattern.compile("-(?:([a-z0-9-]+)-)?([0-9a-f]{8})");
-
-    /**
-     * @param first the names of the first few
-     * @param count of all, in which a person counts once
-     * @param people how many of them are people
-     */
-    public record Listed(List<String> first, int count, int people) {}
 
     /** @param suffix tells devices on the same host apart; empty if an administrator has renamed the device */
     private record Machine(String host, String suffix) {}
@@ -63,36 +48,6 @@ public final class DeviceNames {
                         .anyMatch(other -> !other.id().equals(device.id())
                                 && machine(other, owner).host().equals(machine.host()));
         return shared ? machine.host() + " " + machine.suffix() : machine.host();
-    }
-
-    /**
-     * The identities in their order, with a person in place of their devices if all of these are among them.
-     *
-     * @param names of identities, which need not exist yet
-     */
-    public static Listed byPerson(Entities entities, List<String> names, int most) {
-        Set<String> all = new HashSet<>(names);
-        Map<PersonId, Boolean> whole = new HashMap<>();
-        Set<PersonId> listed = new HashSet<>();
-        List<String> first = new ArrayList<>();
-        int count = 0;
-        for (String name : names) {
-            Optional<Identity> identity = entities.find(Identities.TYPE, Identities.BY_NAME, name);
-            Optional<Person> person = identity.flatMap(found -> Devices.owner(entities, found.id()))
-                    .filter(owner -> whole.computeIfAbsent(
-                            owner.id(), same -> allDevices(entities, owner, device -> all.contains(device.name()))));
-            if ((person.isEmpty() || listed.add(person.get().id())) && ++count <= most) {
-                first.add(person.map(Person::name)
-                        .or(() -> identity.map(found -> of(entities, found)))
-                        .orElse(name));
-            }
-        }
-        return new Listed(first, count, listed.size());
-    }
-
-    /** Whether what holds for devices can be said of their owner. An administrator's login does not count. */
-    public static boolean allDevices(Entities entities, Person owner, Predicate<Identity> holds) {
-        return devices(entities, owner).stream().allMatch(holds);
     }
 
     private static List<Identity> devices(Entities entities, Person owner) {

@@ -10,9 +10,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.writer.InMemoryModel;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,11 +41,6 @@ class DeviceNamesTest {
 
     private static String suffix(Identity device) {
         return device.name().substring(device.name().length() - 8);
-    }
-
-    private DeviceNames.Listed listed(int most, Identity... identities) {
-        return DeviceNames.byPerson(
-                model.view(), Stream.of(identities).map(Identity::name).toList(), most);
     }
 
     @Test
@@ -116,18 +109,5 @@ class DeviceNamesTest {
         commit(Samples.put(plain));
 
         assertThat(shown(plain)).isEqualTo(plain.name());
-    }
-
-    @Test
-    void aListHasAPersonOnlyInPlaceOfAllTheirDevices() {
-        Identity laptop = device(bob, "d1", "laptop");
-        Identity phone = device(bob, "d2", "phone");
-        Identity planned = Samples.identity("planned");
-
-        assertThat(listed(5, laptop, phone, planned))
-                .isEqualTo(new DeviceNames.Listed(List.of("bob@example.com", planned.name()), 2, 1));
-        assertThat(listed(1, laptop, phone, planned))
-                .isEqualTo(new DeviceNames.Listed(List.of("bob@example.com"), 2, 1));
-        assertThat(listed(5, phone)).isEqualTo(new DeviceNames.Listed(List.of("bob@example.com on phone"), 1, 0));
     }
 }
