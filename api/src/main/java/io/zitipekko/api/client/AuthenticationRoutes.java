@@ -136,7 +136,7 @@ final class AuthenticationRoutes {
                     signers,
                     context.api().settings().portalUrl());
         }
-        throw ApiErrors.invalidAuth();
+        throw ApiErrors.invalidAuth().because(((AuthenticationResult.Refused) result).told());
     }
 
     private ApiResponse answer(AuthenticatedSession session, SecondFactors.Missing missing) {

@@ -2,6 +2,8 @@ package io.zitipekko.api.client;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.controller.login.CertificateLogin;
+import io.zitipekko.actors.controller.login.LoginCheck;
 import io.zitipekko.actors.controller.work.RateLimit;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Identity;
@@ -19,6 +21,7 @@ import io.zitipekko.api.http.answer.ApiErrors;
 import io.zitipekko.api.http.answer.ApiResponse;
 import io.zitipekko.api.http.caller.Access;
 import io.zitipekko.transport.identity.LoginNonce;
+import io.zitipekko.transport.identity.LoginRefusal;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import java.net.InetAddress;
@@ -29,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
 
 /** What clients need to log people in at an SSO provider. OpenZiti has none of these routes. */
 final class SsoRoutes {
@@ -40,9 +44,11 @@ final class SsoRoutes {
     private final ClientContext context;
     private final Semaphore relaying = new Semaphore(MAX_RELAYED);
     private final RateLimit<InetAddress> relayed;
+    private final CertificateLogin certificates;
 
     SsoRoutes(ClientContext context) {
         this.context = context;
+        this.certificates = new CertificateLogin(context.authority());
         this.relayed = new RateLimit<>(60, Duration.ofSeconds(1), context.api().clock());
     }
 
@@ -50,7 +56,7 @@ final class SsoRoutes {
         routes.get("sso/providers", Access.ANONYMOUS, ApiHandler.direct(request -> providers()))
                 .post("sso/providers/{id}/token", Access.ANONYMOUS, List.of(FORM), this::redeem)
                 // A device whose login has expired gets no session, so its certificate alone identifies it.
-                .get("sso/login", Access.ANONYMOUS, ApiHandler.direct(request -> login(device(request))))
+                .get("sso/login", Access.ANONYMOUS, ApiHandler.direct(request -> login(device(request), request)))
                 .post("sso/login", Access.ANONYMOUS, this::logInAgain);
     }
 
@@ -112,7 +118,18 @@ final class SsoRoutes {
                 .tokenEnrollments()
                 .devices()
                 .identityOf(request.peer().certificates())
-                .orElseThrow(ApiErrors::invalidAuth);
+                .orElseThrow(() -> ApiErrors.invalidAuth().because(loginRefusal(request)));
+    }
+
+    /** What a login with the connection's certificate would be told. Asking leaves no session and no record. */
+    private @Nullable LoginRefusal loginRefusal(RequestContext request) {
+        return certificates.check(
+                                request.peer().certificates(),
+                                context.view(),
+                                context.api().clock().instant())
+                        instanceof LoginCheck.Failed failed
+                ? failed.told()
+                : null;
     }
 
     private CompletionStage<ApiResponse> logInAgain(RequestContext request) {
@@ -126,17 +143,22 @@ final class SsoRoutes {
                         request.peer().certificates().leaf().orElseThrow().getPublicKey(),
                         token,
                         request.source())
-                .thenApply(done -> login(device));
+                .thenApply(done -> login(device, request));
     }
 
-    private ApiResponse login(Identity device) {
+    private ApiResponse login(Identity device, RequestContext request) {
+        LoginRefusal refusal = loginRefusal(request);
         ModelView view = context.view();
         SsoProvider provider = LoginPeriods.provider(view, device.id())
-                .orElseThrow(() -> ApiErrors.notFound("this identity needs no SSO login"));
+                .orElseThrow(() ->
+                        ApiErrors.notFound("this identity needs no SSO login").because(refusal));
         ObjectNode out = Json.object()
                 .put("person", Devices.owner(view, device.id()).orElseThrow().name())
                 .put("expiresAt", Json.date(LoginPeriods.end(view, device.id()).orElseThrow()))
                 .put("periodSeconds", provider.loginPeriodSeconds());
+        if (refusal != null) {
+            out.putObject("refusal").put("code", refusal.reason().name()).put("message", refusal.text());
+        }
         return ApiResponse.ok(out.set("signer", NetworkRoutes.json(provider.signer(), view)));
     }
 }

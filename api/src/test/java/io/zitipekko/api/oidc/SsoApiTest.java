@@ -266,6 +266,59 @@ final class SsoApiTest {
         assertThat(logInAgain(device, claims("company", "gone")).status()).isEqualTo(400);
     }
 
+    /** Both kinds of login tell the same, under OpenZiti's code, and so does the question that logs nobody in. */
+    private static void assertTold(LoginClient device, String code, String text) {
+        String id = device.authorize("method", "cert").parameter("authRequestID");
+        for (Answer refused : List.of(
+                device.call("POST", CLIENT + "/authenticate?method=cert", ""),
+                device.call("POST", "/oidc/login/cert", "{\"id\":\"" + id + "\"}", "content-type", JSON))) {
+            JsonNode error = refused.json().has("error") ? refused.json().path("error") : refused.json();
+            assertThat(refused.status()).isEqualTo(401);
+            assertThat(error.path("code").asText()).isEqualTo("INVALID_AUTH");
+            assertThat(error.at("/cause/code").asText()).isEqualTo(code);
+            assertThat(error.at("/cause/message").asText()).contains(text);
+        }
+        assertThat(device.get(CLIENT + "/sso/login").response().body()).contains(code, text);
+    }
+
+    @Test
+    void aDeviceIsToldWhyItCannotLogIn() {
+        LoginClient device = device(claims("company", "told"));
+        assertThat(device.get(CLIENT + "/sso/login").json().path("data").has("refusal"))
+                .isFalse();
+        world.ahead = WEEK;
+        assertTold(device, "LOGIN_EXPIRED", "the SSO login of 'told@example.com' has expired");
+
+        Person told = person("told@example.com");
+        world.change(new Change.Put<>(People.TYPE, told.withActive(false), told));
+        assertTold(device, "PERSON_DEACTIVATED", "person 'told@example.com' is deactivated");
+
+        told = person("told@example.com");
+        world.change(new Change.Put<>(People.TYPE, told.withRevokedAt(Instant.now()), told));
+        assertTold(device, "PERSON_REVOKED", "person 'told@example.com' is revoked");
+
+        nobody.call("DELETE", MANAGEMENT + "/people/" + told.id(), "", "zt-session", adminToken);
+        assertTold(device, "IDENTITY_DELETED", "was deleted");
+    }
+
+    @Test
+    void anIdentityWithoutAPersonIsToldToo() {
+        LoginClient host = new LoginClient(world.device("host"), world.port);
+        nobody.call(
+                "POST", MANAGEMENT + "/identities/host/revoke", "{}", "zt-session", adminToken, "content-type", JSON);
+
+        assertTold(host, "IDENTITY_DISABLED", "identity 'name of host' is disabled");
+    }
+
+    @Test
+    void aCallerWithoutAKeyIsToldNothing() {
+        assertThat(List.of(
+                        nobody.call("POST", CLIENT + "/authenticate?method=cert", ""),
+                        nobody.get(CLIENT + "/sso/login")))
+                .allMatch(refused -> refused.status() == 401
+                        && refused.json().at("/error/cause").isMissingNode());
+    }
+
     @Test
     void nothingOutlivesThePeriod() {
         LoginClient device = device(claims("company", "late"));

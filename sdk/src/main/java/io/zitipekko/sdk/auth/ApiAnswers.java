@@ -5,8 +5,10 @@ import io.zitipekko.sdk.Internal;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.http.HttpAnswer;
 import io.zitipekko.sdk.json.JsonText;
+import io.zitipekko.transport.identity.LoginRefusal;
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 
 /** Reads the answers of a controller's client API and of its OpenID provider (protocol/05 sections 2 and 6.7). */
 @Internal
@@ -52,6 +54,16 @@ public final class ApiAnswers {
     /** The message of a refusal, with these words in place of the general ones of its code. */
     public static String explained(ApiException refused, String likelyReason) {
         return refused.refusal().withMessage(likelyReason).text(refused.request());
+    }
+
+    /** Empty unless one of our controllers has told why a certificate cannot log in. */
+    public static Optional<LoginRefusal> loginRefusal(Throwable failure) {
+        Throwable cause = ZitiException.unwrapped(failure);
+        if (cause instanceof ApiException refused) {
+            return LoginRefusal.of(
+                    refused.refusal().causeCode(), refused.refusal().cause());
+        }
+        return Optional.ofNullable(cause.getCause()).flatMap(ApiAnswers::loginRefusal);
     }
 
     /** One item of a list of services. */

@@ -9,10 +9,10 @@ import java.util.Set;
  * {@code cause} says more if there is one (protocol/05 section 2).
  *
  * @param code empty if the response has none, such as the error page of a proxy
- * @param cause may be empty, like {@code field}
+ * @param cause may be empty, like {@code field} and {@code causeCode}
  */
 @Internal
-public record Refusal(int status, String code, String message, String cause, String field) {
+public record Refusal(int status, String code, String message, String cause, String field, String causeCode) {
     /** Its messages are written for users, who have no use for the code. */
     private static final String OF_ACCESS_REQUEST = "ACCESS_REQUEST_REFUSED";
 
@@ -29,6 +29,7 @@ public record Refusal(int status, String code, String message, String cause, Str
                     body.path("error").asText(),
                     body.path("error_description").asText(NO_REASON),
                     "",
+                    "",
                     "");
         }
         JsonNode error = body.has("error") ? body.path("error") : body;
@@ -38,12 +39,13 @@ public record Refusal(int status, String code, String message, String cause, Str
                 error.path("code").asText(""),
                 error.path("message").asText(NO_REASON),
                 cause.path("reason").asText(cause.path("message").asText("")),
-                cause.path("field").asText(""));
+                cause.path("field").asText(""),
+                cause.path("code").asText(""));
     }
 
     /** With these words in place of a message that only repeats the code. A cause still comes first. */
     public Refusal withMessage(String words) {
-        return new Refusal(status, code, words, cause, field);
+        return new Refusal(status, code, words, cause, field, causeCode);
     }
 
     /**

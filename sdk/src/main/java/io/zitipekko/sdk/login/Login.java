@@ -9,11 +9,13 @@ import io.zitipekko.sdk.auth.ApiException;
 import io.zitipekko.sdk.auth.Credentials;
 import io.zitipekko.sdk.auth.SessionToken;
 import io.zitipekko.transport.address.ControllerUrl;
+import io.zitipekko.transport.identity.LoginRefusal;
 import java.net.URI;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -164,6 +166,10 @@ public final class Login {
         if (refused.code().equals("SSO_REFUSED")) {
             return CompletableFuture.completedStage(refusal(String.valueOf(refused.getMessage()), refused));
         }
+        Optional<LoginRefusal> told = ApiAnswers.loginRefusal(refused);
+        if (told.isPresent()) {
+            return CompletableFuture.completedStage(refusal(told.get().text(), refused));
+        }
         String token = shown;
         return token == null
                 ? CompletableFuture.completedStage(refusal(ApiAnswers.explained(refused, likelyReason()), refused))
@@ -189,8 +195,7 @@ public final class Login {
 
     private String likelyReason() {
         return credentials instanceof Credentials.Certificate
-                ? "if it joined by SSO, its login may have expired. Otherwise ask an administrator: the identity may be disabled, its certificate may have expired or been replaced,"
-                        + " or its authentication policy may not allow certificates. The controller's log has the reason"
+                ? "the controller does not tell why it refuses this certificate: ask an administrator, because its log has the reason"
                 : "wrong username or password, or the identity is disabled or locked out: the"
                         + " controller's log has the reason";
     }

@@ -1,6 +1,7 @@
 package io.zitipekko.api.http.answer;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.transport.identity.LoginRefusal;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -66,6 +67,11 @@ public final class ApiError extends RuntimeException {
     /** A copy of this error with another error as its cause. */
     public ApiError because(String nestedCode, String message) {
         return new ApiError(code, status, getMessage(), new NestedCause(nestedCode, message), headers);
+    }
+
+    /** A copy of this error that tells a device why it cannot log in, if there is something to tell. */
+    public ApiError because(@Nullable LoginRefusal told) {
+        return told == null ? this : because(told.reason().name(), told.text());
     }
 
     /** A copy of this error with a detailed cause. */

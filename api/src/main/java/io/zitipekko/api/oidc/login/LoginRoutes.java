@@ -121,7 +121,7 @@ public final class LoginRoutes {
                 : step instanceof LoginStep.Refused refused && refused.token() != null
                         ? ApiErrors.refusedToken(
                                 refused.token(), refused.reason(), refused.signers(), context.portalUrl())
-                        : ApiErrors.invalidAuth();
+                        : ApiErrors.invalidAuth().because(((LoginStep.Refused) step).told());
         if (ResponseFormat.by(request) == ResponseFormat.PAGE) {
             return page.of(id, context.redirectUri(id))
                     .saying(busy ? Answers.BUSY : "Login failed. Check your credentials, then try again.")

@@ -12,6 +12,7 @@ import io.zitipekko.transport.identity.ControllerCheck;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.IdentityConfig;
 import io.zitipekko.transport.identity.LoginNonce;
+import io.zitipekko.transport.identity.LoginRefusal;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.SslContexts;
@@ -42,6 +43,7 @@ import javax.net.ssl.SSLContext;
  * @param controller the client API that has answered
  * @param key the device's
  * @param signer the person's provider
+ * @param obstacle why the device cannot log in, unless that is only the end of this login
  */
 public record PersonLogin(
         Path file,
@@ -51,7 +53,8 @@ public record PersonLogin(
         String person,
         Instant expiresAt,
         Duration period,
-        JsonNode signer) {
+        JsonNode signer,
+        Optional<LoginRefusal> obstacle) {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration LONGEST_NOTICE = Duration.ofDays(1);
     private static final int LARGEST_ANSWER = 256 << 10;
@@ -62,11 +65,15 @@ public record PersonLogin(
      * @throws IOException if the file is unusable, or no controller answers
      */
     public static Optional<PersonLogin> of(Path file) throws IOException {
+        return state(file).login();
+    }
+
+    static LoginState state(Path file) throws IOException {
         try {
             ZitiIdentityFile identity = ZitiIdentityFile.read(file);
             Optional<IdentityConfig> config = identity.identityConfig();
             if (config.isEmpty()) {
-                return Optional.empty();
+                return LoginState.UNKNOWN;
             }
             ControllerCheck check = ControllerCheck.of(Objects.requireNonNullElse(identity.ca(), ""));
             Identity device = Identity.load(config.get()).dialingControllers(check);
@@ -80,21 +87,26 @@ public record PersonLogin(
         }
     }
 
-    private static Optional<PersonLogin> ask(Path file, List<URI> controllers, SSLContext tls, PublicKey key)
-            throws IOException {
+    private static LoginState ask(Path file, List<URI> controllers, SSLContext tls, PublicKey key) throws IOException {
         IOException failure = null;
         for (URI controller : controllers) {
             try {
                 HttpAnswer answer = send(tls, "GET", controller, List.of());
+                JsonNode json = JsonText.orMissing(answer.body());
                 if (answer.status() == 401 || answer.status() == 404) {
-                    return Optional.empty();
+                    return new LoginState(Optional.empty(), refusal(json.at("/error/cause")));
                 }
-                return Optional.of(read(file, controller, tls, key, answer));
+                return new LoginState(
+                        Optional.of(read(file, controller, tls, key, answer)), refusal(json.at("/data/refusal")));
             } catch (IOException e) {
                 failure = failure == null ? e : failure;
             }
         }
         throw Objects.requireNonNull(failure, "an identity has a controller");
+    }
+
+    private static Optional<LoginRefusal> refusal(JsonNode told) {
+        return LoginRefusal.of(told.path("code").asText(), told.path("message").asText());
     }
 
     private static HttpAnswer send(
@@ -128,7 +140,8 @@ public record PersonLogin(
                 login.path("person").asText(),
                 Instant.parse(login.path("expiresAt").asText()),
                 Duration.ofSeconds(login.path("periodSeconds").asLong()),
-                login.path("signer"));
+                login.path("signer"),
+                refusal(login.path("refusal")).filter(told -> told.reason() != LoginRefusal.Reason.LOGIN_EXPIRED));
     }
 
     /** Logs in at the provider, and starts a new period. */
@@ -151,13 +164,16 @@ public record PersonLogin(
         return Collections.min(List.of(LONGEST_NOTICE, period.dividedBy(4)));
     }
 
-    /** Whether it has expired, or will soon. */
+    /** Whether it has expired, or will soon, and a new one would help. */
     public boolean isDue(Instant now) {
-        return !now.isBefore(expiresAt.minus(notice()));
+        return obstacle.isEmpty() && !now.isBefore(expiresAt.minus(notice()));
     }
 
     /** @param command logs in again */
     public String describe(Instant now, String command) {
+        if (obstacle.isPresent()) {
+            return LoginState.advise(obstacle.get(), command);
+        }
         String at = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm z", Locale.ROOT)
                 .format(expiresAt.atZone(ZoneId.systemDefault()));
         String of = "login of " + TerminalText.line(person);

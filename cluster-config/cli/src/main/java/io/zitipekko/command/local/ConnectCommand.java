@@ -49,6 +49,28 @@ public final class ConnectCommand implements Callable<Integer> {
             throw new CommandFailure("'" + host + "' is no host (expected: a name or an IP address)");
         }
         HostPort target = new HostPort(name, checked(port));
+        try {
+            return connect(target);
+        } catch (CommandFailure failure) {
+            throw proxyPort == null ? withRefusal(failure, target) : failure;
+        }
+    }
+
+    /** A refused login is the cause of whatever has failed after it. Only a failure is worth the question to a controller. */
+    private static CommandFailure withRefusal(CommandFailure failure, HostPort target) {
+        try {
+            return LocalTunneler.ask(LocalTunneler.Request.REFUSAL, "", target.toString())
+                    .map(JsonNode::asText)
+                    .filter(refusal -> !refusal.isEmpty())
+                    .map(refusal -> new CommandFailure(refusal, failure))
+                    .orElse(failure);
+        } catch (CommandFailure busyOrOlder) {
+            failure.addSuppressed(busyOrOlder);
+            return failure;
+        }
+    }
+
+    private int connect(HostPort target) {
         Optional<ProxyClient> proxy = proxy(target);
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             socket.setTcpNoDelay(true);

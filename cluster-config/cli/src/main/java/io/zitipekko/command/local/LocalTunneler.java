@@ -22,7 +22,9 @@ public final class LocalTunneler {
         EXPLAIN,
         PING,
         /** How a program gets to an address: by which proxy, or without one. */
-        CONNECT
+        CONNECT,
+        /** Why the identity for an address cannot log in, and what to do. The text is empty if it can. */
+        REFUSAL
     }
 
     private LocalTunneler() {}

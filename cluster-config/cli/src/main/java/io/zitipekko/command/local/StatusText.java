@@ -42,8 +42,7 @@ public record StatusText(JsonNode status, int limit, PrintStream out) {
     /** Whether the tunneler knows of no problem. */
     public static boolean isHealthy(JsonNode status) {
         return status.path("problems").isEmpty()
-                && each(status.path("logins"))
-                        .noneMatch(login -> login.path("expired").asBoolean())
+                && each(status.path("logins")).noneMatch(StatusText::isRefused)
                 && each(status.path("identities"))
                         .flatMap(identity -> Stream.of(
                                 Stream.of(identity), each(identity.path("dialed")), each(identity.path("hosted"))))
@@ -223,13 +222,18 @@ public record StatusText(JsonNode status, int limit, PrintStream out) {
         return Stream.of(names).map(name -> text(counters, name) + " " + name).collect(Collectors.joining(", "));
     }
 
-    /** The controller's refusal of an expired login names no reason. */
+    /** The line of a refused login has the reason and the way out. */
     private String state(JsonNode identity) {
         return each(status.path("logins"))
-                        .anyMatch(login -> login.path("expired").asBoolean()
-                                && text(login, "file").equals(text(identity, "key")))
-                ? "its login has expired"
-                : state(identity, true);
+                .filter(login -> isRefused(login) && text(login, "file").equals(text(identity, "key")))
+                .map(login -> login.path("expired").asBoolean() ? "its login has expired" : "its login is refused")
+                .findAny()
+                .orElseGet(() -> state(identity, true));
+    }
+
+    /** A tunneler of 0.4.0 knows only of expired logins. */
+    private static boolean isRefused(JsonNode login) {
+        return login.path("refused").asBoolean(login.path("expired").asBoolean());
     }
 
     private static String state(JsonNode row, boolean confirmed) {

@@ -88,6 +88,8 @@ final class LocalRequests {
         return switch (kind) {
             case ABOUT -> about();
             case CONNECT -> connect(address);
+            case REFUSAL ->
+                JsonNodeFactory.instance.textNode(inTurn(() -> refusal(address)).orElse(""));
             case STATUS -> inTurn(() -> tunnel.status().json().without("refusals"));
             case SERVICES ->
                 inTurn(() -> OwnServices.of(
@@ -102,18 +104,23 @@ final class LocalRequests {
         };
     }
 
-    private synchronized JsonNode inTurn(Supplier<JsonNode> slow) {
+    private synchronized <T> T inTurn(Supplier<T> slow) {
         return slow.get();
+    }
+
+    private Optional<DialedService> serviceAt(String address) {
+        HostPort given = HostPort.parse(address);
+        String target = "tcp:" + new HostPort(HostNames.normalized(given.host()).orElse(given.host()), given.port());
+        DialTable table = table();
+        return table.services().stream()
+                .flatMap(service -> service.intercept().stream())
+                .flatMap(intercept -> table.find(client(target, intercept)).stream())
+                .findFirst();
     }
 
     /** Refuses an address of no service, to which a program would connect outside the network. */
     private JsonNode connect(String address) {
-        HostPort given = HostPort.parse(address);
-        String target = "tcp:" + new HostPort(HostNames.normalized(given.host()).orElse(given.host()), given.port());
-        DialTable table = table();
-        if (table.services().stream()
-                .flatMap(service -> service.intercept().stream())
-                .noneMatch(intercept -> table.find(client(target, intercept)).isPresent())) {
+        if (serviceAt(address).isEmpty()) {
             // An identity that is cut off may be the one that has the service.
             throw new CommandFailure(identities().stream()
                     .flatMap(identity -> identity.catalog().problem().stream())
@@ -149,8 +156,18 @@ final class LocalRequests {
         return about;
     }
 
-    private Optional<String> expired(ServedIdentity identity) {
-        return logins.flatMap(reminder -> reminder.expired(identity.key()));
+    private Optional<LoginReminder.State> refused(ServedIdentity identity) {
+        return logins.flatMap(reminder -> reminder.refused()
+                .filter(state -> state.file().equals(identity.key()))
+                .findAny());
+    }
+
+    /** Why the identity that has this address cannot log in. If none has it, a refused one may have lost it. */
+    private Optional<String> refusal(String address) {
+        return serviceAt(address)
+                .map(service -> refused(service.identity()))
+                .orElseGet(() -> logins.flatMap(reminder -> reminder.refused().findFirst()))
+                .map(LoginReminder.State::text);
     }
 
     private static Optional<String> problem(ServedIdentity identity) {
@@ -163,8 +180,10 @@ final class LocalRequests {
         return tunnel.logins()
                 .context(identity.key())
                 .filter(any -> problem.isEmpty())
-                .orElseThrow(() ->
-                        new CommandFailure(expired(identity).or(() -> problem).orElse("not logged in")));
+                .orElseThrow(() -> new CommandFailure(refused(identity)
+                        .map(LoginReminder.State::text)
+                        .or(() -> problem)
+                        .orElse("not logged in")));
     }
 
     private Steps explain(String name, String address) {
@@ -176,8 +195,11 @@ final class LocalRequests {
             Optional<String> problem = problem(identity);
             if (problem.isPresent()) {
                 Steps none = Steps.none(identity.catalog(), name);
-                return expired(identity)
-                        .map(advice -> none.failed("login", "your login has expired", advice))
+                return refused(identity)
+                        .map(state -> none.failed(
+                                "login",
+                                state.expired() ? "your login has expired" : "your login is refused",
+                                state.text()))
                         .orElseGet(() -> none.failed("network", problem.get(), "The tunneler's log has more."));
             }
         }

@@ -2,9 +2,11 @@ package io.zitipekko.command.tunnel;
 
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Launcher;
+import io.zitipekko.command.credentials.LoginState;
 import io.zitipekko.command.credentials.PersonLogin;
 import io.zitipekko.command.local.UpFolder;
 import io.zitipekko.command.run.Foreground;
+import io.zitipekko.transport.identity.LoginRefusal;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
@@ -21,10 +23,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Knows when the SSO logins of {@code up}'s identities expire, for {@code status}, and warns beforehand. */
+/** Knows when the SSO logins of {@code up}'s identities expire, and why an identity cannot log in. It warns of both, and retries a refused login once the reason is gone. */
 public final class LoginReminder {
     private static final Logger LOG = LoggerFactory.getLogger(LoginReminder.class);
 
@@ -37,11 +40,13 @@ public final class LoginReminder {
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
     /** A row of the status. */
-    record State(String file, String person, Instant expiresAt, boolean expired, String text) {}
+    record State(
+            String file, String person, Optional<Instant> expiresAt, boolean expired, boolean refused, String text) {}
 
-    private record Known(FileTime written, Instant askAgain, Optional<PersonLogin> login, LogOnce warning) {}
+    private record Known(FileTime written, Instant askAgain, LoginState state, LogOnce warning) {}
 
     private final UpFolder home;
+    private final Logins logins;
     private volatile Map<Path, Known> known = Map.of();
 
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
@@ -53,12 +58,13 @@ public final class LoginReminder {
     // Guarded by this.
     private CompletableFuture<Void> asking = CompletableFuture.completedFuture(null);
 
-    private LoginReminder(UpFolder home) {
+    private LoginReminder(UpFolder home, Logins logins) {
+        this.logins = logins;
         this.home = home;
     }
 
     static LoginReminder start(RunningTunnel tunnel, Path home) {
-        LoginReminder reminder = new LoginReminder(new UpFolder(home));
+        LoginReminder reminder = new LoginReminder(new UpFolder(home), tunnel.logins());
         var unused = reminder.timer.scheduleWithFixedDelay(() -> reminder.look(false), 0, 2, TimeUnit.SECONDS);
         var unusedEnd =
                 tunnel.system().getWhenTerminated().whenComplete((done, failure) -> reminder.timer.shutdownNow());
@@ -75,7 +81,7 @@ public final class LoginReminder {
                 + (home.equals(UpFolder.usual().path()) ? "" : " --home " + Launcher.quoted(home.toString()));
     }
 
-    /** @param force asks about each person's login, however recent the last answer is */
+    /** @param force asks about each login, however recent the last answer is */
     private void look(boolean force) {
         Map<Path, Known> next = new TreeMap<>();
         Instant now = Instant.now();
@@ -83,8 +89,12 @@ public final class LoginReminder {
             for (Path file : home.identityFiles()) {
                 Known current = current(file, now, force);
                 next.put(file, current);
-                current.login().filter(login -> login.isDue(now)).ifPresent(login -> current.warning()
-                        .log(LOG::warn, login.describe(now, command(home.path()))));
+                LoginState state = current.state();
+                if (state.isRefused(now)
+                        || state.login().filter(login -> login.isDue(now)).isPresent()) {
+                    state.describe(now, command(home.path()))
+                            .ifPresent(text -> current.warning().log(LOG::warn, text));
+                }
             }
             known = next;
         } catch (IOException | CommandFailure e) {
@@ -94,28 +104,33 @@ public final class LoginReminder {
 
     private Known current(Path file, Instant now, boolean force) throws IOException {
         FileTime written = Files.getLastModifiedTime(file);
-        Known last = known.getOrDefault(file, new Known(written, now, Optional.empty(), new LogOnce()));
-        if (last.written().equals(written)
-                && now.isBefore(last.askAgain())
-                && !(force && last.login().isPresent())) {
+        Known last = known.getOrDefault(file, new Known(written, now, LoginState.UNKNOWN, new LogOnce()));
+        if (last.written().equals(written) && now.isBefore(last.askAgain()) && !force) {
             return last;
         }
         try {
-            Optional<PersonLogin> login = PersonLogin.of(file);
-            // No controller gives an ordinary identity a person later.
-            return new Known(written, login.isPresent() ? now.plus(ASK_EVERY) : Instant.MAX, login, last.warning());
+            LoginState state = LoginState.of(file);
+            if (state.refusal().isEmpty()) {
+                logins.retryRefused(file);
+            }
+            return new Known(written, askAgain(state, now), state, last.warning());
         } catch (IOException e) {
             LOG.debug("cannot ask for the SSO login of {}: {}", file, Explanation.of(e));
-            return new Known(written, now.plus(RETRY), last.login(), last.warning());
+            return new Known(written, now.plus(RETRY), last.state(), last.warning());
         }
     }
 
-    /** What to do, if the login of this identity file has expired. Blocks. */
-    Optional<String> expired(String file) {
-        return states().stream()
-                .filter(state -> state.expired() && state.file().equals(file))
-                .map(State::text)
-                .findAny();
+    private static Instant askAgain(LoginState state, Instant now) {
+        if (state.refusal().isPresent()) {
+            return now.plus(state.is(LoginRefusal.Reason.IDENTITY_DELETED) ? ASK_EVERY : RETRY);
+        }
+        // No controller gives an ordinary identity a person later.
+        return state.login().isPresent() ? now.plus(ASK_EVERY) : Instant.MAX;
+    }
+
+    /** The identities that cannot log in. Blocks. */
+    Stream<State> refused() {
+        return states().stream().filter(State::refused);
     }
 
     private synchronized CompletableFuture<Void> ask() {
@@ -129,14 +144,19 @@ public final class LoginReminder {
     private List<State> states() {
         Foreground.await(ask());
         Instant now = Instant.now();
-        return known.values().stream()
-                .flatMap(each -> each.login().stream())
-                .map(login -> new State(
-                        login.file().toAbsolutePath().normalize().toString(),
-                        login.person(),
-                        login.expiresAt(),
-                        !now.isBefore(login.expiresAt()),
-                        login.describe(now, command(home.path()))))
+        return known.entrySet().stream()
+                .flatMap(each -> row(each.getKey(), each.getValue().state(), now).stream())
                 .toList();
+    }
+
+    private Optional<State> row(Path file, LoginState state, Instant now) {
+        return state.describe(now, command(home.path()))
+                .map(text -> new State(
+                        file.toAbsolutePath().normalize().toString(),
+                        state.login().map(PersonLogin::person).orElse(""),
+                        state.login().map(PersonLogin::expiresAt),
+                        state.isExpired(now),
+                        state.isRefused(now),
+                        text));
     }
 }

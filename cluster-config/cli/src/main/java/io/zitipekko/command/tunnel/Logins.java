@@ -8,9 +8,11 @@ import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.credentials.CredentialOptions;
+import io.zitipekko.command.credentials.LoginState;
 import io.zitipekko.node.tunnel.SdkOverlay;
 import io.zitipekko.sdk.TunnelerView;
 import io.zitipekko.sdk.ZitiContext;
+import io.zitipekko.sdk.auth.ApiAnswers;
 import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.text.Explanation;
@@ -43,10 +45,21 @@ final class Logins {
     private final CredentialOptions proof;
     private final Duration resumeTimeout;
     private final boolean several;
+    private final Optional<Path> home;
     private final Map<String, CompletableFuture<ZitiContext>> logins = new ConcurrentHashMap<>();
 
-    /** @param several whether a prompt must say which identity asks */
-    Logins(ActorSystem<?> system, Engine engine, CredentialOptions proof, Duration resumeTimeout, boolean several) {
+    /**
+     * @param several whether a prompt must say which identity asks
+     * @param home the state directory, if this is {@code up}
+     */
+    Logins(
+            ActorSystem<?> system,
+            Engine engine,
+            CredentialOptions proof,
+            Duration resumeTimeout,
+            boolean several,
+            Optional<Path> home) {
+        this.home = home;
         this.resumeTimeout = resumeTimeout;
         this.system = system;
         this.engine = engine;
@@ -117,7 +130,26 @@ final class Logins {
             TunnelerView.of(ziti).onLimitQuestion(question -> engine.blocked(key, question));
             engine.add(key, SdkOverlay.following(system, ziti));
         } else if (failure != null) {
-            engine.add(key, Overlay.unavailable(Explanation.of(failure)));
+            engine.add(key, Overlay.unavailable(explained(failure)));
+        }
+    }
+
+    /** Why a login has failed. The user of {@code up} also learns the way out. */
+    String explained(Throwable failure) {
+        return home.flatMap(folder -> ApiAnswers.loginRefusal(failure)
+                        .map(refusal -> LoginState.advise(refusal, LoginReminder.command(folder))))
+                .orElseGet(() -> Explanation.of(failure));
+    }
+
+    /** Logs in again, if a controller has refused the first login of this file and told why. */
+    void retryRefused(Path file) {
+        CompletableFuture<ZitiContext> login = logins.get(key(file));
+        if (login != null
+                && login.isCompletedExceptionally()
+                && login.handle((ziti, failure) ->
+                                ApiAnswers.loginRefusal(failure).isPresent())
+                        .join()) {
+            var unused = add(file);
         }
     }
 

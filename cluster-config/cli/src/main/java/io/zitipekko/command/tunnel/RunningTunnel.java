@@ -40,12 +40,14 @@ record RunningTunnel(
             EngineSettings settings,
             List<Path> files,
             Optional<Path> directory,
+            Optional<Path> home,
             CredentialOptions proof,
             Duration resumeTimeout,
             FrontEnd frontEnd) {
         ActorSystem<Void> system = Applications.newSystem();
         Engine engine = Engine.start(system, settings);
-        Logins logins = new Logins(system, engine, proof, resumeTimeout, directory.isPresent() || files.size() > 1);
+        Logins logins =
+                new Logins(system, engine, proof, resumeTimeout, directory.isPresent() || files.size() > 1, home);
         Supplier<CompletionStage<?>> close = () -> CompletableFuture.completedStage(Done.done());
         try {
             close = frontEnd.start(system, engine);

@@ -118,6 +118,7 @@ final class TunnelOptions {
                 settings.allowing(limits.given().over(stored)),
                 files,
                 Optional.ofNullable(directory),
+                home,
                 credentials,
                 resume.timeout(),
                 frontEnd);

@@ -88,6 +88,13 @@ final class SsoIT {
                     LineCommands.run(shell, "list identities").replaceFirst("(?s).* (bob@example.com-\\S+).*", "$1");
             assertThat(LineCommands.run(shell, "revoke " + device))
                     .contains("this is not enough", "revoke --undo person:bob@example.com");
+            for (String asked : List.of("status", "connect db.ziti 5432", "explain db")) {
+                await().pollInSameThread().untilAsserted(() -> assertThat(
+                                LineCommands.attempt(shell, asked).output())
+                        .contains("'" + device + "' is disabled", "revoke --undo")
+                        .doesNotContain("may have expired", "lasts until"));
+            }
+
             LineCommands.run(shell, "login localhost:8443 --yes --browser");
             assertThat(LineCommands.run(shell, "api GET people")).contains("bob@example.com");
             String token = LineCommands.run(shell, "login token").replaceFirst("(?s).*?(eyJ\\S+).*", "$1");

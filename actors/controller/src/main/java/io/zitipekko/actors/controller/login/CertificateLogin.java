@@ -7,6 +7,7 @@ import io.zitipekko.actors.model.entity.Ca;
 import io.zitipekko.actors.model.entity.ClaimedId;
 import io.zitipekko.actors.model.entity.ExternalIdClaim;
 import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.actors.model.id.CaId;
 import io.zitipekko.actors.model.type.AuthPolicies;
@@ -14,8 +15,11 @@ import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Cas;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.people.Apps;
+import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.transport.identity.Fingerprint;
+import io.zitipekko.transport.identity.LoginRefusal;
+import io.zitipekko.transport.identity.LoginRefusal.Reason;
 import io.zitipekko.transport.identity.trust.PeerIdentity;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import io.zitipekko.transport.identity.trust.ProvedPaths;
@@ -72,9 +76,17 @@ public final class CertificateLogin {
         if (authenticator.isEmpty() && thirdParty.isPresent()) {
             return byExternalId(peer.leaf(), thirdParty.get(), view, now);
         }
+        if (authenticator.isEmpty()) {
+            return new LoginCheck.Failed(
+                    new LoginRefusal(
+                            Reason.IDENTITY_DELETED,
+                            "the identity was deleted, or has another certificate now: no authenticator has "
+                                    + fingerprint),
+                    null,
+                    null);
+        }
         // The index also finds an authenticator by its pending renewed certificate, which may not log in yet.
-        if (authenticator.isEmpty()
-                || !(authenticator.get().credential() instanceof Authenticator.Certificate stored)
+        if (!(authenticator.get().credential() instanceof Authenticator.Certificate stored)
                 || !stored.fingerprint().equals(fingerprint)) {
             return new LoginCheck.Failed("no authenticator has the certificate " + fingerprint);
         }
@@ -133,24 +145,36 @@ public final class CertificateLogin {
      */
     private static LoginCheck admit(LoginCheck.Passed proved, X509Certificate leaf, ModelView view, Instant now) {
         Identity identity = proved.identity();
+        // A blocked person comes first, because that also disables their devices.
+        Optional<Person> owner = Devices.owner(view, identity.id());
+        String person = "'" + owner.map(Person::name).orElse("") + "'";
+        String name = "identity '" + identity.name() + "'";
+        if (owner.map(Person::revokedAt).isPresent()) {
+            return refused(proved, Reason.PERSON_REVOKED, "person " + person + " is revoked");
+        }
+        if (owner.filter(Person::blocked).isPresent()) {
+            return refused(proved, Reason.PERSON_DEACTIVATED, "person " + person + " is deactivated");
+        }
         if (identity.disabled(now)) {
-            return refused(proved, "identity " + identity.id() + " is disabled");
+            Instant until = identity.disabledUntil();
+            return refused(
+                    proved, Reason.IDENTITY_DISABLED, name + " is disabled" + (until == null ? "" : " until " + until));
         }
         if (Apps.forbiddenBy(view, identity.id()).isPresent()) {
-            return refused(proved, "identity " + identity.id() + " is an app, which its SSO provider does not allow");
+            return refused(proved, Reason.APPS_FORBIDDEN, name + " is an app, which its SSO provider does not allow");
         }
         if (LoginPeriods.isOver(view, identity.id(), now)) {
-            return refused(proved, "the SSO login of identity " + identity.id() + " has expired");
+            return refused(proved, Reason.LOGIN_EXPIRED, "the SSO login of " + person + " has expired");
         }
         Optional<AuthPolicy> policy = view.get(AuthPolicies.TYPE, identity.authPolicyId());
         if (policy.isEmpty() || !policy.get().certAllowed()) {
             return refused(
-                    proved,
-                    "the authentication policy of identity " + identity.id() + " does not allow certificate login");
+                    proved, Reason.AUTH_POLICY, "the auth policy of " + name + " does not allow certificate login");
         }
         if (!acceptsDates(policy.get(), leaf, now)) {
             return refused(
                     proved,
+                    Reason.CERTIFICATE_DATES,
                     "the client certificate is only valid from "
                             + leaf.getNotBefore().toInstant() + " to "
                             + leaf.getNotAfter().toInstant());
@@ -164,7 +188,8 @@ public final class CertificateLogin {
                 && (policy.certAllowExpired() || !now.isAfter(leaf.getNotAfter().toInstant()));
     }
 
-    private static LoginCheck refused(LoginCheck.Passed proved, String reason) {
-        return new LoginCheck.Failed(reason, proved.identity().id(), proved.authenticatorId());
+    private static LoginCheck refused(LoginCheck.Passed proved, Reason reason, String text) {
+        return new LoginCheck.Failed(
+                new LoginRefusal(reason, text), proved.identity().id(), proved.authenticatorId());
     }
 }

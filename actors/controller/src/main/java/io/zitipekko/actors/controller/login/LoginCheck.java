@@ -8,6 +8,7 @@ import io.zitipekko.actors.model.entity.SignerLogin;
 import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.actors.model.id.CaId;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.transport.identity.LoginRefusal;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,13 @@ public sealed interface LoginCheck {
     /** This result for a verified token. */
     default LoginCheck of(TokenSubject subject) {
         return this instanceof Failed failed
-                ? new Failed(failed.reason(), failed.identityId(), failed.authenticatorId(), failed.token(), subject)
+                ? new Failed(
+                        failed.reason(),
+                        failed.identityId(),
+                        failed.authenticatorId(),
+                        failed.token(),
+                        subject,
+                        failed.told())
                 : this;
     }
     /**
@@ -63,20 +70,26 @@ public sealed interface LoginCheck {
      * @param authenticatorId authenticator to which the credential seems to belong; null if unknown
      * @param token result for the tokens of external signers; {@link TokenAnswer#MISSING} for other credentials
      * @param subject whom the refused token names; null unless it was verified
+     * @param told what the caller may learn; null unless it has proved the key of a trusted certificate
      */
     record Failed(
             String reason,
             @Nullable IdentityId identityId,
             @Nullable AuthenticatorId authenticatorId,
             TokenAnswer token,
-            @Nullable TokenSubject subject)
+            @Nullable TokenSubject subject,
+            @Nullable LoginRefusal told)
             implements LoginCheck {
+        public Failed(LoginRefusal told, @Nullable IdentityId identityId, @Nullable AuthenticatorId authenticatorId) {
+            this(told.text(), identityId, authenticatorId, TokenAnswer.MISSING, null, told);
+        }
+
         public Failed(
                 String reason,
                 @Nullable IdentityId identityId,
                 @Nullable AuthenticatorId authenticatorId,
                 TokenAnswer token) {
-            this(reason, identityId, authenticatorId, token, null);
+            this(reason, identityId, authenticatorId, token, null, null);
         }
 
         public Failed(String reason, @Nullable IdentityId identityId, @Nullable AuthenticatorId authenticatorId) {

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Publishes an event for each accepted or refused first factor, and for each wrong one-time password. The log has the
- * refusals, too: the client does not learn the reason, so the operator must find it. Thread-safe.
+ * refusals, too: most clients do not show the reason, so the operator must find it. Thread-safe.
  */
 public final class LoginReports {
     private static final Logger LOG = LoggerFactory.getLogger(LoginReports.class);

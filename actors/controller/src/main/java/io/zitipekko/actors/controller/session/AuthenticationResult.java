@@ -1,6 +1,7 @@
 package io.zitipekko.actors.controller.session;
 
 import io.zitipekko.actors.controller.login.TokenAnswer;
+import io.zitipekko.transport.identity.LoginRefusal;
 import org.jspecify.annotations.Nullable;
 
 /** The result of a log-in. */
@@ -9,14 +10,16 @@ public sealed interface AuthenticationResult {
     record Authenticated(AuthenticatedSession session) implements AuthenticationResult {}
 
     /**
-     * The log-in was refused. All refusals look the same to the caller (401 {@code INVALID_AUTH}).
+     * The log-in was refused. The caller gets 401 {@code INVALID_AUTH}.
      *
      * @param reason for the log and the audit only; contains no secret
      * @param token result for tokens of external signers, which the caller may see; null for other credentials
+     * @param told what the caller may learn; null unless it has proved a certificate's key
      */
-    record Refused(String reason, @Nullable TokenAnswer token) implements AuthenticationResult {
+    record Refused(String reason, @Nullable TokenAnswer token, @Nullable LoginRefusal told)
+            implements AuthenticationResult {
         public Refused(String reason) {
-            this(reason, null);
+            this(reason, null, null);
         }
     }
 

@@ -7,7 +7,7 @@ import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.credentials.CredentialOptions;
-import io.zitipekko.command.credentials.PersonLogin;
+import io.zitipekko.command.credentials.LoginState;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.ShellProxy;
@@ -160,7 +160,7 @@ public final class ExplainCommand implements Callable<Integer> {
         return steps.unchecked("whether other programs reach it. No tunneler intercepts it on this machine.");
     }
 
-    /** A controller does not tell why it refuses a login, but a device may ask when its own has expired. */
+    /** Adds what the user can do about a failed login. */
     private static CommandFailure withAdvice(CommandFailure failure, Path identity) {
         String reason = String.valueOf(failure.getMessage());
         if (!(failure.getCause() instanceof LoginException)) {
@@ -170,9 +170,10 @@ public final class ExplainCommand implements Callable<Integer> {
         }
         try {
             Instant now = Instant.now();
-            return PersonLogin.of(identity)
-                    .filter(login -> !login.expiresAt().isAfter(now))
-                    .map(login -> new CommandFailure(login.describe(now, ProgramName.typed() + " up"), failure))
+            LoginState state = LoginState.of(identity);
+            return state.describe(now, ProgramName.typed() + " up")
+                    .filter(any -> state.isRefused(now))
+                    .map(advice -> new CommandFailure(advice, failure))
                     .orElse(failure);
         } catch (IOException unanswered) {
             failure.addSuppressed(unanswered);

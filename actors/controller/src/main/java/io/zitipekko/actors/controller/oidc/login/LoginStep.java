@@ -3,6 +3,7 @@ package io.zitipekko.actors.controller.oidc.login;
 import io.zitipekko.actors.controller.login.AuthQuery;
 import io.zitipekko.actors.controller.login.TokenAnswer;
 import io.zitipekko.actors.model.entity.ExternalJwtSigner;
+import io.zitipekko.transport.identity.LoginRefusal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,13 +25,16 @@ public sealed interface LoginStep {
     }
 
     /**
-     * The credential was refused. Callers cannot see the reason.
+     * The credential was refused.
      *
      * @param reason reason for the log and the audit only; contains no secret
      * @param token result for the tokens of external signers, which the caller may see; null for other credentials
      * @param signers signers whose tokens could log in; empty for other credentials
+     * @param told what the caller may learn; null unless it has proved a certificate's key
      */
-    record Refused(String reason, @Nullable TokenAnswer token, List<ExternalJwtSigner> signers) implements LoginStep {
+    record Refused(
+            String reason, @Nullable TokenAnswer token, List<ExternalJwtSigner> signers, @Nullable LoginRefusal told)
+            implements LoginStep {
         public Refused {
             signers = List.copyOf(signers);
         }

@@ -166,8 +166,8 @@ public final class Logins {
             reports.failed(failed, method, remote);
             return CompletableFuture.completedFuture(
                     method == Method.EXTERNAL_TOKEN
-                            ? new LoginStep.Refused(failed.reason(), failed.token(), signers())
-                            : new LoginStep.Refused(failed.reason(), null, List.of()));
+                            ? new LoginStep.Refused(failed.reason(), failed.token(), signers(), null)
+                            : new LoginStep.Refused(failed.reason(), null, List.of(), failed.told()));
         }
         reports.passed(passed, method, remote);
         OpenLogin login = new OpenLogin(

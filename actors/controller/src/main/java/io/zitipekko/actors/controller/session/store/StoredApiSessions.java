@@ -114,7 +114,7 @@ public record StoredApiSessions(
         LoginCheck.Failed failed = (LoginCheck.Failed) check;
         reports.failed(failed, method, request.remoteAddress());
         return CompletableFuture.completedFuture(new AuthenticationResult.Refused(
-                failed.reason(), method == Method.EXTERNAL_TOKEN ? failed.token() : null));
+                failed.reason(), method == Method.EXTERNAL_TOKEN ? failed.token() : null, failed.told()));
     }
 
     private CompletionStage<AuthenticationResult> open(LoginCheck.Passed passed, LoginRequest request) {

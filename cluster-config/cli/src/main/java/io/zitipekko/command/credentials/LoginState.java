@@ -1,0 +1,70 @@
+package io.zitipekko.command.credentials;
+
+import io.zitipekko.command.Launcher;
+import io.zitipekko.transport.identity.LoginRefusal;
+import io.zitipekko.transport.identity.LoginRefusal.Reason;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Whether an identity can log in, and what its user must do if not. {@code up}, {@code connect}, {@code status} and
+ * {@code explain} take their words from here.
+ *
+ * @param login empty if the identity needs no SSO login, or the network has deleted it
+ * @param refusal empty if it can log in, or the controller does not tell
+ */
+public record LoginState(Optional<PersonLogin> login, Optional<LoginRefusal> refusal) {
+    public static final LoginState UNKNOWN = new LoginState(Optional.empty(), Optional.empty());
+
+    /**
+     * Asks the identity's controllers, without logging in. Blocks.
+     *
+     * @throws IOException if the file is unusable, or no controller answers
+     */
+    public static LoginState of(Path file) throws IOException {
+        return PersonLogin.state(file);
+    }
+
+    public boolean is(Reason reason) {
+        return refusal.filter(told -> told.reason() == reason).isPresent();
+    }
+
+    /** Whether a login at the provider is all that is missing. */
+    public boolean isExpired(Instant now) {
+        return login.filter(known -> known.obstacle().isEmpty() && !now.isBefore(known.expiresAt()))
+                .isPresent();
+    }
+
+    public boolean isRefused(Instant now) {
+        return refusal.isPresent() || isExpired(now);
+    }
+
+    /**
+     * Empty if there is nothing to say.
+     *
+     * @param up the command {@code up} for this identity's state directory
+     */
+    public Optional<String> describe(Instant now, String up) {
+        return login.map(known -> known.describe(now, up)).or(() -> refusal.map(told -> advise(told, up)));
+    }
+
+    /** The reason, and the way out. */
+    public static String advise(LoginRefusal refusal, String up) {
+        String program = Launcher.typed();
+        String again = "run '" + up + " URL', or '" + up + " TOKEN' with a new token from an administrator";
+        String advice =
+                switch (refusal.reason()) {
+                    case LOGIN_EXPIRED -> "Run '" + up + "' to log in again";
+                    case PERSON_REVOKED, IDENTITY_DISABLED ->
+                        "Ask an administrator, who can undo that with '" + program + " revoke --undo'";
+                    case PERSON_DEACTIVATED -> "Ask an administrator to activate the account at the SSO provider";
+                    case AUTH_POLICY -> "Ask an administrator, whom '" + program + " explain' shows the fix";
+                    case IDENTITY_DELETED -> "To join again, " + again;
+                    case APPS_FORBIDDEN -> "To join again, run '" + up + " URL'";
+                    case CERTIFICATE_DATES -> "To get a new one, run '" + program + " down --forget'. Then " + again;
+                };
+        return "This device cannot log in: " + refusal.text() + ". " + advice + ".";
+    }
+}

@@ -1,0 +1,35 @@
+package io.zitipekko.transport.identity;
+
+import io.zitipekko.transport.refusal.PlainText;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Why a certificate cannot log in. A controller tells this only to a caller that has proved the certificate's key. It is
+ * the {@code cause} of an error that keeps OpenZiti's code.
+ *
+ * @param text a sentence without its period, such as {@code person 'alice' is revoked}
+ */
+public record LoginRefusal(Reason reason, String text) {
+    /** The names are on the wire. */
+    public enum Reason {
+        LOGIN_EXPIRED,
+        PERSON_REVOKED,
+        PERSON_DEACTIVATED,
+        /** It was revoked or disabled, or is locked out. */
+        IDENTITY_DISABLED,
+        /** The network has issued the certificate, but no identity has it any more. */
+        IDENTITY_DELETED,
+        APPS_FORBIDDEN,
+        AUTH_POLICY,
+        CERTIFICATE_DATES
+    }
+
+    /** Reads what a controller has sent. Empty if this release does not know the code. */
+    public static Optional<LoginRefusal> of(String code, String text) {
+        return Stream.of(Reason.values())
+                .filter(reason -> reason.name().equals(code))
+                .findAny()
+                .map(reason -> new LoginRefusal(reason, PlainText.of(text)));
+    }
+}
