@@ -168,8 +168,12 @@ final class Previews {
                         request.requireCaller().name(),
                         null))
                 .forEach(draft::add);
-        new UnprovenDevices(view).warning(holder.id(), service).ifPresent(warning -> out.put("warning", warning));
+        warn(holder.id(), service);
         return holder;
+    }
+
+    private void warn(EntityId holder, Service service) {
+        new UnprovenDevices(view).warning(holder, service).ifPresent(warning -> out.put("warning", warning));
     }
 
     private Holder grants(boolean end) {
@@ -180,6 +184,8 @@ final class Previews {
         }
         if (end) {
             grants.forEach(grant -> draft.add(new Change.Delete(Grants.TYPE, grant.id())));
+        } else {
+            warn(holder.id(), service());
         }
         return holder;
     }
@@ -196,6 +202,9 @@ final class Previews {
                         ? AccessRequests.approve(view, asked.id(), caller, "", request.now())
                         : AccessRequests.deny(view, asked.id(), caller, "", request.now()))
                 .forEach(draft::add);
+        if (approved) {
+            view.get(Services.TYPE, asked.serviceId()).ifPresent(service -> warn(asked.holder(), service));
+        }
         out.set("request", Json.tree(RequestRow.of(view, asked, request.now())));
         return new Holder(
                 view.get(People.TYPE, asked.holder())

@@ -167,7 +167,7 @@ final class OwnAccess {
                         .map(row -> new Asking(
                                 row,
                                 new UnprovenDevices(visit.view())
-                                        .warning(visit.person().id(), service)
+                                        .refusal(visit.person().id(), service)
                                         .orElse(""))))
                 .orElseThrow(() -> ApiErrors.notFound("there is no such service that you may ask for"));
     }

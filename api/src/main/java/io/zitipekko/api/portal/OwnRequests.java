@@ -16,7 +16,7 @@ import java.util.concurrent.CompletionStage;
 
 /** The access requests that a person has made, or may decide. */
 record OwnRequests(RequestChanges changes) {
-    /** @param warning why the grant would not work on each device of its holder; empty if it would */
+    /** @param warning that the grant lifts verification, or would not work on a device; empty if neither holds */
     record Opened(RequestRow request, boolean own, String warning) {}
 
     /** Newest first. */

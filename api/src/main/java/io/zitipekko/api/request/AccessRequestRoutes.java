@@ -148,9 +148,12 @@ public final class AccessRequestRoutes {
         view.get(Grants.TYPE, new GrantId(request.id().value()))
                 .ifPresent(grant -> out.put("grantExpiresAt", Json.date(grant.expiresAt())));
         if (request.status(now) == AccessRequest.Status.PENDING || out.has("grantExpiresAt")) {
-            view.get(Services.TYPE, request.serviceId())
-                    .flatMap(service -> unproven.warning(request.holder(), service))
-                    .ifPresent(warning -> out.put("warning", warning));
+            view.get(Services.TYPE, request.serviceId()).ifPresent(service -> {
+                out.put(
+                        "liftsVerification",
+                        unproven.lifting(request.holder(), service).isPresent());
+                unproven.warning(request.holder(), service).ifPresent(warning -> out.put("warning", warning));
+            });
         }
         return out;
     }

@@ -12,6 +12,7 @@ import { count, el, state } from './dom.js';
  * @property {Record<string, Effect>} access
  * @property {{count: number, groups: {identityDisplayName: string | null, service: string, count: number}[]}} connections
  * @property {Effect} [lifted]
+ * @property {Effect} [liftedByGrants]
  * @property {{items: {holder: string, service: string, ends: boolean, use?: Use[]}[], count: number}} [grants]
  * @property {Finding[]} [warnings]
  * @property {string} [warning]
@@ -27,6 +28,7 @@ const EFFECTS = [
   ['skipsPosture', 'warn', 'may now', ' without a posture check'],
   ['lacksRouter', 'warn', 'cannot', ' yet: no router in common'],
   ['lifted', 'warn', 'may', ' without proof, which lifts its verification'],
+  ['liftedByGrants', 'warn', 'may', ' without proof, which lifts its verification until a grant ends'],
 ];
 
 /** @type {(text: string) => HTMLElement} */
@@ -54,7 +56,7 @@ const note = (use) => (use?.text ? ` (${use.text})` : '');
 /** @param {Report} report */
 function access(report) {
   return EFFECTS.flatMap(([name, tone, before, after]) => {
-    const { pairs, groups } = (name === 'lifted' ? report.lifted : report.access[name]) ?? { pairs: 0, groups: [] };
+    const { pairs, groups } = (name === 'lifted' || name === 'liftedByGrants' ? report[name] : report.access[name]) ?? { pairs: 0, groups: [] };
     const unlisted = groups.reduce((left, group) => left - group.identityCount * group.serviceCount, pairs);
     return [
       ...groups.flatMap((group) => (group.use ?? [{ who: group.who ?? { first: group.identities, count: group.identityCount } }]).map((part) => item(tone, ...names(part.who.first, part.who.count),

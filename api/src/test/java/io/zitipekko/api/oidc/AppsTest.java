@@ -4,13 +4,17 @@ import static io.zitipekko.api.oidc.SsoNetwork.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.nimbusds.jwt.SignedJWT;
 import io.zitipekko.actors.controller.event.access.AuthenticationEvent;
+import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.entity.Controller;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.policy.AutoVerification;
+import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.access.RequestPolicies;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.trust.StrictModes;
@@ -19,6 +23,7 @@ import io.zitipekko.api.oidc.LoginClient.Answer;
 import io.zitipekko.api.oidc.SsoNetwork.Provider;
 import io.zitipekko.provider.Account;
 import io.zitipekko.provider.Profile;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.identity.LoginNonce.Purpose;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.pki.AlternativeNames;
@@ -220,8 +225,62 @@ final class AppsTest {
     }
 
     @Test
+    void grantsWorkOnTheAppsOfANewProviderOnceAllControllersKnowHow() {
+        Provider without = net.add(net.settings().put("anyone", true).put("allowsApps", false));
+        allowApps(without, true);
+        assertThat(List.of(company("hal"), without)).map(this::hasAppGrants).containsExactly(true, false);
+
+        Controller old = Samples.controller("old").withVersion(CapabilityLevel.WEB.appendTo("0.4.0"));
+        net.world.add(Controllers.TYPE, old);
+        try {
+            assertThat(hasAppGrants(company("hal"))).isFalse();
+            assertThat(refusal(
+                            net.manage("PATCH", "/" + without.id, Json.object().put("appGrants", true))))
+                    .contains("upgrade all controllers");
+        } finally {
+            net.world.change(new Change.Delete(Controllers.TYPE, old.id()));
+        }
+    }
+
+    private boolean hasAppGrants(Provider provider) {
+        return net.manage("GET", "/" + provider.id, Json.object())
+                .json()
+                .at("/data/appGrants")
+                .asBoolean();
+    }
+
+    @Test
+    void aPreviewAndAPlanSayThatAGrantLiftsVerification() {
+        Provider company = company("iris");
+        device(net.enroll(unbound(company), keys, "?name=mac"));
+        String iris = company.person("iris").id().value();
+        net.world.change(Samples.put(Samples.service("crm").withEncryptionRequired(true)));
+        ObjectNode file = Json.object();
+        file.withObject("/file/services/crm/tags").put(AutoVerification.TAG, AutoVerification.AUTO);
+        net.administer(
+                "POST",
+                "grants",
+                Json.object()
+                        .put("durationSeconds", 600)
+                        .put("reason", "incident")
+                        .put("serviceId", "crm")
+                        .put("personId", iris));
+
+        JsonNode plan = net.administer("POST", "network/apply", file).json().path("data");
+        JsonNode preview = net.administer("GET", "grants/preview?serviceId=crm&personId=" + iris, Json.object())
+                .json()
+                .path("data");
+
+        assertThat(plan.at("/liftedByGrants/groups/0/identities/0").asText()).contains("iris", "mac");
+        assertThat(plan.at("/lifted/pairs").asInt()).isZero();
+        assertThat(preview.path("warning").asText()).contains("lifts its verification", "on mac");
+        assertThat(preview.path("liftsVerification").asBoolean()).isTrue();
+    }
+
+    @Test
     void aRequestAndAGrantSayThatTheyWillNotWorkOnAnApp() {
         Provider company = company("gina");
+        net.manage("PATCH", "/" + company.id, Json.object().put("appGrants", false));
         LoginClient app = new LoginClient(device(net.enroll(unbound(company), keys, "?name=mac")), net.world.port);
         net.world.change(Samples.put(Samples.service("db")
                 .withEncryptionRequired(true)

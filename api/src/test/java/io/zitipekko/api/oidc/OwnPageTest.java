@@ -268,8 +268,25 @@ final class OwnPageTest {
     }
 
     @Test
+    void anApproverLearnsBeforehandThatAGrantLiftsVerificationAndItThenWorksOnAnApp() {
+        requestable("invoices", "#group:audit");
+        Tab tab = new Tab("anke", "audit");
+        String id = tab.ask("invoices", 60).json().at("/data/id").asText();
+        Tab lead = new Tab("lena", "leads");
+
+        assertThat(tab.get("askable/invoices").path("warning").asText()).isEmpty();
+        assertThat(lead.get("requests/" + id).path("warning").asText()).contains("lifts its verification");
+
+        lead.data("POST", "requests/" + id + "/approve", "{}");
+        tab.addApp();
+        assertThat(tab.get("services").at("/rows/0/name").asText()).isEqualTo("invoices");
+        assertThat(tab.get("services").at("/rows/0/refused")).isEmpty();
+    }
+
+    @Test
     void requesterAndApproverLearnBeforehandThatAGrantCannotWorkOnAnApp() {
         requestable("vault", "#group:ops");
+        net.manage("PATCH", "/" + company.id, Json.object().put("appGrants", false));
         Tab tab = new Tab("otto", "ops");
         assertThat(tab.get("askable/vault").path("warning").asText()).isEmpty();
         String host = tab.get(tab.addApp().path()).path("host").asText();
@@ -280,6 +297,7 @@ final class OwnPageTest {
         assertThat(lead.get("requests/" + id).path("warning").asText()).contains("will not work on " + host);
         lead.data("POST", "requests/" + id + "/approve", "{}");
         assertThat(tab.get("services").at("/rows/0/refused/0").asText()).isEqualTo(host);
+        net.manage("PATCH", "/" + company.id, Json.object().put("appGrants", true));
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.zitipekko.actors.controller.settings.HistorySettings;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.Proposal.Author;
+import io.zitipekko.actors.model.SampleProviders;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.Entity;
@@ -41,6 +42,7 @@ import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.access.RequestPolicies;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
+import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.trust.OwnEnds;
 import io.zitipekko.actors.model.type.trust.StrictModes;
 import io.zitipekko.actors.model.writer.InMemoryModel;
@@ -302,6 +304,22 @@ class ChangeHistoryTest {
                         "verification of clients is lifted by 'bob'",
                         "verification of hosts is required again",
                         "verification of hosts is lifted by 'bob'");
+    }
+
+    @Test
+    void aGrantOnAnAppLiftsVerificationUntilItExpires() {
+        commit(
+                ROOT,
+                put(DB),
+                put(SsoProviders.TYPE, SampleProviders.named("company").withAppGrants(true)),
+                put(Samples.certificate("k1", "laptop")));
+        commit(ROOT, Grants.create(Samples.grant("g1", ALICE.id(), "db")).toArray(Change[]::new));
+        commit(Grants.EXPIRY, delete(Grants.TYPE, "g1"));
+
+        assertThat(liftings(query().service(new Named("db", ""))))
+                .satisfiesExactly(
+                        last -> assertThat(last).isEqualTo("verification of clients is required again"),
+                        first -> assertThat(first).startsWith("verification of clients is lifted by 'alice"));
     }
 
     @Test

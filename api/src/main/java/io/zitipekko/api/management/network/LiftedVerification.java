@@ -20,10 +20,14 @@ import java.util.Set;
 
 /**
  * The identities that lift {@code verified: auto}: all for the file's own short forms, and for other services if the plan
- * adds one. Services with the same identities form a group.
+ * adds one. Those that only a grant allows are listed apart. Services with the same identities form a group.
  */
 final class LiftedVerification {
     private record Lifters(PolicyType type, List<String> identities) {}
+
+    private interface Source {
+        List<String> lifters(AutoVerification rule, Service service, PolicyType type);
+    }
 
     private final ModelView before;
     private final ModelView after;
@@ -40,6 +44,11 @@ final class LiftedVerification {
     }
 
     void addTo(ObjectNode report, Set<String> exposed, boolean all, TimeLimit time) {
+        list(groups(AutoVerification::liftersByPolicy, exposed, time), report.putObject("lifted"), all);
+        list(groups(AutoVerification::liftersByGrant, exposed, time), report.putObject("liftedByGrants"), all);
+    }
+
+    private Map<Lifters, List<String>> groups(Source source, Set<String> exposed, TimeLimit time) {
         Map<Lifters, List<String>> groups = new LinkedHashMap<>();
         List<Service> services = after.all(Services.TYPE).stream()
                 .filter(service -> AutoVerification.isOn(after, service))
@@ -48,16 +57,20 @@ final class LiftedVerification {
         for (Service service : services) {
             time.check();
             for (PolicyType type : List.of(PolicyType.BIND, PolicyType.DIAL)) {
-                List<String> lifters = is.lifters(service, type);
-                if (!lifters.isEmpty() && (exposed.contains(service.name()) || hasNew(lifters, service, type))) {
+                List<String> lifters = source.lifters(is, service, type);
+                if (!lifters.isEmpty()
+                        && (exposed.contains(service.name()) || hasNew(source, lifters, service, type))) {
                     groups.computeIfAbsent(new Lifters(type, lifters), first -> new ArrayList<>())
                             .add(service.name());
                 }
             }
         }
+        return groups;
+    }
+
+    private static void list(Map<Lifters, List<String>> groups, ObjectNode effect, boolean all) {
         int most = all ? 1000 : 20;
-        ArrayNode listed = report.putObject("lifted")
-                .put(
+        ArrayNode listed = effect.put(
                         "pairs",
                         groups.entrySet().stream()
                                 .mapToLong(group ->
@@ -78,11 +91,12 @@ final class LiftedVerification {
         });
     }
 
-    private boolean hasNew(List<String> lifters, Service service, PolicyType type) {
+    private boolean hasNew(Source source, List<String> lifters, Service service, PolicyType type) {
         return before.get(Services.TYPE, service.id())
                 .filter(old -> AutoVerification.isOn(before, old))
                 .map(old -> grown.computeIfAbsent(lifters, first -> new IdentityHashMap<>())
-                        .computeIfAbsent(was.lifters(old, type), known -> !new HashSet<>(known).containsAll(lifters)))
+                        .computeIfAbsent(
+                                source.lifters(was, old, type), known -> !new HashSet<>(known).containsAll(lifters)))
                 .orElse(true);
     }
 }

@@ -2,7 +2,9 @@ package io.zitipekko.api.management.policy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
@@ -10,11 +12,13 @@ import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.entity.SsoProvider;
+import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.GrantId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.policy.UnprovenDevices;
+import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.Grants;
@@ -23,6 +27,7 @@ import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.api.entity.Shapes;
 import io.zitipekko.api.entity.Symbols;
+import io.zitipekko.api.http.ApiHandler;
 import io.zitipekko.api.http.ApiRoutes;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.api.http.RequestContext;
@@ -72,6 +77,7 @@ public final class GrantResource extends EntityResource<Grant> {
 
     @Override
     public void addTo(ApiRoutes.Builder routes) {
+        routes.get(COLLECTION + "/preview", Access.ADMIN, ApiHandler.direct(this::preview));
         addReadsTo(routes);
         routes.post(COLLECTION, Access.ADMIN, this::add)
                 .post(COLLECTION + "/{id}/extend", Access.ADMIN, this::extend)
@@ -170,16 +176,37 @@ public final class GrantResource extends EntityResource<Grant> {
             // The commit's state has the grant, however short it is.
             ModelView view = commit.after();
             ObjectNode out = json(grant, new Reading(view, context.fabric(), request.now(), request.caller()));
-            UnprovenDevices unproven = new UnprovenDevices(view);
             Service service = view.get(Services.TYPE, grant.serviceId()).orElseThrow();
-            out.set(
-                    "withoutProof",
-                    Shapes.texts(unproven.of(grant.holder(), service).stream()
-                            .map(Identity::name)
-                            .toList()));
-            unproven.warning(grant.holder(), service).ifPresent(warning -> out.put("warning", warning));
+            out.setAll(effects(view, grant.holder(), service));
             return ApiResponse.ok(out).withStatus(201);
         });
+    }
+
+    private ApiResponse preview(RequestContext request) {
+        ModelView view = context.model().view();
+        EntityId holder = request.parameter("personId").isPresent()
+                ? named(People.TYPE, "personId", request, view).id()
+                : named(Identities.TYPE, "identityId", request, view).id();
+        return ApiResponse.ok(effects(view, holder, named(Services.TYPE, "serviceId", request, view)));
+    }
+
+    private static <E extends Entity> E named(
+            EntityType<E> type, String parameter, RequestContext request, ModelView view) {
+        String id = request.parameter(parameter).orElseThrow(() -> ApiErrors.required(parameter));
+        return view.get(type, Fields.id(parameter, id, type.idOf()))
+                .orElseThrow(() -> ApiErrors.notFound(parameter + " '" + id + "' does not exist"));
+    }
+
+    private static ObjectNode effects(ModelView view, EntityId holder, Service service) {
+        UnprovenDevices unproven = new UnprovenDevices(view);
+        ObjectNode out = Json.object()
+                .put("liftsVerification", unproven.lifting(holder, service).isPresent());
+        unproven.warning(holder, service).ifPresent(warning -> out.put("warning", warning));
+        return out.set(
+                "withoutProof",
+                Shapes.texts(unproven.of(holder, service).stream()
+                        .map(Identity::name)
+                        .toList()));
     }
 
     private CompletionStage<ApiResponse> extend(RequestContext request) {

@@ -103,6 +103,7 @@ public final class SsoProviderResource extends EntityResource<SsoProvider> {
         out.put("deviceCodes", provider.deviceCodes());
         out.put("boundOnly", provider.boundOnly());
         out.put("allowsApps", provider.allowsApps());
+        out.put("appGrants", provider.appGrants());
         out.put("authPolicyId", provider.authPolicyId().value());
         out.put("appDevices", Apps.count(reading.view(), provider));
         out.put("people", people(provider, reading.view()));
@@ -121,6 +122,9 @@ public final class SsoProviderResource extends EntityResource<SsoProvider> {
         String groupsClaim = fields.text(
                 "groupsClaim", old -> Objects.toString(old.groupsClaim(), ""), SsoPresets.groupsClaim(preset));
         SsoProvider before = fields.before();
+        boolean apps = fields.bool("allowsApps", SsoProvider::allowsApps, allowsAppsByDefault(before));
+        boolean upgraded = Controllers.allHave(context.model().view(), CapabilityLevel.DECISIONS);
+        boolean hadAppGrants = before != null && before.appGrants();
         SsoProvider provider = SsoProviderBuilder.builder()
                 .id(new SsoProviderId(id))
                 .meta(fields.meta(now))
@@ -148,7 +152,9 @@ public final class SsoProviderResource extends EntityResource<SsoProvider> {
                         "loginPeriodSeconds", SsoProvider::loginPeriodSeconds, SsoProviders.USUAL_PERIOD.toSeconds()))
                 .deviceCodes(fields.bool("deviceCodes", SsoProvider::deviceCodes, false))
                 .boundOnly(fields.bool("boundOnly", SsoProvider::boundOnly, false))
-                .appsForbidden(!fields.bool("allowsApps", SsoProvider::allowsApps, allowsAppsByDefault(before)))
+                .appsForbidden(!apps)
+                .appGrants(fields.bool(
+                        "appGrants", SsoProvider::appGrants, before == null ? apps && upgraded : hadAppGrants))
                 .authPolicyId(Fields.id(
                         "authPolicyId",
                         fields.text("authPolicyId", old -> old.authPolicyId().value(), AuthPolicies.DEFAULT.value()),
@@ -162,6 +168,10 @@ public final class SsoProviderResource extends EntityResource<SsoProvider> {
         if (provider.boundOnly() && !Controllers.allHave(context.model().view(), CapabilityLevel.NAMES)) {
             throw ApiErrors.couldNotValidate(
                     "boundOnly", "a controller would ignore it: upgrade all controllers first", true);
+        }
+        if (provider.appGrants() && !hadAppGrants && !upgraded) {
+            throw ApiErrors.couldNotValidate(
+                    "appGrants", "a controller would ignore it: upgrade all controllers first", true);
         }
         if (!provider.allowsApps() && !Controllers.allHave(context.model().view(), CapabilityLevel.PORTAL)) {
             throw ApiErrors.couldNotValidate(

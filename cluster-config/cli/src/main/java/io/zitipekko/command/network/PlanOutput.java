@@ -55,6 +55,7 @@ final class PlanOutput {
         if (isLifted()) {
             out.accept("Verification is lifted by identities that 'up' has not enrolled:");
             printEffect(report.path("lifted"), "! %s may %s %s without proof", out);
+            printEffect(report.path("liftedByGrants"), "! %s may %s %s without proof, until a grant ends", out);
             out.accept("");
         }
     }
@@ -83,7 +84,9 @@ final class PlanOutput {
     }
 
     boolean isLifted() {
-        return report.path("lifted").path("pairs").asLong() > 0;
+        return report.at("/lifted/pairs").asLong()
+                        + report.at("/liftedByGrants/pairs").asLong()
+                > 0;
     }
 
     private void printChanges() {

@@ -6,7 +6,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Launcher;
+import io.zitipekko.command.LiftingConsent;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,9 +37,19 @@ public abstract class DecideCommand implements Runnable {
 
     @Command(name = "approve", description = "Approve someone else's access request. This starts its grant.")
     public static final class Approve extends DecideCommand {
+        @Mixin
+        LiftingConsent consent = new LiftingConsent();
+
         @Override
         public void run() {
-            decide("approve");
+            decide("approve", api -> {
+                JsonNode request = api.get()
+                        .apply(RequestApi.COLLECTION + "?filter="
+                                + URLEncoder.encode("id=\"" + id + "\" and status=\"pending\"", StandardCharsets.UTF_8)
+                                        .replace("+", "%20"))
+                        .path(0);
+                consent.obtain(request);
+            });
         }
     }
 
@@ -43,17 +57,19 @@ public abstract class DecideCommand implements Runnable {
     public static final class Deny extends DecideCommand {
         @Override
         public void run() {
-            decide("deny");
+            decide("deny", api -> {});
         }
     }
 
-    final void decide(String operation) {
+    final void decide(String operation, Consumer<RequestApi> beforehand) {
         if (!id.matches("[A-Za-z0-9-]{1,64}")) {
             throw new CommandFailure("'" + id + "' is no request's id: see '" + Launcher.typed() + " requests'");
         }
         ObjectNode body = JsonNodeFactory.instance.objectNode().put("comment", comment);
-        JsonNode answer = RequestApi.asAnyone(
-                file, api -> api.post().apply(RequestApi.COLLECTION + "/" + id + "/" + operation, body));
+        JsonNode answer = RequestApi.asAnyone(file, api -> {
+            beforehand.accept(api);
+            return api.post().apply(RequestApi.COLLECTION + "/" + id + "/" + operation, body);
+        });
         if (json.isRequested()) {
             json.printData(answer);
             return;

@@ -40,10 +40,13 @@ record ShownRequest(JsonNode json) {
         Invocation.out()
                 .println(TerminalText.line(verb + " request " + id() + ": " + holder + " to reach '"
                         + text("serviceName") + "' for " + duration() + end + ". Reason: " + text("reason")));
-        printWarning("");
+        // A lifting concerns the approver, who has read it beforehand.
+        if (!json.path("liftsVerification").asBoolean()) {
+            printWarning("");
+        }
     }
 
-    /** If the grant cannot work on some of its holder's devices. */
+    /** If the grant lifts verification, or cannot work on some of its holder's devices. */
     void printWarning(String prefix) {
         if (json.has("warning")) {
             Invocation.err().println(TerminalText.line(prefix + text("warning")));

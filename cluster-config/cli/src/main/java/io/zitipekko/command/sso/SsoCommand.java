@@ -67,6 +67,10 @@ public final class SsoCommand {
         return provider.path("allowsApps").asBoolean(true);
     }
 
+    private static boolean hasAppGrants(JsonNode provider) {
+        return allowsApps(provider) && provider.path("appGrants").asBoolean();
+    }
+
     /** What the choice about OpenZiti's apps costs, and how to change it. */
     static void printApps(JsonNode provider) {
         String update =
@@ -85,6 +89,15 @@ public final class SsoCommand {
                                                         + ".")
                                         + " To allow them, although each one lifts 'verified: auto' for its owner's services:\n  "
                                         + update + " --apps");
+        if (allowsApps(provider) && provider.has("appGrants")) {
+            Invocation.out()
+                    .println(
+                            hasAppGrants(provider)
+                                    ? "A grant works on an app too, and lifts 'verified: auto' while it lasts. To prevent that:\n  "
+                                            + update + " --no-app-grants"
+                                    : "A grant does not work on an app while its service is verified. To let grants lift"
+                                            + " 'verified: auto' while they last:\n  " + update + " --app-grants");
+        }
     }
 
     /** Also names each configured group that the login lacks, because a misspelled one would admit nobody. */
@@ -131,7 +144,8 @@ public final class SsoCommand {
                     "LOGIN PERIOD",
                     "DEVICE CODES",
                     "PEOPLE",
-                    "APPS");
+                    "APPS",
+                    "APP GRANTS");
             for (JsonNode provider : SavedLogin.load().client().get(PROVIDERS + "?limit=500")) {
                 Duration period =
                         Duration.ofSeconds(provider.path("loginPeriodSeconds").asLong());
@@ -146,7 +160,8 @@ public final class SsoCommand {
                                 : period.toString().substring(2).toLowerCase(Locale.ROOT),
                         provider.path("deviceCodes").asBoolean() ? "yes" : "no",
                         provider.path("people").asText(),
-                        allowsApps(provider) ? "yes" : "no");
+                        allowsApps(provider) ? "yes" : "no",
+                        hasAppGrants(provider) ? "yes" : "no");
             }
             output.print(table);
         }
@@ -181,7 +196,7 @@ public final class SsoCommand {
                         .println("The period counts from each device's last login, also for its open connections."
                                 + " Expired devices stay expired until their owners log in.");
             }
-            if (options.apps != null) {
+            if (options.apps != null || options.appGrants != null) {
                 printApps(changed);
             }
         }

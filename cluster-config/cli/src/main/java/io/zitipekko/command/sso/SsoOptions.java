@@ -83,6 +83,15 @@ final class SsoOptions {
     Boolean apps;
 
     @Option(
+            names = "--app-grants",
+            negatable = true,
+            description =
+                    "Let a grant work on OpenZiti's apps. It then lifts 'verified: auto' while it lasts (default: yes for a"
+                            + " new provider that allows apps).")
+    @Nullable
+    Boolean appGrants;
+
+    @Option(
             names = "--groups-claim",
             paramLabel = "CLAIM",
             description = "The claim with the groups, or 'none' (default: groups; none for Google).")
@@ -113,6 +122,10 @@ final class SsoOptions {
             throw new CommandFailure("the provider is stored without --bound-only, which needs controllers of 0.4.0:"
                     + " upgrade them, and run 'sso update --bound-only'");
         }
+        if (Boolean.TRUE.equals(appGrants) && !stored.has("appGrants")) {
+            throw new CommandFailure("the provider is stored without --app-grants, which needs controllers of 0.5.0:"
+                    + " upgrade them, and run 'sso update --app-grants'");
+        }
         if (Boolean.FALSE.equals(apps) && !stored.has("allowsApps")) {
             throw new CommandFailure("the provider still allows apps, because --no-apps needs controllers of 0.4.0:"
                     + " upgrade them, and run 'sso update --no-apps'");
@@ -139,6 +152,7 @@ final class SsoOptions {
                 .put("deviceCodes", deviceCodes)
                 .put("boundOnly", boundOnly)
                 .put("allowsApps", apps)
+                .put("appGrants", appGrants)
                 .put("groupsClaim", "none".equals(groupsClaim) ? "" : groupsClaim)
                 .put("authPolicyId", authPolicy == null ? null : client.resolve("auth-policies", authPolicy));
         if (period != null) {

@@ -80,6 +80,7 @@ final class SsoIT {
                     .isNotZero();
             await().pollInSameThread().untilAsserted(() -> assertThat(LineCommands.run(shell, "history --service db"))
                     .containsPattern("connection +ok +bob@example.com .* db "));
+            anApproverIsWarnedBeforehand(shell, bob);
             shell.send("& up --home " + folder.resolve("laptop")).awaitLine("Connected as");
             Instant before = loginEnd(shell);
             LineCommands.run(shell, "sso update company --login-period 1d");
@@ -103,6 +104,21 @@ final class SsoIT {
                     .contains("Revoked person 'bob@example.com' at ")
                     .doesNotContain("this is not enough");
         }
+    }
+
+    /** The approver is warned before the result is printed, and before Bob has an app. */
+    private void anApproverIsWarnedBeforehand(Running shell, String bob) {
+        String warning = "A grant of books lifts its verification if its holder adds";
+        LineCommands.run(shell, "expose books --requesters group:engineering --max-duration 2h");
+        String id = LineCommands.run(shell, "request books --for 1h --reason audit -j" + bob)
+                .replaceFirst("(?s).*?\"id\" *: \"([^\"]+).*", "$1");
+
+        assertThat(LineCommands.run(shell, "requests")).contains(warning);
+        assertThat(LineCommands.run(shell, "api GET /dashboard/data/preview?action=approve&request=" + id))
+                .contains(warning);
+        assertThat(LineCommands.run(shell, "approve " + id)).containsSubsequence(warning, "Approved");
+        assertThat(LineCommands.run(shell, "grant bob books --extend 1h")).containsSubsequence(warning, "Granted");
+        LineCommands.run(shell, "grant bob books --end");
     }
 
     private static Instant loginEnd(Running shell) {

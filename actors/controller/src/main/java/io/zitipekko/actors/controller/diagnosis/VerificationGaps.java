@@ -31,11 +31,16 @@ final class VerificationGaps {
         AutoVerification rule = new AutoVerification(view);
         // Services with the same roles share their list.
         Map<List<String>, List<String>> servicesByLifters = new IdentityHashMap<>();
+        Map<String, List<String>> granted = new HashMap<>();
         for (Service service : view.all(Services.TYPE)) {
             if (AutoVerification.isOn(view, service)) {
+                List<String> apps = rule.liftersByGrant(service, PolicyType.DIAL);
+                if (!apps.isEmpty()) {
+                    granted.put(service.name(), apps);
+                }
                 for (PolicyType type : PolicyType.values()) {
                     servicesByLifters
-                            .computeIfAbsent(rule.lifters(service, type), first -> new ArrayList<>())
+                            .computeIfAbsent(rule.liftersByPolicy(service, type), first -> new ArrayList<>())
                             .add(service.name());
                 }
             }
@@ -57,6 +62,18 @@ final class VerificationGaps {
                         + Names.some(
                                 causes.keySet().stream().filter(name -> causes.get(name) == cause), MOST_IDENTITIES)
                         + ": " + advice(cause))));
+        if (!granted.isEmpty()) {
+            gaps.add(new Gap(
+                    "verification",
+                    "of " + Names.some(granted.keySet().stream()) + " is lifted by "
+                            + Names.some(
+                                    granted.values().stream()
+                                            .flatMap(List::stream)
+                                            .distinct(),
+                                    MOST_IDENTITIES)
+                            + ": each is an app with a grant, and stops lifting it when that ends. To end it sooner, use"
+                            + " 'grant WHO SERVICE --end', or for all grants 'sso update NAME --no-app-grants'"));
+        }
         return gaps;
     }
 

@@ -14,6 +14,7 @@ import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.type.AuthPolicies;
+import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.SsoProviders;
@@ -38,6 +39,23 @@ final class VerificationGapsTest {
                         .withMeta(Entity.Meta.created(THEN, Map.of(AutoVerification.TAG, AutoVerification.AUTO)))),
                 put(Samples.servicePolicy(
                         service, PolicyType.DIAL, Semantic.ANY_OF, List.of(role), List.of("@" + service)))));
+    }
+
+    @Test
+    void aGrantOnAnAppIsAGapOfItsOwn() {
+        Person alice = Samples.person("alice", "staff");
+        change(List.of(
+                put(SsoProviders.TYPE, SampleProviders.named("company").withAppGrants(true)), put(People.TYPE, alice)));
+        change(Devices.create(alice, new IdentityId("phone"), "phone", AuthPolicies.DEFAULT, THEN, THEN));
+        change(List.of(put(Samples.certificate("of-phone", "phone"))));
+        expose("db", "#group:admins");
+        change(Grants.create(Samples.grant("g1", alice.id(), "db")));
+
+        assertThat(VerificationGaps.lifted(model.view()))
+                .map(Gaps.Gap::text)
+                .singleElement()
+                .asString()
+                .contains("of 'db' is lifted by 'alice-phone-", "grant", "--no-app-grants");
     }
 
     @Test

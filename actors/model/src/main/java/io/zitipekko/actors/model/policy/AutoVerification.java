@@ -9,6 +9,7 @@ import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.EdgeRouters;
@@ -28,11 +29,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The rule of {@code verified: auto} in one state of the model: an {@link OwnEnds own end} demands proof of its peer, unless
  * an identity that may be that peer is no own end. It cannot be decided for each connection, because a router can pose as
- * such an identity. Grants do not count: one of them would lift the rule for everybody. An instance keeps its results, for a report on many services. Not thread-safe.
+ * such an identity. A grant counts only for an app whose provider {@link Apps#takeGrants says so}, and only while it is in
+ * force. An instance keeps its results, for a report on many services. Not thread-safe.
  */
 public final class AutoVerification {
     /** A service's tag: {@code auto} turns the rule on, and {@code false} turns it off for one that {@code expose} made. */
@@ -104,22 +107,65 @@ public final class AutoVerification {
         Optional<IdentityId> only =
                 peer == PolicyType.BIND ? Instances.owner(view, service.id(), instance) : Optional.empty();
         return only.map(Set::of).orElseGet(() -> standing.identities(service.id(), peer)).stream()
-                .noneMatch(this::lifts);
+                        .noneMatch(this::lifts)
+                && grantedApps(service, peer).findAny().isEmpty();
     }
 
     /** The sorted names of the identities that may use the service in this way, and so lift the requirement. */
     public List<String> lifters(Service service, PolicyType type) {
+        List<String> byPolicy = liftersByPolicy(service, type);
+        List<String> byGrant = liftersByGrant(service, type);
+        return byGrant.isEmpty()
+                ? byPolicy
+                : Stream.concat(byPolicy.stream(), byGrant.stream()).sorted().toList();
+    }
+
+    /** Those of the {@link #lifters} that only a grant allows. */
+    public List<String> liftersByGrant(Service service, PolicyType type) {
+        return names(grantedApps(service, type).filter(id -> !standing.allows(id, service.id(), type)));
+    }
+
+    private Stream<IdentityId> grantedApps(Service service, PolicyType type) {
+        return type != PolicyType.DIAL
+                ? Stream.empty()
+                : view.findAll(Grants.TYPE, Grants.BY_SERVICE, service.id()).stream()
+                        .filter(grant -> !view.expiredGrants().containsKey(grant.id()))
+                        .flatMap(grant -> view.policies().selectedIdentities(grant.policyId()).stream())
+                        .distinct()
+                        .filter(this::liftsByGrant);
+    }
+
+    /** Those of the {@link #lifters} that a policy allows. Services with the same roles share one list. */
+    public List<String> liftersByPolicy(Service service, PolicyType type) {
         Set<Selection> selections = view.policies().policiesOf(service.id()).stream()
                 .flatMap(id -> view.get(ServicePolicies.TYPE, id).stream())
                 .filter(policy -> policy.type() == type && !Grants.owns(policy))
                 .map(policy -> new Selection(policy.semantic(), policy.identityRoles()))
                 .collect(Collectors.toSet());
-        return lifters.computeIfAbsent(selections, first -> standing.identities(service.id(), type).stream()
-                .filter(id -> lifting.computeIfAbsent(id, this::lifts))
+        return lifters.computeIfAbsent(
+                selections,
+                first -> names(standing.identities(service.id(), type).stream()
+                        .filter(id -> lifting.computeIfAbsent(id, this::lifts))));
+    }
+
+    private List<String> names(Stream<IdentityId> identities) {
+        return identities
                 .flatMap(id -> view.get(Identities.TYPE, id).stream())
                 .map(Identity::name)
                 .sorted()
-                .toList());
+                .toList();
+    }
+
+    /** The services whose requirement the identity lifts, if the rule is on for them. */
+    public Set<ServiceId> liftedBy(IdentityId id, PolicyType type) {
+        return lifts(id) ? (liftsByGrant(id) ? view.policies() : standing).services(id, type) : Set.of();
+    }
+
+    /** Whether a grant is enough for the identity to lift the requirement. */
+    public boolean liftsByGrant(IdentityId id) {
+        return LoginPeriods.provider(view, id).filter(Apps::takeGrants).isPresent()
+                && Apps.isOne(view, id)
+                && lifts(id);
     }
 
     /** Whether another program may log in as the identity. */

@@ -10,9 +10,12 @@ import io.zitipekko.command.DurationOption;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Launcher;
+import io.zitipekko.command.LiftingConsent;
 import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,6 +58,9 @@ public final class GrantCommand implements Runnable {
     @Mixin
     JsonOutput json = new JsonOutput();
 
+    @Mixin
+    LiftingConsent consent = new LiftingConsent();
+
     /** @param field of a grant in the API */
     private record Holder(String field, String id) {}
 
@@ -86,21 +92,20 @@ public final class GrantCommand implements Runnable {
         String serviceId = client.resolve("services", service);
         if (end) {
             end(client, grants(client, holder, serviceId));
-        } else if (duration.isEmpty()) {
-            print(client.create(
-                    GRANTS + "/"
-                            + grants(client, holder, serviceId)
-                                    .path(0)
-                                    .path("id")
-                                    .asText() + "/extend",
-                    body));
-        } else {
-            print(client.create(
-                    GRANTS,
-                    body.put(holder.field(), holder.id())
-                            .put("serviceId", serviceId)
-                            .put("reason", reason)));
+            return;
         }
+        String path = GRANTS;
+        if (duration.isEmpty()) {
+            path += "/" + grants(client, holder, serviceId).path(0).path("id").asText() + "/extend";
+        } else {
+            body.put(holder.field(), holder.id()).put("serviceId", serviceId).put("reason", reason);
+        }
+        // An older controller has no preview, and its grants lift nothing.
+        JsonNode preview = client.getIfPresent(GRANTS + "/preview?" + holder.field() + "="
+                + URLEncoder.encode(holder.id(), StandardCharsets.UTF_8) + "&serviceId="
+                + URLEncoder.encode(serviceId, StandardCharsets.UTF_8));
+        consent.obtain(preview);
+        print(client.create(path, body), preview);
     }
 
     private static long seconds(String option, String text) {
@@ -173,7 +178,7 @@ public final class GrantCommand implements Runnable {
         printOtherAccess(one);
     }
 
-    private void print(JsonNode grant) {
+    private void print(JsonNode grant, JsonNode preview) {
         if (json.isRequested()) {
             json.printData(grant);
             return;
@@ -183,7 +188,7 @@ public final class GrantCommand implements Runnable {
                 + grant.path("expiresAt").asText().replaceFirst("\\.\\d+Z$", "Z") + " (grant "
                 + grant.path("id").asText() + ").");
         printOtherAccess(grant);
-        if (grant.has("warning")) {
+        if (grant.has("warning") && !preview.path("liftsVerification").asBoolean()) {
             say(grant.path("warning").asText());
         }
     }

@@ -79,8 +79,9 @@ final class Liftings {
     private final Map<List<String>, Map<List<String>, List<String>>> differences = new IdentityHashMap<>();
 
     private Liftings(Model.Commit commit) {
-        this.before = commit.before();
-        this.after = commit.after();
+        // A grant counts until its deletion, so that each controller records its end once, and at the same commit.
+        this.before = commit.before().withExpired(Map.of());
+        this.after = commit.after().withExpired(Map.of());
         this.was = new AutoVerification(before);
         this.is = new AutoVerification(after);
     }
@@ -110,7 +111,9 @@ final class Liftings {
         Entity entity = view.get(change.type(), change.id()).orElse(null);
         if (entity instanceof Service service) {
             services.add(service.id());
-        } else if (entity instanceof ServicePolicy policy && !Grants.owns(policy)) {
+        } else if (entity instanceof ServicePolicy policy && Grants.owns(policy)) {
+            identities.addAll(view.policies().selectedIdentities(policy.id()));
+        } else if (entity instanceof ServicePolicy policy) {
             services.addAll(view.policies().selectedServices(policy.id()));
         } else if (entity instanceof Person person) {
             Devices.of(view, person.id()).forEach(device -> identities.add(device.id()));
@@ -146,8 +149,8 @@ final class Liftings {
     }
 
     private void compare(IdentityId identity, PolicyType type) {
-        Set<ServiceId> then = liftedBy(before, was, identity, type);
-        Set<ServiceId> now = liftedBy(after, is, identity, type);
+        Set<ServiceId> then = was.liftedBy(identity, type);
+        Set<ServiceId> now = is.liftedBy(identity, type);
         Stream.concat(then.stream(), now.stream())
                 .filter(service -> then.contains(service) != now.contains(service) && !services.contains(service))
                 .forEach(service -> {
@@ -156,10 +159,6 @@ final class Liftings {
                         after.get(Identities.TYPE, identity).ifPresent(lifter -> names.add(lifter.name()));
                     }
                 });
-    }
-
-    private static Set<ServiceId> liftedBy(ModelView view, AutoVerification rule, IdentityId id, PolicyType type) {
-        return rule.lifts(id) ? view.policies().withoutGrants().services(id, type) : Set.of();
     }
 
     /** Further lifters get one record for all services, or else each client of OpenZiti would cause thousands. */

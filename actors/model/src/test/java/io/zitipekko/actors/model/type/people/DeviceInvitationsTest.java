@@ -12,12 +12,14 @@ import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.Device;
 import io.zitipekko.actors.model.entity.Enrollment;
 import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.SsoProvider;
+import io.zitipekko.actors.model.id.ConfigId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.policy.UnprovenDevices;
@@ -26,9 +28,11 @@ import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.Enrollments;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.trust.OwnEnds;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
+import io.zitipekko.transport.verified.Verification;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -262,6 +266,89 @@ final class DeviceInvitationsTest {
 
         change(Samples.put(Samples.certificate("of-host", "host")));
         assertThat(warning()).as("a host that is another program").isEmpty();
+    }
+
+    private void allowAppGrants() {
+        change(Samples.replace(SsoProviders.TYPE, COMPANY, COMPANY.withAppGrants(true)));
+    }
+
+    @Test
+    void aGrantOnAnAppLiftsVerificationOnlyWhileItLasts() {
+        Grant grant = Samples.grant("g1", ALICE.id(), "db");
+        join("laptop", NOW, true);
+        join("phone", NOW, false);
+        change(Grants.create(grant));
+        assertThat(isVerified())
+                .as("a provider that was stored without the setting")
+                .isTrue();
+        assertThat(warning().orElseThrow()).contains("'ziti-pekko sso update company --app-grants'");
+
+        allowAppGrants();
+        assertThat(isVerified()).isFalse();
+        assertThat(new UnprovenDevices(model.view()).of(ALICE.id(), DB)).isEmpty();
+        assertThat(new AutoVerification(model.view()).demandsProof(DB, PolicyType.BIND, ""))
+                .isTrue();
+        assertThat(new AutoVerification(model.view().withExpired(Map.of(grant.id(), grant)))
+                        .demandsProof(DB, PolicyType.DIAL, ""))
+                .as("expired, but not yet deleted")
+                .isTrue();
+
+        change(new Change.Delete(Grants.TYPE, grant.id()));
+        assertThat(isVerified()).isTrue();
+    }
+
+    @Test
+    void aGrantLiftsNothingWithoutAnAppOfAProvidersPerson() {
+        allowAppGrants();
+        join("laptop", NOW, true);
+        change(Samples.put(Samples.identity("kiosk")), Samples.put(Samples.certificate("of-kiosk", "kiosk")));
+        change(Grants.create(Samples.grant("g1", ALICE.id(), "db")));
+        change(Grants.create(Samples.grant("g2", new IdentityId("kiosk"), "db")));
+        assertThat(isVerified()).isTrue();
+
+        join("phone", NOW, false);
+        assertThat(isVerified()).isFalse();
+
+        Person stored = model.view().get(People.TYPE, ALICE.id()).orElseThrow();
+        change(Samples.replace(People.TYPE, stored, stored.withRevokedAt(NOW)));
+        assertThat(isVerified()).isTrue();
+    }
+
+    @Test
+    void aGrantNeverLiftsARequiredVerification() {
+        allowAppGrants();
+        join("phone", NOW, false);
+        Service vault = Samples.service("vault").withMeta(DB.meta()).withEncryptionRequired(true);
+        change(
+                Samples.put(Samples.config("always", Verification.CONFIG_TYPE, "{}")),
+                Samples.put(vault.withConfigs(List.of(new ConfigId("always")))));
+        change(Grants.create(Samples.grant("g1", ALICE.id(), "vault")));
+
+        Service stored = model.view().get(Services.TYPE, vault.id()).orElseThrow();
+        assertThat(new AutoVerification(model.view()).demandsProof(stored, PolicyType.DIAL, ""))
+                .isTrue();
+        assertThat(new UnprovenDevices(model.view()).warning(ALICE.id(), stored).orElseThrow())
+                .contains("will not work on phone")
+                .doesNotContain("lifts", "--app-grants");
+    }
+
+    @Test
+    void theApproverIsWarnedOfALiftingAlsoBeforeTheHolderHasAnApp() {
+        allowAppGrants();
+        join("laptop", NOW, true);
+        assertThat(warning().orElseThrow()).contains("lifts its verification", "if its holder adds");
+        assertThat(new UnprovenDevices(model.view()).warning(new IdentityId("laptop"), DB))
+                .isEmpty();
+
+        invite(NOW);
+        assertThat(new UnprovenDevices(model.view()).warning(PHONE, DB)).isPresent();
+
+        useInvitation();
+        assertThat(warning().orElseThrow()).contains("lifts its verification", "on iphone");
+
+        SsoProvider stored = COMPANY.withAppGrants(true);
+        change(Samples.replace(SsoProviders.TYPE, stored, stored.withAppsForbidden(true)));
+        assertThat(warning()).isEmpty();
     }
 
     @Test
