@@ -12,8 +12,8 @@ import com.nimbusds.jose.jwk.KeyUse;
 import com.nimbusds.jose.util.JSONArrayUtils;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
-import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.WebKey;
+import io.zitipekko.actors.model.type.people.TrustedNames;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.pki.KeyPairs;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +23,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,7 +78,7 @@ final class Assertions {
         }
     }
 
-    String sign(Person person, Instant now) {
+    String sign(TrustedNames person, Instant now) {
         Instant issued = now.minus(BACKDATED);
         JWTClaimsSet.Builder claims = new JWTClaimsSet.Builder()
                 .issuer(issuer)
@@ -87,10 +86,10 @@ final class Assertions {
                 .subject(person.id().value())
                 .issueTime(Date.from(issued))
                 .expirationTime(Date.from(issued.plus(LIFETIME)))
-                .claim("preferred_username", person.name())
-                .claim("name", Objects.requireNonNullElse(person.displayName(), person.name()))
-                .claim("email", person.email());
-        List<String> groups = List.copyOf(person.groups());
+                .claim("preferred_username", person.username())
+                .claim("name", person.fullName())
+                .claim("email", person.email().orElse(null));
+        List<String> groups = person.groups();
         // All or none, because a missing group can lift an app's ban.
         if (JSONArrayUtils.toJSONString(groups).getBytes(StandardCharsets.UTF_8).length <= MOST_GROUP_BYTES) {
             claims.claim("groups", groups);

@@ -174,7 +174,7 @@ final class BrowserConnection implements Servers<BrowserConnection.Route> {
             return new Step.Connect<>(
                     new Route(own, site),
                     ByteString.emptyByteString(),
-                    site.forwarding().request(request, remote.getAddress(), own.assertion(signer, person)),
+                    site.forwarding().request(request, remote.getAddress(), own.assertion(signer, person, view)),
                     rest,
                     Optional.of(new HttpExchange(
                             request.line(),

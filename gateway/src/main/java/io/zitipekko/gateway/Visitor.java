@@ -9,6 +9,7 @@ import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.people.LoginPeriods;
+import io.zitipekko.actors.model.type.people.TrustedNames;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.login.LoginException;
@@ -36,12 +37,15 @@ final class Visitor {
     /** An SDK context, the certificate with which it has logged in, and the CA of that. */
     record Login(ZitiContext context, AuthenticatorId authenticator, X509Certificate ca) {}
 
-    private record Assertion(Assertions signer, Person person, Instant signedAt, String token) {}
+    private record Assertion(Assertions signer, TrustedNames person, Instant signedAt, String token) {}
+
+    private record Names(long modelIndex, TrustedNames names) {}
 
     private final IdentityId device;
     private final Supplier<CompletionStage<Login>> logins;
     private final InstantSource clock;
     private final Map<ServiceId, Assertion> assertions = new ConcurrentHashMap<>();
+    private volatile @Nullable Names names;
 
     // Guarded by this.
     private @Nullable CompletableFuture<Login> login;
@@ -59,7 +63,8 @@ final class Visitor {
         return device;
     }
 
-    String assertion(Assertions signer, Person person) {
+    String assertion(Assertions signer, Person owner, ModelView view) {
+        TrustedNames person = namesOf(owner, view);
         Instant now = clock.instant();
         Assertion last = assertions.get(signer.key().id());
         if (last == null
@@ -70,6 +75,16 @@ final class Visitor {
             assertions.put(signer.key().id(), last);
         }
         return last.token();
+    }
+
+    /** Other people, providers and groups decide about them too, so each change of the model outdates them. */
+    private TrustedNames namesOf(Person person, ModelView view) {
+        Names last = names;
+        if (last == null || last.modelIndex() != view.index()) {
+            last = new Names(view.index(), TrustedNames.of(view, person));
+            names = last;
+        }
+        return last.names();
     }
 
     /** The context, once this service's name means this service to it. */

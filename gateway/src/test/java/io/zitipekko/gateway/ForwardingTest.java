@@ -8,7 +8,9 @@ import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.WebKey;
 import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.type.people.TrustedNames;
 import io.zitipekko.actors.model.type.web.WebApp;
+import io.zitipekko.actors.model.writer.InMemoryModel;
 import io.zitipekko.actors.tunneler.proxy.BadMessageException;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.identity.pem.Pem;
@@ -142,7 +144,8 @@ class ForwardingTest {
                 "alice",
                 IntStream.range(0, 400).mapToObj(i -> "group-number-" + i).toArray(String[]::new));
 
-        String token = signer.sign(many.withDisplayName("A\r\nB: c"), Samples.THEN);
+        String token = signer.sign(
+                TrustedNames.of(InMemoryModel.create().view(), many.withDisplayName("A\r\nB: c")), Samples.THEN);
 
         assertThat(token).matches("[\\w.-]+");
         JWTClaimsSet claims = SignedJWT.parse(token).getJWTClaimsSet();

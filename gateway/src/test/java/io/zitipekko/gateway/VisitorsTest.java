@@ -3,14 +3,29 @@ package io.zitipekko.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.nimbusds.jwt.SignedJWT;
 import io.zitipekko.actors.controller.settings.GatewaySettings;
+import io.zitipekko.actors.model.SampleProviders;
 import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.entity.Group;
+import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.entity.SsoProvider;
+import io.zitipekko.actors.model.entity.WebKey;
+import io.zitipekko.actors.model.id.GroupId;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.type.people.Groups;
+import io.zitipekko.actors.model.type.people.People;
+import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.web.WebDomain;
+import io.zitipekko.actors.model.writer.InMemoryModel;
 import io.zitipekko.actors.tunneler.proxy.BadMessageException;
 import io.zitipekko.sdk.ZitiException;
+import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.pki.KeyPairs;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -59,5 +74,48 @@ class VisitorsTest {
         }
 
         assertThat(logins).isEqualTo(2);
+    }
+
+    @Test
+    void anAssertionFollowsARenamedGroupAtOnceAndHasNoForeignAddress() throws Exception {
+        InMemoryModel model = InMemoryModel.create();
+        SsoProvider company = SampleProviders.named("company");
+        Group admins = new Group(new GroupId("g"), Samples.META, "company", "admins", "admins", null);
+        Person alice = Samples.person("alice", "admins").withEmail("alice@partner.example");
+        model.propose(Samples.proposal(
+                        Samples.put(SsoProviders.TYPE, company),
+                        Samples.put(Groups.TYPE, admins),
+                        Samples.put(People.TYPE, alice)))
+                .toCompletableFuture()
+                .join();
+        Assertions signer = new Assertions(
+                new WebKey(
+                        new ServiceId("wiki"),
+                        Samples.META,
+                        Pem.write(KeyPairs.p256().getPrivate())),
+                "iss",
+                "aud");
+        Visitor visitor = visitors.enter(ALICE);
+        assertThat(SignedJWT.parse(visitor.assertion(signer, alice, model.view()))
+                        .getJWTClaimsSet()
+                        .getClaims())
+                .containsEntry("groups", List.of("admins"))
+                .containsKey("email");
+
+        model.propose(Samples.proposal(
+                        Samples.replace(Groups.TYPE, admins, admins.withName("former-admins")),
+                        Samples.put(
+                                SsoProviders.TYPE,
+                                SampleProviders.named("partner")
+                                        .withGroupPrefix("partner")
+                                        .withDomains(List.of("partner.example")))))
+                .toCompletableFuture()
+                .join();
+
+        assertThat(SignedJWT.parse(visitor.assertion(signer, alice, model.view()))
+                        .getJWTClaimsSet()
+                        .getClaims())
+                .containsEntry("groups", List.of("former-admins"))
+                .doesNotContainKey("email");
     }
 }

@@ -277,4 +277,16 @@ public final class GroupNames {
     private static @Nullable String idKey(Group group) {
         return group.externalId() == null ? null : Groups.key(GroupPrefixes.of(group.key()), group.externalId());
     }
+
+    /** What the provider calls a group now, spelled as a key. A group whose name another one has taken gets a suffix. */
+    static String present(Entities entities, String key) {
+        return byKey(entities, key).map(GroupNames::nameKey).orElseGet(() -> {
+            String name = FormerNames.of(entities, GROUP + key)
+                    .map(former -> former.names().get(0))
+                    .orElseGet(() -> key.replaceFirst("~\\d{1,9}$", ""));
+            boolean taken = entities.findAll(Groups.TYPE, BY_SPELLING, name).stream()
+                    .anyMatch(other -> nameKey(other).equals(name));
+            return taken ? name + "~former" : name;
+        });
+    }
 }

@@ -136,7 +136,7 @@ public final class PersonNames {
     }
 
     /** A later provider can claim any address, also that of a colleague who has not logged in yet. */
-    private static Optional<String> rival(Entities entities, String text, Person person) {
+    static Optional<String> rival(Entities entities, String text, Person person) {
         int at = text.lastIndexOf('@');
         return SsoProviders.of(entities, person)
                 .filter(own -> !own.groupPrefix().isEmpty())
@@ -176,12 +176,14 @@ public final class PersonNames {
                         .anyMatch(former -> former.names().contains(lower) && !hasOrigin(former, origin));
     }
 
-    /** Remembers an address that the person has lost, if a network file may have it. */
+    /** Remembers an address that the person has lost, if a network file or a web app may have it. */
     static List<Change> onChange(Person person, Person before, Entities entities) {
         List<String> present = names(person);
         List<String> lost =
                 names(before).stream().filter(name -> !present.contains(name)).toList();
-        return lost.isEmpty() || !PersonRoles.isNamed(entities, PERSON + person.id())
+        return lost.isEmpty()
+                        || !(PersonRoles.isNamed(entities, PERSON + person.id())
+                                || BrowserDevices.of(entities, person.id()).isPresent())
                 ? List.of()
                 : remember(entities, person, lost);
     }
@@ -226,11 +228,11 @@ public final class PersonNames {
         return Stream.of(name, name.replaceFirst("(?s)(?<=.)@.*", ""));
     }
 
-    private static boolean hasOrigin(NameRecord former, @Nullable String origin) {
+    static boolean hasOrigin(NameRecord former, @Nullable String origin) {
         return origin != null && origin.equals(former.origin());
     }
 
-    private static @Nullable String origin(Entities entities, Person person) {
+    static @Nullable String origin(Entities entities, Person person) {
         return SsoProviders.of(entities, person)
                 .map(provider -> origin(provider, person.subject()))
                 .orElse(null);
