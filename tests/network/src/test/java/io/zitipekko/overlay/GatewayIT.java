@@ -572,7 +572,7 @@ final class GatewayIT {
     }
 
     @Test
-    void aRenamedAppKeepsItsAddressAndOneThatIsTurnedOffCloses() throws IOException {
+    void aRenamedAppKeepsItsAddressAndOneThatIsTurnedOffCloses(@TempDir Path folder) throws IOException {
         net.expose("old", "--allow", "group:staff");
         WebClient ron = net.visitor("old", "ron");
 
@@ -582,6 +582,18 @@ final class GatewayIT {
             WebNetwork.assertEchoes(socket);
             assertThat(net.cli.refusal("expose", "old", "--on", "host1", "--to", "80", "--web"))
                     .contains("which service 'new' has", "--web-name");
+            assertThat(net.cli.refusal(
+                            "edge",
+                            "create",
+                            "config",
+                            "rival",
+                            "web-gateway.v1",
+                            "{\"name\":\"old\",\"target\":\"http://a:80\"}"))
+                    .contains("which service 'new' has");
+            Path file = Files.writeString(
+                    folder.resolve("rival.yml"),
+                    "configs: {rival: {configType: web-gateway.v1, data: {name: old, target: 'http://a:80'}}}");
+            assertThat(net.cli.attempt("plan", file.toString()).toString()).contains("which service 'new' has");
 
             assertThat(net.cli.attempt("expose", "new", "--no-web").toString())
                     .contains(

@@ -212,6 +212,14 @@ public final class EntityType<E extends Entity> {
         default List<Change> afterProposal(List<Change> outcomes, Entities entities) {
             return List.of();
         }
+
+        /**
+         * Checks a rule that may be broken between two changes of a proposal. A draft does not ask this.
+         *
+         * @param outcomes of any type
+         * @throws ModelException if the proposal is not allowed
+         */
+        default void checkProposal(List<Change> outcomes, Entities before, Entities after) {}
     }
 
     /** Builds the description of an entity type. */

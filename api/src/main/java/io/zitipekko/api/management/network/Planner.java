@@ -99,7 +99,7 @@ final class Planner {
 
         ObjectNode report = Json.object();
         if (findings.count() == 0) {
-            WebExposure.check(exposed, reading.view(), draft.entities(), sections.settings.webDomain(), findings);
+            WebExposure.check(exposed, reading.view(), draft, sections.settings.webDomain(), findings);
         }
         if (findings.count() == 0) {
             new Warnings(sections, draft.entities(), reading.fabric(), findings).check(file, exposed);

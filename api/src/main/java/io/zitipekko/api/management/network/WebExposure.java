@@ -10,11 +10,14 @@ import io.zitipekko.actors.model.type.people.Selection;
 import io.zitipekko.actors.model.type.web.WebApp;
 import io.zitipekko.actors.model.type.web.WebApps;
 import io.zitipekko.actors.model.type.web.WebDomain;
+import io.zitipekko.actors.model.type.web.WebNames;
+import io.zitipekko.actors.model.writer.Draft;
 import io.zitipekko.api.entity.Shapes;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.pem.Pem;
+import java.net.URL;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -131,9 +134,9 @@ final class WebExposure {
         }
     }
 
-    /** @param entities the state after the plan */
     static void check(
-            List<Exposure> exposed, Entities before, Entities entities, Optional<WebDomain> domain, Findings findings) {
+            List<Exposure> exposed, Entities before, Draft draft, Optional<WebDomain> domain, Findings findings) {
+        Entities entities = draft.entities();
         WebApps apps = new WebApps(entities, domain);
         for (Exposure exposure : exposed) {
             Place at = Exposure.place(exposure.service());
@@ -165,6 +168,11 @@ final class WebExposure {
                                                 "'" + who
                                                         + "' lets in no browser: name a group or a person of an SSO provider for that"));
                     });
+        }
+        if (findings.count() == 0) {
+            // A file's own configs can take a name too, and so can an older service.
+            WebNames.newConflict(draft.outcomes(), before, entities)
+                    .ifPresent(refusal -> findings.problem(Place.FILE, String.valueOf(refusal.getMessage())));
         }
     }
 

@@ -11,6 +11,7 @@ import io.zitipekko.actors.model.id.ConfigId;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.access.GrantPolicies;
+import io.zitipekko.actors.model.type.web.WebNames;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -46,6 +47,13 @@ public final class Services {
         @Override
         public void check(Service service, @Nullable Service before, Entities entities) {
             Services.check(service, before, entities);
+        }
+
+        @Override
+        public void checkProposal(List<Change> outcomes, Entities before, Entities after) {
+            WebNames.newConflict(outcomes, before, after).ifPresent(refusal -> {
+                throw refusal;
+            });
         }
 
         @Override

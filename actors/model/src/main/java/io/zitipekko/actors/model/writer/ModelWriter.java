@@ -61,7 +61,11 @@ public final class ModelWriter {
 
     /** @throws ModelException if the proposal is refused; then none of its changes happens */
     public static Decision decide(EntityTables entities, ExaminedProposal examined) {
-        return finish(decidePart(entities, examined));
+        Decision decision = finish(decidePart(entities, examined));
+        for (EntityType<?> type : EntityTypes.all()) {
+            type.rules().checkProposal(decision.outcomes(), entities, decision.entities());
+        }
+        return decision;
     }
 
     /** The decision about some changes that others may follow in the same proposal. It needs {@link #finish}. */

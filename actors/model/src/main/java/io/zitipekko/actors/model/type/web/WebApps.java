@@ -2,7 +2,6 @@ package io.zitipekko.actors.model.type.web;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.actors.model.Entities;
-import io.zitipekko.actors.model.entity.Config;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.type.Configs;
 import io.zitipekko.actors.model.type.Controllers;
@@ -35,18 +34,20 @@ public final class WebApps {
     public WebApps(Entities entities, Optional<WebDomain> domain) {
         this.entities = entities;
         this.domain = domain;
-        // The oldest first, so that no later service takes a name over.
-        this.all = entities.findAll(Configs.TYPE, Configs.BY_TYPE, CONFIG_TYPE).stream()
-                .sorted(Comparator.comparing((Config config) -> config.meta().updatedAt())
-                        .thenComparing(config -> config.id().value()))
-                .flatMap(config -> entities.findAll(Services.TYPE, Services.BY_CONFIG, config.id()).stream()
-                        .sorted(Comparator.comparing(
-                                        (Service service) -> service.meta().createdAt())
-                                .thenComparing(Service::name))
-                        .flatMap(service -> read(service, config.data()).stream()))
-                .toList();
+        this.all = all(entities);
         this.hostsOfNodes = domain.map(own -> own.hostsOfNodes(entities)).orElse(Set.of());
         all.forEach(app -> byName.putIfAbsent(app.name(), app));
+    }
+
+    /** The oldest service first. It has a name that 0.4.0 gave twice, and no change alters that order. */
+    static List<WebApp> all(Entities entities) {
+        return entities.findAll(Configs.TYPE, Configs.BY_TYPE, CONFIG_TYPE).stream()
+                .flatMap(config -> entities.findAll(Services.TYPE, Services.BY_CONFIG, config.id()).stream()
+                        .flatMap(service -> read(service, config.data()).stream()))
+                .sorted(Comparator.comparing(
+                                (WebApp app) -> app.service().meta().createdAt())
+                        .thenComparing(app -> app.service().id().value()))
+                .toList();
     }
 
     public static boolean isName(String text) {

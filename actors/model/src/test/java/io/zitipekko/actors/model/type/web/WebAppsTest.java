@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.ModelException;
+import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.SampleProviders;
 import io.zitipekko.actors.model.Samples;
@@ -20,12 +21,15 @@ import io.zitipekko.actors.model.id.ConfigId;
 import io.zitipekko.actors.model.id.ConfigTypeId;
 import io.zitipekko.actors.model.id.ControllerId;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.type.Configs;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.RemovedControllers;
+import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.people.LoginWarnings;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.SsoProviders;
+import io.zitipekko.actors.model.writer.Draft;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import java.time.Instant;
 import java.util.List;
@@ -62,7 +66,7 @@ final class WebAppsTest {
                 service,
                 new ConfigTypeId(WebApps.CONFIG_TYPE),
                 Samples.json("{\"name\": \"" + name + "\", \"target\": \"https://[::1]:8443\"}"));
-        Service stored = Samples.service(service, service, List.of(config.id()));
+        Service stored = Samples.service(service, service, List.of(config.id())).withMeta(config.meta());
         change(Samples.put(config), Samples.put(stored));
         return WebApps.of(model.view(), stored).orElseThrow();
     }
@@ -71,15 +75,76 @@ final class WebAppsTest {
         return new WebApps(model.view(), DOMAIN);
     }
 
-    @Test
-    void aLaterServiceTakesNoNameOver() {
-        WebApp first = expose("z", "wiki", NOW);
-        WebApp second = expose("a", "wiki", NOW.plusSeconds(1));
+    private static Config web(String id, String name) {
+        return Samples.config(id, WebApps.CONFIG_TYPE, "{\"name\": \"" + name + "\", \"target\": \"http://a:80\"}");
+    }
 
+    private Change renamed(String config, String name) {
+        Config before = model.view().get(Configs.TYPE, new ConfigId(config)).orElseThrow();
+        return Samples.replace(Configs.TYPE, before, web(config, name));
+    }
+
+    @Test
+    void aSecondServiceGetsTheNameByNoRoute() {
+        change(Samples.put(web("spare", "wiki")));
+        WebApp first = expose("z", "wiki", NOW);
+        Service other = expose("other", "other", NOW).service();
+
+        for (Change change : List.of(
+                Samples.put(web("second", "wiki")),
+                renamed("other", "wiki"),
+                Samples.put(Samples.service("a", "a", List.of(new ConfigId("z")))),
+                Samples.replace(Services.TYPE, other, other.withConfigs(List.of(new ConfigId("spare")))))) {
+            assertThatThrownBy(() -> change(change))
+                    .hasMessageContaining("name 'wiki', which service 'z' has")
+                    .matches(failure -> ModelException.is(failure, ModelException.Kind.NOT_UNIQUE));
+        }
+        assertThatThrownBy(() -> change(renamed("other", "Wiki"))).hasMessageContaining("name");
         assertThat(apps().named("wiki")).contains(first);
-        assertThat(apps().served()).containsExactly(first);
-        assertThat(apps().nameConflict(second).orElseThrow()).contains("wiki.example.com, which service 'z' has");
         assertThat(first.tls() + " " + first.target()).isEqualTo("true [::1]:8443");
+    }
+
+    @Test
+    void oneProposalMaySwapTwoNamesButNotGiveOneTwice() {
+        expose("a", "one", NOW);
+        expose("b", "two", NOW);
+
+        change(renamed("a", "two"), renamed("b", "one"));
+
+        assertThat(apps().named("one").orElseThrow().service().name()).isEqualTo("b");
+        assertThatThrownBy(() -> change(renamed("a", "three"), renamed("b", "three")))
+                .hasMessageContaining("name 'three'");
+    }
+
+    @Test
+    void aNameThatAnEarlierReleaseGaveTwiceStaysWithTheOlderServiceAndBlocksNoChange() {
+        WebApp first = expose("z", "wiki", NOW);
+        Service later = Samples.service("a", "a", List.of(new ConfigId("a")))
+                .withMeta(Entity.Meta.created(NOW.plusSeconds(1), Map.of()));
+        ModelView stored =
+                Draft.assuming(Draft.assuming(model.view(), Samples.put(web("a", "wiki"))), Samples.put(later));
+        Config real = stored.get(Configs.TYPE, new ConfigId("z")).orElseThrow();
+
+        for (Change change : List.of(
+                Samples.replace(
+                        Configs.TYPE,
+                        real,
+                        new Config(
+                                real.id(),
+                                real.meta().touched(NOW.plusSeconds(9)),
+                                "z",
+                                real.configTypeId(),
+                                real.data())),
+                Samples.replace(Services.TYPE, later, later.withName("0")),
+                Samples.replace(Services.TYPE, later, later.withConfigs(List.of())))) {
+            ModelView after = Draft.assuming(stored, change);
+            assertThat(WebNames.newConflict(List.of(change), stored, after)).isEmpty();
+            assertThat(new WebApps(after, DOMAIN).served()).containsExactly(first);
+        }
+        assertThat(new WebApps(stored, DOMAIN)
+                        .nameConflict(WebApps.of(stored, later).orElseThrow())
+                        .orElseThrow())
+                .contains("wiki.example.com, which service 'z' has");
     }
 
     @Test
