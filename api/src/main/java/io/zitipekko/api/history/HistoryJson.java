@@ -52,7 +52,10 @@ final class HistoryJson {
                 .put("bytesReceived", record.received())
                 .put("verified", record.verified())
                 .put("count", record.count())
-                .put("detail", detail(record));
+                .put("detail", detail(record))
+                .put("actionId", record.action().id())
+                .put("address", record.action().address())
+                .put("summary", record.action().summary());
     }
 
     private static String detail(HistoryRecord record) {

@@ -81,7 +81,7 @@ public final class HistoryRoutes {
         Named own = new Named(person.map(known -> known.id().value()).orElse(caller.value()), "");
         HistoryQueryBuilder query = HistoryQueryBuilder.builder(HistoryParameters.query(request, view));
         return respond(history.forUser(own.id(), (person.isPresent() ? query.person(own) : query.device(own)).build())
-                .thenApply(OwnHistory::of));
+                .thenApply(answer -> OwnHistory.of(answer, own.id())));
     }
 
     private CompletionStage<ApiResponse> respond(CompletionStage<ClusterHistory.Answer> answer) {

@@ -6,8 +6,10 @@ import static io.zitipekko.actors.model.Samples.put;
 import static io.zitipekko.actors.model.Samples.replace;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.event.EventBus;
+import io.zitipekko.actors.controller.history.Action;
 import io.zitipekko.actors.controller.history.HistoryQueryBuilder;
 import io.zitipekko.actors.controller.history.HistoryRecord;
 import io.zitipekko.actors.controller.history.Named;
@@ -19,27 +21,39 @@ import io.zitipekko.actors.model.Proposal.Author;
 import io.zitipekko.actors.model.SampleProviders;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.Authenticator;
+import io.zitipekko.actors.model.entity.Config;
+import io.zitipekko.actors.model.entity.ConfigType;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Mfa;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.RequestPolicy;
+import io.zitipekko.actors.model.entity.Revocation;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServicePolicy;
+import io.zitipekko.actors.model.entity.SsoProvider;
+import io.zitipekko.actors.model.id.ConfigId;
+import io.zitipekko.actors.model.id.ConfigTypeId;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.RevocationId;
 import io.zitipekko.actors.model.id.ServicePolicyId;
 import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
+import io.zitipekko.actors.model.type.ConfigTypes;
+import io.zitipekko.actors.model.type.Configs;
 import io.zitipekko.actors.model.type.Enrollments;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Mfas;
+import io.zitipekko.actors.model.type.Revocations;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.access.RequestPolicies;
+import io.zitipekko.actors.model.type.people.DeviceInvitations;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.SsoProviders;
@@ -67,6 +81,8 @@ class ChangeHistoryTest {
     private static final Author CLIENT = by("identity", "bob", "POST /edge/client/v1/enroll");
     private static final Service DB = Samples.service("db")
             .withMeta(Entity.Meta.created(THEN, Map.of(AutoVerification.TAG, AutoVerification.AUTO)));
+
+    private static final List<String> ENG = List.of("#group:eng");
 
     private final InMemoryModel model = InMemoryModel.create();
     private RecordedHistory history;
@@ -104,20 +120,215 @@ class ChangeHistoryTest {
         commit(ROOT, replace(ServicePolicies.TYPE, dialing("p", "", "#staff"), dialing("p", "", "#eng", "@c4r0l")));
 
         assertThat(details(query()))
-                .contains("updated service policy 'p': identityRoles; added: '#eng', '@carol'; removed: '#staff'");
+                .contains(
+                        "updated service policy 'p': identityRoles; identityRoles added: '#eng', '@carol'; identityRoles removed: '#staff'");
     }
 
     @Test
     void aTagNeitherAddsAPolicyToAServicesHistoryNorHidesAChangeFromIt() {
         commit(ROOT, put(DB));
-        commit(ROOT, put(dialing("db.dial", "db", "#staff")), put(dialing("other", "db", "#staff")));
+        commit(ROOT, put(dialing("db.dial", "db", "#staff")), put(Samples.service("wiki")));
+        ServicePolicy copy = dialing("other", "db", "#staff");
+        commit(
+                ROOT,
+                put(new ServicePolicy(
+                        copy.id(),
+                        copy.meta(),
+                        "other",
+                        copy.type(),
+                        copy.semantic(),
+                        ENG,
+                        List.of("@wiki"),
+                        List.of())));
         commit(ROOT, replace(ServicePolicies.TYPE, dialing("db.dial", "db", "#staff"), dialing("db.dial", "", "#all")));
 
         assertThat(details(query().service(new Named("db", ""))))
                 .filteredOn(detail -> detail.contains("service policy"))
                 .containsExactlyInAnyOrder(
-                        "created service policy 'db.dial'",
-                        "updated service policy 'db.dial': tags, identityRoles; added: '#all'; removed: '#staff'");
+                        "created service policy 'db.dial'; type: dial; semantic: any of; identityRoles: '#staff'; serviceRoles: '@db'",
+                        "updated service policy 'db.dial': tags, identityRoles; identityRoles added: '#all'; identityRoles removed: '#staff'");
+    }
+
+    @Test
+    void aPolicyThatCameAndWentIsInTheHistoryOfItsServicesAndPeople() {
+        commit(ROOT, put(DB), put(Samples.service("wiki")), put(People.TYPE, Samples.person("ben", "sales")));
+        commit(ROOT, put(Samples.servicePolicy("tmp", PolicyType.DIAL, Semantic.ANY_OF, ENG, List.of("#all"))));
+        commit(ROOT, delete(ServicePolicies.TYPE, "tmp"));
+
+        String values =
+                " service policy 'tmp'; type: dial; semantic: any of; identityRoles: '#group:eng'; serviceRoles: '#all'";
+        assertThat(details(query().service(new Named("db", "")))).contains("created" + values, "deleted" + values);
+        assertThat(details(query().person(OF_ALICE))).containsExactly("deleted" + values, "created" + values);
+        assertThat(details(query().person(new Named("ben", "")))).noneMatch(detail -> detail.contains("'tmp'"));
+    }
+
+    @Test
+    void aPolicyThatGainsOneServiceOrPersonIsNotInTheHistoryOfTheOthers() {
+        commit(ROOT, put(DB), put(Samples.service("wiki")), put(People.TYPE, Samples.person("b3n", "sales")));
+        ServicePolicy first = Samples.servicePolicy("p", PolicyType.DIAL, Semantic.ANY_OF, ENG, List.of("@db"));
+        ServicePolicy second =
+                Samples.servicePolicy("p", PolicyType.DIAL, Semantic.ANY_OF, ENG, List.of("@db", "@wiki"));
+        ServicePolicy third = Samples.servicePolicy(
+                "p", PolicyType.DIAL, Semantic.ANY_OF, List.of("#group:eng", "#group:sales"), second.serviceRoles());
+        commit(ROOT, put(first));
+        commit(ROOT, replace(ServicePolicies.TYPE, first, second));
+        commit(ROOT, replace(ServicePolicies.TYPE, second, third));
+
+        assertThat(details(query().service(new Named("db", ""))))
+                .anyMatch(detail -> detail.contains("added: '#group:sales'"))
+                .noneMatch(detail -> detail.contains("added: '@wiki'"));
+        assertThat(details(query().person(OF_ALICE)))
+                .anyMatch(detail -> detail.contains("added: '@wiki'"))
+                .noneMatch(detail -> detail.contains("added: '#group:sales'"));
+    }
+
+    @Test
+    void aPolicyForVeryManyServicesIsStillFoundByEach() {
+        commit(
+                ROOT,
+                IntStream.range(0, 300)
+                        .mapToObj(i -> put(Samples.service("s" + i)))
+                        .toArray(Change[]::new));
+        commit(ROOT, put(Samples.servicePolicy("p", PolicyType.DIAL, Semantic.ANY_OF, ENG, List.of("#all"))));
+
+        for (int i = 0; i < 300; i += 23) {
+            assertThat(details(query().service(new Named("", "s" + i)))).hasSize(2);
+        }
+    }
+
+    @Test
+    void aNewAdministratorAndANewApproverAreNamedAsSuch() {
+        RequestPolicy policy = Samples.requestPolicy("p1", "@db", "#group:eng", "@root");
+        commit(ROOT, put(DB), put(RequestPolicies.TYPE, policy), put(Samples.administrator("printer")));
+        commit(ROOT, put(Samples.identity("c4r0l", "carol", new String[0])));
+        commit(ROOT, replace(RequestPolicies.TYPE, policy, policy.withApproverRoles(List.of("@c4r0l", "@root"))));
+
+        assertThat(details(query().device(new Named("printer", ""))))
+                .singleElement()
+                .asString()
+                .contains("admin: true");
+        assertThat(details(query().service(new Named("db", "")).device(new Named("c4r0l", ""))))
+                .containsExactly("updated request policy 'p1': approverRoles; approverRoles added: '@carol'");
+    }
+
+    @Test
+    void aGroupOrARoleThatGivesAServiceIsInThatServicesHistory() {
+        commit(ROOT, put(DB), put(dialing("p", "", "#group:ops", "#ops")));
+        commit(ROOT, replace(People.TYPE, ALICE, ALICE.withLocalGroups(Set.of("ops"))));
+        commit(ROOT, put(Samples.identity("eve", "ops")));
+
+        assertThat(details(query().service(new Named("db", ""))))
+                .contains("updated person 'alice': localGroups; groups added: ops; may now dial 'db'")
+                .anyMatch(
+                        detail -> detail.startsWith("created identity 'eve'") && detail.endsWith("may now dial 'db'"));
+    }
+
+    @Test
+    void aNewTargetOfAServiceHasBothAddressesButNothingElseOfTheConfig() {
+        String json =
+                "{\"address\": \"%s\", \"port\": 5432, \"protocol\": \"tcp\", \"listenOptions\": {\"identity\": \"secret\"}}";
+        Config before = Samples.config("c", "NH5p4FpGR", json.formatted("10.0.0.1"));
+        commit(ROOT, put(before), put(Samples.service("db", "db", List.of(before.id()))));
+        commit(ROOT, replace(Configs.TYPE, before, Samples.config("c", "NH5p4FpGR", json.formatted("10.6.6.6"))));
+
+        assertThat(details(query().service(new Named("db", ""))))
+                .contains("updated config 'c': data; data.address: '10.0.0.1' -> '10.6.6.6'")
+                .noneMatch(detail -> detail.contains("secret"));
+    }
+
+    @Test
+    void aLongListHidesNeitherAnotherValueNorTheWidestRole() {
+        String[] many =
+                IntStream.range(0, 200).mapToObj(i -> "#" + "a".repeat(200) + i).toArray(String[]::new);
+        commit(ROOT, put(DB), put(dialing("p", "", many)));
+        commit(ROOT, replace(ServicePolicies.TYPE, dialing("p", "", many), dialing("p", "", "#all")));
+
+        assertThat(details(query()))
+                .allMatch(detail -> detail.length() < 10_000)
+                .anyMatch(detail -> detail.endsWith(" more; serviceRoles: '@db'"))
+                .anyMatch(detail -> detail.contains("identityRoles added: '#all'"));
+    }
+
+    @Test
+    void anInvitationIsTheAdministratorsAndNoNewDeviceOfThePerson() {
+        Person erin = Samples.person("erin").withProviderId(null).withSubject(null);
+        commit(ROOT, put(People.TYPE, erin));
+        commit(
+                ROOT,
+                DeviceInvitations.create(model.view(), erin, Samples.enrollment("e1", "d1", "secret"), "", null, THEN)
+                        .toArray(Change[]::new));
+
+        assertThat(records(query().person(new Named("erin", ""))))
+                .allMatch(record -> record.device().id().equals("root"))
+                .extracting(HistoryRecord::detail)
+                .contains("invited a device of 'erin'")
+                .noneMatch(detail -> detail.startsWith("new device") || detail.contains("secret"));
+    }
+
+    @Test
+    void aPostedRevocationIsRecordedButNoLogoutOfAnSdk() {
+        Revocation ofBob = new Revocation(new RevocationId("bob"), Samples.META, Revocation.Type.IDENTITY, THEN, THEN);
+        commit(by("identity", "root", "POST /edge/management/v1/revocations"), put(Revocations.TYPE, ofBob));
+        commit(
+                by("identity", "root", "DELETE /edge/management/v1/current-api-session"),
+                put(Revocations.TYPE, Samples.revocation("r1")));
+
+        assertThat(details(query()))
+                .containsExactly(
+                        "created revocation 'bob' of 'bob'; type: identity; issuedBefore: 2026-11-22T09:00:00Z")
+                .isEqualTo(details(query().device(new Named("bob", ""))));
+    }
+
+    @Test
+    void theRecordsOfOneCommitShareAnActionWhoseSummariesSayWhoGotWhat() {
+        Entity.Meta exposed = Entity.Meta.created(THEN, Map.of(Services.EXPOSED_TAG, "db"));
+        JsonNode target = Samples.json("{\"address\": \"localhost\", \"port\": 1, \"protocol\": \"tcp\"}");
+        Config host = new Config(new ConfigId("c"), exposed, "db.host", new ConfigTypeId("NH5p4FpGR"), target);
+        commit(ROOT, put(host), put(DB.withMeta(exposed)), put(dialing("db.dial", "db", "#person:alice")));
+        commit(ROOT, put(Samples.identity("eve")));
+
+        List<Action> actions = records(query().service(new Named("db", ""))).stream()
+                .map(HistoryRecord::action)
+                .toList();
+        assertThat(actions)
+                .extracting(Action::summary)
+                .containsExactly("policy 'db.dial' lets '#person:alice' dial '@db'", "created service 'db'", "");
+        assertThat(actions).extracting(Action::address).containsOnly("192.0.2.7");
+        assertThat(actions)
+                .extracting(Action::id)
+                .containsOnly(actions.get(0).id())
+                .doesNotContain("", records(query()).get(0).action().id());
+    }
+
+    @Test
+    void aNewGroupOfAdministratorsIsNamedAndInTheHistoryOfItsMembers() {
+        SsoProvider before = SampleProviders.named("company").withAdminGroup("admins");
+        commit(ROOT, put(SsoProviders.TYPE, before));
+        commit(
+                ROOT,
+                replace(SsoProviders.TYPE, before, before.withAdminGroup("eng").withClientSecret("s3cret")));
+        commit(ROOT, replace(People.TYPE, ALICE, ALICE.withLoginGroups(Set.of())));
+
+        assertThat(details(query().person(OF_ALICE)))
+                .contains(
+                        "updated sso provider 'company': clientSecret, adminGroup; adminGroup: 'admins' -> 'eng'",
+                        "updated person 'alice': loginGroups; groups removed: eng; is no longer an administrator");
+        assertThat(records(query()).toString()).doesNotContain("s3cret");
+    }
+
+    @Test
+    void neitherTheCredentialsOfAUrlNorAConfigOfAnotherTypeAreRecorded() {
+        ConfigType own = new ConfigType(new ConfigTypeId("t"), Samples.META, "app.v1", "service", null);
+        commit(ROOT, put(ConfigTypes.TYPE, own), put(Samples.config("c", "t", "{\"address\": \"s3cret\"}")));
+        commit(
+                ROOT,
+                put(
+                        ExternalJwtSigners.TYPE,
+                        Samples.signer("s", "s").withExternalAuthUrl("https://u:s3cret@idp.test/a?key=s3cret")));
+
+        assertThat(records(query()).toString())
+                .contains("'https://…idp.test/a?…'")
+                .doesNotContain("s3cret");
     }
 
     private static ServicePolicy dialing(String name, String exposed, String... who) {
@@ -190,7 +401,8 @@ class ChangeHistoryTest {
     void aDeletedDeviceAndADeletedPersonKeepTheirSubject() {
         commit(ROOT, delete(People.TYPE, "alice"));
 
-        assertThat(details(query().person(OF_ALICE))).contains("deleted person 'alice'; groups removed: eng");
+        assertThat(details(query().person(OF_ALICE)))
+                .anyMatch(detail -> detail.startsWith("deleted person 'alice'; groups removed: eng; "));
         assertThat(details(query().person(OF_ALICE).device(new Named("laptop", ""))))
                 .anyMatch(detail -> detail.startsWith("deleted identity 'alice"));
     }
@@ -210,7 +422,7 @@ class ChangeHistoryTest {
         assertThat(details(query().person(OF_ALICE)))
                 .containsExactly(
                         "new certificate " + fingerprint("k1") + " of '" + laptop + "' from 192.0.2.7",
-                        "created enrollment 'e1' of '" + laptop + "'");
+                        "created enrollment 'e1' of '" + laptop + "'; method: 'ott'; expiresAt: 2026-11-22T09:01:00Z");
     }
 
     @Test
@@ -224,7 +436,8 @@ class ChangeHistoryTest {
                 replace(Authenticators.TYPE, tried, with(first, new Authenticator.Password("bob", "eA==", "eQ=="))));
 
         assertThat(details(query().device(new Named("bob", ""))))
-                .containsExactly("new password of 'bob' from 192.0.2.7", "new password of 'bob'");
+                .containsExactly(
+                        "new password of 'bob' from 192.0.2.7", "new password of 'bob'; credential.username: 'bob'");
     }
 
     @Test
@@ -237,8 +450,8 @@ class ChangeHistoryTest {
 
         assertThat(details(query().device(new Named("", "job"))))
                 .containsExactly(
-                        "deleted identity 'job'",
-                        "created identity 'job' from 192.0.2.7; join rule 'deploy', subject 'repo:acme/shop'");
+                        "deleted identity 'job'; authPolicyId: 'Default'",
+                        "created identity 'job' from 192.0.2.7; join rule 'deploy', subject 'repo:acme/shop'; authPolicyId: 'Default'");
     }
 
     @Test
@@ -253,7 +466,9 @@ class ChangeHistoryTest {
 
         assertThat(details(query().device(new Named("bob", ""))))
                 .containsExactly(
-                        "updated identity 'bob': disabledAt", "deleted mfa 'm1' of 'bob'", "created mfa 'm1' of 'bob'");
+                        "updated identity 'bob': disabledAt; disabledAt: none -> 2026-11-22T09:00:00Z",
+                        "deleted mfa 'm1' of 'bob'",
+                        "created mfa 'm1' of 'bob'");
     }
 
     @Test
@@ -389,8 +604,10 @@ class ChangeHistoryTest {
     }
 
     private List<String> details(HistoryQueryBuilder query) {
-        return history.query(query.build()).toCompletableFuture().join().records().stream()
-                .map(HistoryRecord::detail)
-                .toList();
+        return records(query).stream().map(HistoryRecord::detail).toList();
+    }
+
+    private List<HistoryRecord> records(HistoryQueryBuilder query) {
+        return history.query(query.build()).toCompletableFuture().join().records();
     }
 }

@@ -13,6 +13,7 @@ import io.zitipekko.actors.controller.history.HistoryQueryBuilder;
 import io.zitipekko.actors.controller.history.HistoryRecord;
 import io.zitipekko.actors.controller.history.HistoryRecord.Kind;
 import io.zitipekko.actors.controller.history.HistoryRecord.Result;
+import io.zitipekko.actors.controller.history.HistoryRecordBuilder;
 import io.zitipekko.actors.controller.history.Named;
 import io.zitipekko.actors.controller.history.exchange.AuditCopier;
 import io.zitipekko.actors.controller.history.exchange.HistoryHandover;
@@ -24,6 +25,8 @@ import io.zitipekko.actors.controller.settings.HistorySettings;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.id.ControllerId;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.RemovedControllers;
@@ -194,6 +197,35 @@ final class HistoryExchangeTest {
     }
 
     @Test
+    void aCopyKeepsItsActionAndOneOfTheReleaseBeforeDoesNotHideIt() {
+        describe("b", CapabilityLevel.CURRENT);
+        describe("old", CapabilityLevel.CURRENT);
+        Member leader = member("a");
+        create("x");
+        create("y");
+        done(model.propose(new Proposal(
+                List.of(Samples.put(Samples.servicePolicy(
+                        "p", PolicyType.DIAL, Semantic.ANY_OF, List.of("#all"), List.of("#all")))),
+                ROOT)));
+        HistoryRecord policy = leader.page().records().get(0);
+        Member heir = new Member("b", Duration.ZERO);
+        Member old = new Member("old", Duration.ZERO);
+        done(heir.own.take(new Custody.Parcel(List.of(policy), List.of())));
+        HistoryRecord earlier = HistoryRecordBuilder.builder(policy)
+                .position(policy.position() - 5000)
+                .detail("created service policy 'p'")
+                .action(null)
+                .build();
+        done(old.own.take(new Custody.Parcel(List.of(earlier), List.of())));
+
+        assertThat(policy.action().services()).hasSize(2);
+        assertThat(heir.page().records()).extracting(HistoryRecord::action).contains(policy.action());
+        assertThat(allPages(old, HistoryQueryBuilder.builder().service(new Named("x", ""))))
+                .extracting(HistoryRecord::detail)
+                .containsExactly(policy.detail(), "created service 'x'; encryptionRequired: true");
+    }
+
+    @Test
     void copiesDoNotShortenAPage() {
         Member leader = member("a");
         member("b");
@@ -216,7 +248,8 @@ final class HistoryExchangeTest {
 
         describe("b", CapabilityLevel.CURRENT);
 
-        await().atMost(PATIENCE).until(follower::details, List.of("created service 'x'")::equals);
+        await().atMost(PATIENCE)
+                .until(follower::details, List.of("created service 'x'; encryptionRequired: true")::equals);
     }
 
     @Test
@@ -273,7 +306,7 @@ final class HistoryExchangeTest {
 
         await().atMost(PATIENCE).until(() -> done(heir.handover.of("a")).done());
 
-        assertThat(leaver.details()).containsExactly("created service 'x'");
+        assertThat(leaver.details()).containsExactly("created service 'x'; encryptionRequired: true");
         assertThat(heir.page().gaps())
                 .containsExactly(new HistoryPage.Gap(crash.from(), now, HistoryPage.Cause.INHERITED, Named.NONE, 0));
         assertThat(allPages(heir, HistoryQueryBuilder.builder().kinds(Kind.LOCAL)))

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A {@link Named} matches a record with that id, or with that name at its time. An empty part matches nothing. So
  * give only the id to limit people to their own records: names are reused. A person or device matches either party.
+ * Each also matches what the record's {@link Action} lists.
  *
  * @param connections only the records with one of these {@linkplain HistoryRecord#sharedId ids}; empty is no condition
  * @param since earliest end, inclusive; an open connection always matches

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param verified whether the service demanded that the two ends verify each other
  * @param count how often the same thing happened within a minute of the start; at least 1
  * @param detail the reason of a refusal, the method and address of a login, or what was decided or changed
+ * @param action only in the audit trail; {@link Action#NONE} in a record that release 0.4.0 wrote or passed on
  */
 @RecordBuilder
 public record HistoryRecord(
@@ -50,7 +51,8 @@ public record HistoryRecord(
         @Nullable Long received,
         boolean verified,
         int count,
-        String detail) {
+        String detail,
+        Action action) {
 
     public HistoryRecord {
         Objects.requireNonNull(kind, "kind");
@@ -66,12 +68,14 @@ public record HistoryRecord(
         eventId = Objects.requireNonNullElse(eventId, "");
         count = Math.max(count, 1);
         detail = Objects.requireNonNullElse(detail, "");
+        action = Objects.requireNonNullElse(action, Action.NONE);
     }
 
     /** What a record is about. The store keeps the ordinal, so add new ones at the end. */
     public enum Kind {
         /** A dial, whatever its result. */
         CONNECTION,
+        /** Also a logout, and a browser's first use of its session from an address. */
         LOGIN,
         /** A request for access, or the decision about it. */
         REQUEST,

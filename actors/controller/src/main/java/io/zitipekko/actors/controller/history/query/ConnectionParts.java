@@ -37,11 +37,16 @@ final class ConnectionParts {
             return record.position();
         }
 
-        /** Leaves out the later copies of each event. A controller that was cut off has recorded it too late. */
+        /**
+         * Leaves out the later copies of each event. A controller that was cut off has recorded it too late. A copy of
+         * release 0.4.0 comes last, because it says less, and fewer filters find it.
+         */
         static Stream<Part> firstCopies(Stream<Part> parts) {
             Set<String> seen = new HashSet<>();
             return parts
-                    .sorted(OLDEST_FIRST)
+                    .sorted(Comparator.<Part, Boolean>comparing(
+                                    part -> part.record().action().id().isEmpty())
+                            .thenComparing(OLDEST_FIRST))
                     .filter(part -> !part.isOfEvent() || seen.add(part.record().eventId()))
                     .toList()
                     .stream();

@@ -12,7 +12,7 @@ import java.util.List;
  */
 public record Share(String controller, HistoryPage page, String problem) {
     /** What the names of a record's fields, and its numbers, take in a message. */
-    private static final int FIXED_SIZE = 500;
+    private static final int FIXED_SIZE = 600;
 
     private static final int PERMIT_SIZE = 40;
 
@@ -41,6 +41,7 @@ public record Share(String controller, HistoryPage page, String problem) {
                 + size(record.service())
                 + size(record.host())
                 + record.detail().length()
+                + record.action().length()
                 + record.sharedId().length();
         for (HistoryRecord.Permit permit : record.allowedBy()) {
             size += PERMIT_SIZE

@@ -14,6 +14,7 @@ import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Mfa;
 import io.zitipekko.actors.model.entity.OwnEnd;
 import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.entity.RemovedController;
 import io.zitipekko.actors.model.entity.Revocation;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.entity.SpentToken;
@@ -25,6 +26,8 @@ import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.transport.identity.Fingerprint;
 import java.lang.reflect.RecordComponent;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -32,36 +35,37 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Selects and describes changes of the model. Of changed fields it gives the names and never the values, which may be
- * secrets. Only a person's groups and a service policy's identity roles are listed.
- */
+/** Selects and describes changes of the model. It names the changed fields, and {@link AccessValues} adds their values. */
 final class Changes {
     private static final Pattern ADMINISTRATIVE = Pattern.compile("\\S+ /(edge/management|fabric)/");
+    private static final Pattern REVOKING = Pattern.compile("\\S+ /edge/management/v1/(revocations|api-sessions/)");
     private static final Pattern WORD = Pattern.compile("(?<=[a-z])(?=[A-Z])");
     private static final Set<String> OWNERS = Set.of("identityId", "routerId", "personId");
     private static final int LONGEST_LIST = 4000;
+    private static final int LONGEST_NAME = 305;
 
     private Changes() {}
 
-    /** Leaves out logouts, the marks of own ends, requests, and grants with their policies, which have records of their own. */
+    /** Leaves out revocations that follow from a logout or another change, the marks of own ends, requests, and grants with their policies, which have records of their own. */
     static boolean isRecorded(EntityChangeEvent change) {
         Entity entity = entity(change);
+        if (entity instanceof Revocation) {
+            Proposal.Source source = change.author().source();
+            return source != null && REVOKING.matcher(source.method()).lookingAt();
+        }
         return !(entity instanceof Grant
                         || entity instanceof AccessRequest
-                        || entity instanceof Revocation
                         || entity instanceof OwnEnd
                         || entity instanceof SpentToken
                         || (entity instanceof ServicePolicy policy && Grants.owns(policy)))
                 && (isAdministrator(change.author()) || changesAccess(change));
     }
 
-    private static boolean isAdministrator(Proposal.Author author) {
+    static boolean isAdministrator(Proposal.Author author) {
         Proposal.Source source = author.source();
         return author.isCommandLine()
                 || author.type().equals("scim")
@@ -125,7 +129,9 @@ final class Changes {
 
     /** The person, identity or router that the entity is, or belongs to. */
     static Optional<EntityId> subject(Entity entity) {
-        EntityId id = entity.id();
+        EntityId id = entity instanceof Revocation revocation && revocation.type() == Revocation.Type.IDENTITY
+                ? new IdentityId(entity.id().value())
+                : entity.id();
         return id instanceof PersonId || id instanceof IdentityId || id instanceof RouterId
                 ? Optional.of(id)
                 : field(entity, OWNERS).filter(EntityId.class::isInstance).map(EntityId.class::cast);
@@ -148,6 +154,9 @@ final class Changes {
         if (entity instanceof StrictMode) {
             return "turned strict mode " + (change.after() == null ? "off" : "on");
         }
+        if (entity instanceof RemovedController removed) {
+            return (removed.beingAdded() ? "admitted" : "removed") + " controller " + quoted(change.entityId());
+        }
         String type = WORD.matcher(entity.getClass().getSimpleName()).replaceAll(" ");
         String what = change.eventType() + " " + type.toLowerCase(Locale.ROOT) + " "
                 + field(entity, Set.of("name")).map(Changes::quoted).orElse(quoted(change.entityId()) + owner)
@@ -156,22 +165,6 @@ final class Changes {
             return what + origin + admission(entity.meta().tags());
         }
         return entity instanceof Person ? what + access((Person) change.before(), (Person) change.after()) : what;
-    }
-
-    /** Whom an updated service policy has gained and lost. Empty for other changes. */
-    static String roles(EntityChangeEvent change, UnaryOperator<String> named) {
-        return change.before() instanceof ServicePolicy before && change.after() instanceof ServicePolicy after
-                ? roles("added", after, before, named) + roles("removed", before, after, named)
-                : "";
-    }
-
-    private static String roles(String how, ServicePolicy in, ServicePolicy notIn, UnaryOperator<String> named) {
-        Set<String> others = Set.copyOf(notIn.identityRoles());
-        List<String> roles = in.identityRoles().stream()
-                .filter(role -> !others.contains(role))
-                .map(role -> quoted(named.apply(role)))
-                .toList();
-        return roles.isEmpty() ? "" : "; " + how + ": " + list(roles);
     }
 
     private static String fields(EntityChangeEvent change) {
@@ -213,17 +206,27 @@ final class Changes {
     }
 
     private static String groups(String how, Set<String> in, Set<String> notIn) {
-        List<String> groups = in.stream().filter(key -> !notIn.contains(key)).toList();
+        List<String> groups = without(List.copyOf(in), notIn);
         return groups.isEmpty() ? "" : "; groups " + how + ": " + list(groups);
     }
 
-    /** Counts those that find no room. */
+    static List<String> without(List<String> texts, Collection<String> others) {
+        Set<String> known = new HashSet<>(others);
+        return texts.stream().filter(text -> !known.contains(text)).toList();
+    }
+
     static String list(List<String> texts) {
+        return list(texts, LONGEST_LIST);
+    }
+
+    /** Counts those that find no room. */
+    static String list(List<String> texts, int longest) {
         int fitting = 0;
-        for (int room = LONGEST_LIST; fitting < texts.size() && room > 0; fitting++) {
+        for (int room = longest; fitting < texts.size() && room > 0; fitting++) {
             room -= texts.get(fitting).length() + 2;
         }
-        return String.join(", ", texts.subList(0, fitting))
+        // The last one may be of any length.
+        return Columns.clipped(String.join(", ", texts.subList(0, fitting)), longest + LONGEST_NAME)
                 + (fitting < texts.size() ? " and " + (texts.size() - fitting) + " more" : "");
     }
 
@@ -232,14 +235,14 @@ final class Changes {
     }
 
     /** The first of these fields that has a value. */
-    private static Optional<Object> field(Entity entity, Set<String> names) {
+    static Optional<Object> field(Object entity, Set<String> names) {
         return Stream.of(entity.getClass().getRecordComponents())
                 .filter(field -> names.contains(field.getName()))
                 .flatMap(field -> Stream.ofNullable(value(field, entity)))
                 .findFirst();
     }
 
-    private static @Nullable Object value(RecordComponent field, Entity entity) {
+    private static @Nullable Object value(RecordComponent field, Object entity) {
         try {
             return field.getAccessor().invoke(entity);
         } catch (ReflectiveOperationException e) {

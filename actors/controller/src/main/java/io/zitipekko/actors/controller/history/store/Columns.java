@@ -14,9 +14,10 @@ import org.jspecify.annotations.Nullable;
 /** The stored form of values. The writer and the reader must agree on it, in every release. */
 final class Columns {
     private static final int LONGEST_TEXT = 300;
-    /** Room for two lists of groups. */
+    /** Room for two lists of groups, or for all values that decide access. */
     private static final int LONGEST_CHANGE = 10_000;
 
+    private static final int LONGEST_SUMMARY = 2000;
     private static final int UUID_LENGTH = 36;
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -30,7 +31,16 @@ final class Columns {
         return clipped(record.detail(), record.kind() == HistoryRecord.Kind.CHANGE ? LONGEST_CHANGE : LONGEST_TEXT);
     }
 
-    private static String clipped(String text, int longest) {
+    static String ofSummary(String summary) {
+        return clipped(summary, LONGEST_SUMMARY);
+    }
+
+    /** Tells long texts apart. */
+    static String digest(String text) {
+        return eventId(text).replace("-", "").substring(0, 12);
+    }
+
+    static String clipped(String text, int longest) {
         return text.length() <= longest ? text : text.substring(0, text.offsetByCodePoints(longest, -1)) + "…";
     }
 

@@ -6,6 +6,7 @@ import io.zitipekko.actors.controller.event.Event;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
 import io.zitipekko.actors.controller.event.access.AccessRequestEvent;
 import io.zitipekko.actors.controller.event.access.AuthenticationEvent;
+import io.zitipekko.actors.controller.event.access.BrowserEvent;
 import io.zitipekko.actors.controller.event.access.DeviceEvent;
 import io.zitipekko.actors.controller.event.access.GrantEvent;
 import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
@@ -53,6 +54,9 @@ record Entry(Instant at, String account, Event event, ModelView view, Model.@Nul
         }
         if (event instanceof AuthenticationEvent login) {
             return (login.success() ? "logins of " : "refused logins of ") + caller(login);
+        }
+        if (event instanceof BrowserEvent browser) {
+            return "browsers of " + browser.person();
         }
         if (event instanceof DeviceEvent device) {
             return device.eventType().equals("created")
@@ -102,6 +106,14 @@ record Entry(Instant at, String account, Event event, ModelView view, Model.@Nul
                 ? ""
                 : Columns.eventId(String.join(
                         " ", Long.toString(commit.after().index()), event.namespace(), entityOf(event), part));
+    }
+
+    /** The same for all records of its commit, at each controller. A restored network counts its commits again. */
+    String actionId() {
+        return commit == null
+                ? ""
+                : Columns.digest(
+                        commit.after().timelineId() + " " + commit.after().index());
     }
 
     /** Null for a stranger. */

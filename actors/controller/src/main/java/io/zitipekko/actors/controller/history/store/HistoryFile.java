@@ -113,7 +113,7 @@ public final class HistoryFile implements AutoCloseable {
             if (version < VERSION) {
                 sql.script(TO_FORMAT_2 + "PRAGMA user_version = " + VERSION);
             }
-            sql.script(COPIED);
+            sql.script(COPIED + Actions.TABLES);
             Uses.create(sql);
             return new HistoryFile(sql);
         } catch (SQLException | IOException e) {
@@ -160,12 +160,16 @@ public final class HistoryFile implements AutoCloseable {
                 == 0) {
             values[0] = ++position;
         }
+        if (!record.action().id().isEmpty()) {
+            Actions.add(this, position, record.action());
+        }
         lastWanted = wanted;
         lastGiven = position;
         return position;
     }
 
-    private @Nullable Long id(Named named, long position) throws SQLException {
+    @Nullable
+    Long id(Named named, long position) throws SQLException {
         if (named.equals(Named.NONE)) {
             return null;
         }

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.history.store;
 
+import io.zitipekko.actors.controller.history.Action;
 import io.zitipekko.actors.controller.history.HistoryPage;
 import io.zitipekko.actors.controller.history.HistoryPage.Cause;
 import io.zitipekko.actors.controller.history.HistoryPage.Gap;
@@ -59,7 +60,7 @@ final class HistoryReader {
             sql.interruptWhen(isLate);
             sql.script("BEGIN");
             long version = sql.number("PRAGMA user_version").orElseThrow();
-            if (version < HistoryFile.VERSION) {
+            if (sql.number("SELECT 1 FROM sqlite_schema WHERE name = 'actions'").isEmpty()) {
                 // The tables come with the first commit.
                 throw new IOException(
                         "'" + file + "' is still being " + (version == 0 ? "created" : "upgraded") + "; try again");
@@ -86,10 +87,9 @@ final class HistoryReader {
         Named party = query.device() != null ? query.device() : query.person();
         if (party != null && query.connections().isEmpty()) {
             String column = query.device() != null ? "device" : "person";
-            for (String each : List.of(column, "other_" + column)) {
-                String from = "records INDEXED BY by_" + each + " WHERE " + isNamed(each, party, values);
-                searches.add(newest(from + " AND position >= " + earliest, values));
-            }
+            searches.addAll(searches(party, earliest, values, column, "other_" + column));
+        } else if (query.service() != null && query.connections().isEmpty() && query.admitsConnections()) {
+            searches.addAll(searches(query.service(), earliest, values, "service"));
         } else {
             searches.add(newest("records " + index() + " WHERE position >= " + earliest, values));
         }
@@ -106,6 +106,18 @@ final class HistoryReader {
                     values));
         }
         return records;
+    }
+
+    private List<String> searches(Named named, long earliest, List<@Nullable Object> values, String... columns) {
+        List<String> searches = new ArrayList<>();
+        for (String column : columns) {
+            String from = "records INDEXED BY by_" + column + " WHERE " + isNamed(column, named, values);
+            searches.add(newest(from + " AND position >= " + earliest, values));
+        }
+        bind(named, values);
+        searches.add(newest(
+                "records NOT INDEXED WHERE " + Actions.concern(columns[0]) + " AND position >= " + earliest, values));
+        return searches;
     }
 
     private List<HistoryRecord> read(List<String> searches, List<@Nullable Object> values) throws SQLException {
@@ -132,11 +144,9 @@ final class HistoryReader {
         long before = Math.min(Math.min(startsBefore, until), Objects.requireNonNullElse(query.before(), until));
         StringBuilder search =
                 new StringBuilder(fromWhere + " AND position < " + before + " AND " + Span.END + " >= " + since);
-        eitherParty("person", query.person(), search, values);
-        eitherParty("device", query.device(), search, values);
-        if (query.service() != null) {
-            search.append(" AND ").append(isNamed("service", query.service(), values));
-        }
+        inAny(query.person(), search, values, "person", "other_person");
+        inAny(query.device(), search, values, "device", "other_device");
+        inAny(query.service(), search, values, "service");
         search.append(oneOf("kind", query.kinds())).append(oneOf("result", query.results()));
         if (!query.connections().isEmpty()) {
             String marks =
@@ -152,15 +162,12 @@ final class HistoryReader {
                 + ")";
     }
 
-    /** The narrowest one, without a person or device. SQLite has no statistics here to choose by. */
+    /** The narrowest one, without a name to search by. SQLite has no statistics here to choose by. */
     private String index() {
         if (!query.connections().isEmpty()) {
             return "INDEXED BY by_connection";
         }
-        if (!query.admitsConnections()) {
-            return "INDEXED BY rare";
-        }
-        return query.service() != null ? "INDEXED BY by_service" : "NOT INDEXED";
+        return query.admitsConnections() ? "NOT INDEXED" : "INDEXED BY rare";
     }
 
     /** By id or by name, ignoring case. The name may also have a provider's prefix, a domain, or a suffix after that. */
@@ -183,11 +190,15 @@ final class HistoryReader {
     }
 
     /** The plus keeps SQLite from choosing an index by these terms. */
-    private static void eitherParty(
-            String column, @Nullable Named named, StringBuilder search, List<@Nullable Object> values) {
+    private static void inAny(
+            @Nullable Named named, StringBuilder search, List<@Nullable Object> values, String... columns) {
         if (named != null) {
-            search.append(" AND (" + isNamed("+" + column, named, values) + " OR "
-                    + isNamed("+other_" + column, named, values) + ")");
+            search.append(" AND (");
+            for (String column : columns) {
+                search.append(isNamed("+" + column, named, values)).append(" OR ");
+            }
+            bind(named, values);
+            search.append("+").append(Actions.concern(columns[0])).append(")");
         }
     }
 
@@ -238,7 +249,8 @@ final class HistoryReader {
                 Sql.number(row, 16),
                 row.getBoolean(17),
                 row.getInt(18),
-                row.getString(19));
+                row.getString(19),
+                isAudit ? Actions.read(sql, row.getLong(1)) : Action.NONE);
     }
 
     static Gap gap(ResultSet row) throws SQLException {

@@ -29,7 +29,6 @@ import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.trust.OwnEnds;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -134,12 +133,8 @@ final class Liftings {
                     side,
                     differences
                             .computeIfAbsent(now, first -> new IdentityHashMap<>())
-                            .computeIfAbsent(then, first -> without(now, new HashSet<>(then))));
+                            .computeIfAbsent(then, first -> Changes.without(now, then)));
         }
-    }
-
-    private static List<String> without(List<String> names, Set<String> known) {
-        return names.stream().filter(name -> !known.contains(name)).toList();
     }
 
     private static List<String> lifters(ModelView view, AutoVerification rule, Side side) {

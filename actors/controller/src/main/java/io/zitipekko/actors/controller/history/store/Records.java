@@ -6,10 +6,12 @@ import io.zitipekko.actors.controller.event.Event;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
 import io.zitipekko.actors.controller.event.access.AccessRequestEvent;
 import io.zitipekko.actors.controller.event.access.AuthenticationEvent;
+import io.zitipekko.actors.controller.event.access.BrowserEvent;
 import io.zitipekko.actors.controller.event.access.DeviceEvent;
 import io.zitipekko.actors.controller.event.access.GrantEvent;
 import io.zitipekko.actors.controller.event.access.TokenSubject;
 import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
+import io.zitipekko.actors.controller.history.Action;
 import io.zitipekko.actors.controller.history.HistoryRecord;
 import io.zitipekko.actors.controller.history.HistoryRecord.Kind;
 import io.zitipekko.actors.controller.history.HistoryRecord.Permit;
@@ -23,14 +25,18 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.AccessRequest;
 import io.zitipekko.actors.model.entity.Authenticator;
+import io.zitipekko.actors.model.entity.Device;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.ExternalJwtSigner;
 import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.NameRecord;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServicePolicy;
+import io.zitipekko.actors.model.entity.WebKey;
 import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
@@ -38,6 +44,7 @@ import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.ServicePolicyId;
+import io.zitipekko.actors.model.id.SsoProviderId;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.ExposedParts;
@@ -46,16 +53,21 @@ import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.access.RequestedGrants;
+import io.zitipekko.actors.model.type.people.DeviceInvitations;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
+import io.zitipekko.actors.model.type.people.ReservedAttributes;
+import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.transport.text.DayDuration;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -102,17 +114,22 @@ final class Records {
             return of(login);
         }
         if (event instanceof DeviceEvent device) {
-            return begin(Kind.CHANGE, Result.OK, "")
-                    .person(named(device.person()))
-                    .device(new Named(
-                            device.device().id().value(), device.device().name()))
-                    .detail("new device" + from(device.remoteAddress()));
+            return of(device);
+        }
+        if (event instanceof BrowserEvent browser) {
+            return of(browser);
         }
         if (event instanceof GrantEvent grant) {
-            return of(grant);
+            HistoryRecordBuilder record = of(grant);
+            return said(
+                    record,
+                    "grant " + grant.grant().id() + " (" + grant.grant().reason() + ") of "
+                            + Changes.quoted(grant.serviceName()) + " to " + Changes.quoted(grant.holderName()) + ": "
+                            + record.detail());
         }
         if (event instanceof AccessRequestEvent request) {
-            return of(request);
+            HistoryRecordBuilder record = of(request);
+            return said(record, "request for " + Changes.quoted(request.serviceName()) + ": " + record.detail());
         }
         if (event instanceof EntityChangeEvent change) {
             return of(change);
@@ -268,33 +285,132 @@ final class Records {
                 .detail(why.isEmpty() ? what : what + ": " + why);
     }
 
+    private HistoryRecordBuilder of(BrowserEvent event) {
+        String id = Objects.toString(event.session(), "");
+        String session = "browser session " + id.substring(Math.max(0, id.length() - 8));
+        String what = id.isEmpty()
+                ? "logout of the portal"
+                : event.eventType().equals("used") ? session + " used" : "logout of " + session;
+        return begin(Kind.LOGIN, Result.OK, Objects.toString(event.device(), ""))
+                .person(person(event.person()))
+                .service(service(Objects.toString(event.app(), "")).orElse(Named.NONE))
+                .detail(what + from(event.remoteAddress()));
+    }
+
+    /** A device that is only invited has not joined, and its author may be an administrator. */
+    private HistoryRecordBuilder of(DeviceEvent event) {
+        Named device = new Named(event.device().id().value(), event.device().name());
+        Proposal.Author author = author();
+        HistoryRecordBuilder record = author == null ? begin(Kind.CHANGE, Result.OK, "") : by(author);
+        boolean isInvited = get(Devices.TYPE, event.device().id())
+                .filter(made -> DeviceInvitations.isInvited(view, made))
+                .isPresent();
+        if (author != null && (isInvited || Changes.isAdministrator(author))) {
+            String what = (isInvited ? "invited" : "added") + " a device of "
+                    + Changes.quoted(event.person().name());
+            return said(other(record, device.id()).detail(what), what);
+        }
+        String what = "new device" + from(event.remoteAddress());
+        return said(record.person(named(event.person())).device(device).detail(what), what);
+    }
+
     private HistoryRecordBuilder of(EntityChangeEvent change) {
         Entity entity = Changes.entity(change);
         HistoryRecordBuilder record = other(
                 by(change.author()),
                 Changes.subject(entity).map(EntityId::value).orElse(""));
         Named subject = record.otherDevice().equals(Named.NONE) ? record.otherPerson() : record.otherDevice();
-        return record.service(entity instanceof Service service ? named(service) : exposedBy(change))
-                .detail(Changes.describe(change, subject.name()) + Changes.roles(change, this::role));
+        AccessValues values = new AccessValues(before, view);
+        Effects effects = new Effects(values, change);
+        String headline = Changes.describe(change, subject.name());
+        String detail = headline + (headline.startsWith("new certificate") ? "" : values.of(change)) + effects.gains();
+        Optional<Service> exposed = exposedBy(change);
+        String summary = effects.sentences();
+        if (summary.isEmpty() && !isImplied(change, exposed)) {
+            summary = entity instanceof Service
+                            && exposed.isPresent()
+                            && !change.eventType().equals("updated")
+                    ? headline
+                    : detail;
+        }
+        List<Named> services = new ArrayList<>(effects.services());
+        Named own = entity instanceof Service service
+                ? named(service)
+                : exposed.map(Records::named).orElse(services.size() == 1 ? services.get(0) : Named.NONE);
+        if (!own.equals(Action.MANY)) {
+            services.remove(own);
+            record.service(own);
+        }
+        return record.detail(detail).action(action(summary, services, effects.people(), effects.devices()));
     }
 
-    /** With a name instead of an id, which means nothing once its identity is deleted. */
-    private String role(String stored) {
-        return stored.startsWith("@")
-                ? party(stored.substring(1)).map(party -> "@" + party.name()).orElse(stored)
-                : stored;
+    /** Whether another record of its commit says it: this is a part of a new or deleted whole, or follows its person. */
+    private boolean isImplied(EntityChangeEvent change, Optional<Service> exposed) {
+        Entity entity = Changes.entity(change);
+        if (entity instanceof Identity identity) {
+            return get(Devices.TYPE, identity.id())
+                    .filter(device -> change.before() == null
+                            || !before.get(People.TYPE, device.personId())
+                                    .equals(view.get(People.TYPE, device.personId())))
+                    .filter(device -> ownRights(change.before()).equals(ownRights(change.after())))
+                    .isPresent();
+        }
+        if (entity instanceof ExternalJwtSigner signer) {
+            return get(SsoProviders.TYPE, new SsoProviderId(signer.id().value()))
+                    .isPresent();
+        }
+        if (entity instanceof Device || entity instanceof NameRecord || entity instanceof WebKey) {
+            return true;
+        }
+        return !(entity instanceof Service || entity instanceof Person || entity instanceof EdgeRouter)
+                && (exposed.filter(service -> cameOrWent(Services.TYPE, service.id()))
+                                .isPresent()
+                        || Changes.subject(entity)
+                                .filter(id -> id instanceof IdentityId && cameOrWent(Identities.TYPE, id))
+                                .isPresent());
     }
 
-    /** The service whose config or policy this is. One that is created or deleted with its parts has a record of its own. */
-    private Named exposedBy(EntityChangeEvent change) {
+    /** What a device does not have from its person. */
+    private static List<String> ownRights(@Nullable Entity entity) {
+        return entity instanceof Identity identity
+                ? Stream.of(
+                                identity.roleAttributes(),
+                                identity.permissions(),
+                                identity.admin() ? Set.of("#") : Set.<String>of())
+                        .flatMap(Set::stream)
+                        .filter(right -> !ReservedAttributes.isReserved(right))
+                        .toList()
+                : List.of();
+    }
+
+    private boolean cameOrWent(EntityType<?> type, EntityId id) {
+        return before.get(type, id).isPresent() != view.get(type, id).isPresent();
+    }
+
+    /** The service that {@code expose} has made this entity for. */
+    private Optional<Service> exposedBy(EntityChangeEvent change) {
         return Stream.of(change.after(), change.before())
                 .filter(Objects::nonNull)
                 .flatMap(part -> Stream.ofNullable(ExposedParts.serviceOf(part)))
-                .flatMap(name -> view.find(Services.TYPE, Services.BY_NAME, name).stream())
-                .filter(service -> before.get(Services.TYPE, service.id()).isPresent())
-                .map(Records::named)
-                .findFirst()
-                .orElse(Named.NONE);
+                .flatMap(name -> Stream.of(view, before)
+                        .flatMap(state -> state.find(Services.TYPE, Services.BY_NAME, name).stream()))
+                .findFirst();
+    }
+
+    private Proposal.@Nullable Author author() {
+        Model.Commit commit = entry.commit();
+        return commit == null ? null : commit.changeSet().author();
+    }
+
+    private HistoryRecordBuilder said(HistoryRecordBuilder record, String summary) {
+        return record.action(action(summary, List.of(), List.of(), List.of()));
+    }
+
+    private Action action(String summary, List<Named> services, List<Named> people, List<Named> devices) {
+        Proposal.Author author = author();
+        Proposal.Source source = author == null ? null : author.source();
+        String address = source == null ? "" : withoutPort(source.remoteAddress());
+        return new Action(entry.actionId(), address, Columns.ofSummary(summary), services, people, devices);
     }
 
     /** What the entry's commit has done to {@code verified: auto}. */
@@ -304,7 +420,9 @@ final class Records {
                 .map(lifting -> {
                     Identity lifter = lifting.lifter();
                     Service service = lifting.service();
-                    return other(by(author), lifter == null ? "" : lifter.id().value())
+                    return other(
+                                    said(by(author), lifting.text()),
+                                    lifter == null ? "" : lifter.id().value())
                             .service(service == null ? Named.NONE : named(service))
                             // Without the lifters, whose order may differ between controllers.
                             .eventId(entry.eventId((service == null ? "" : service.id())
@@ -385,9 +503,13 @@ final class Records {
                 : view.get(Services.TYPE, new ServiceId(id)).map(Records::named);
     }
 
-    /** Without the port, which differs each time. */
     static String from(String address) {
+        return address.isEmpty() ? "" : " from " + withoutPort(address);
+    }
+
+    /** The port differs each time. */
+    private static String withoutPort(String address) {
         int port = address.lastIndexOf(':');
-        return address.isEmpty() ? "" : " from " + (port < 0 ? address : address.substring(0, port));
+        return port < 0 ? address : address.substring(0, port);
     }
 }

@@ -76,12 +76,22 @@ record Retention(HistoryFile file, HistorySettings settings) {
         for (Account account : largest) {
             long most = largest.get(0).bytes();
             if (left > 0 && account.bytes() >= most - most / SHARE) {
-                long records = Math.min(left, 1 + account.bytes() / HistoryFile.RECORD_BYTES / SHARE);
+                long records = Math.min(left, 1 + records(account) / SHARE);
                 removeOldest(account, records, now);
                 left -= records;
             }
         }
         return !largest.isEmpty();
+    }
+
+    /** Counts no more than one step can use. The bytes do not tell, because a change may be as large as 50 connections. */
+    private long records(Account account) throws SQLException {
+        return file.sql
+                .number(
+                        "SELECT count(*) FROM (SELECT 1 FROM records WHERE account = ? LIMIT ?)",
+                        account.id(),
+                        AT_ONCE * SHARE)
+                .orElseThrow();
     }
 
     /** Open connections go last. */

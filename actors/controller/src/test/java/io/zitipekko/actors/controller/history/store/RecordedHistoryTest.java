@@ -20,6 +20,7 @@ import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
 import io.zitipekko.actors.controller.event.fabric.UsageCopy;
 import io.zitipekko.actors.controller.event.fabric.UsageEvent;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitFailure;
+import io.zitipekko.actors.controller.history.Action;
 import io.zitipekko.actors.controller.history.History;
 import io.zitipekko.actors.controller.history.HistoryPage;
 import io.zitipekko.actors.controller.history.HistoryPage.Cause;
@@ -218,6 +219,45 @@ class RecordedHistoryTest {
         start(HistorySettings.DEFAULT_SIZE);
 
         assertThat(uses()).containsExactly("alice db 1 0");
+    }
+
+    @Test
+    void aFileFromBeforeActionsOpensWholeAndKeepsItsFormat() throws SQLException, IOException {
+        Entity token = Samples.enrollment("e1", "bob", "secret");
+        events.publish(change("POST /edge/management/v1/enrollments/e1/refresh", true, token, token));
+        open(FIRST, "laptop", "db");
+        List<HistoryRecord> before = page(query()).records();
+        stop();
+        try (Sql sql = new Sql(folder.resolve(HistoryFile.NAME), false)) {
+            sql.script("DROP TRIGGER action_removed; DROP TABLE actions; DROP TABLE concerned");
+        }
+        start(HistorySettings.DEFAULT_SIZE);
+
+        assertThat(page(query()).records()).hasSize(2).isEqualTo(before);
+        try (Sql sql = new Sql(folder.resolve(HistoryFile.NAME), true)) {
+            assertThat(sql.number("PRAGMA user_version")).hasValue(2);
+        }
+    }
+
+    @Test
+    void anActionCountsTowardsItsAuthorsRoomAndGoesWithItsRecord() throws SQLException, IOException {
+        try (HistoryFile file = HistoryFile.open(temp.resolve("other.db"), 1)) {
+            Action action = new Action("a1", "", "x".repeat(900), List.of(new Named("db", "db")), List.of(), List.of());
+            file.add(
+                    HistoryRecord.of(Instant.EPOCH, Kind.CHANGE, Result.OK)
+                            .action(action)
+                            .build(),
+                    "root",
+                    "");
+            assertThat(file.sql.number("SELECT sum(bytes) FROM names").orElseThrow())
+                    .isGreaterThan(1000);
+
+            file.sql.change("DELETE FROM records");
+            assertThat(
+                            file.sql.number(
+                                    "SELECT sum(bytes) + (SELECT count(*) FROM actions) + (SELECT count(*) FROM concerned) FROM names"))
+                    .hasValue(0);
+        }
     }
 
     @Test
