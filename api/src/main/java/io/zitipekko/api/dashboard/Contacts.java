@@ -9,9 +9,12 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.Identities;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BinaryOperator;
 
 /** When each identity last logged in at this controller, or was connected to a router. Not stored. Thread-safe. */
 final class Contacts {
@@ -28,7 +31,7 @@ final class Contacts {
 
     void on(Event event) {
         if (event instanceof SdkEvent sdk) {
-            note(sdk.identityId(), sdk.at());
+            note(sdk.identityId(), Objects.requireNonNullElse(sdk.silentSince(), sdk.at()));
         } else if (event instanceof TokenSessionEvent tokens) {
             note(tokens.identityId(), tokens.at());
         } else if (event instanceof AuthenticationEvent login && login.success() && login.identityId() != null) {
@@ -38,7 +41,9 @@ final class Contacts {
 
     private void note(IdentityId identity, Instant at) {
         ModelView view = model.view();
-        if (latest.put(identity, at) == null && latest.size() > 2 * view.count(Identities.TYPE)) {
+        // A silence is reported some seconds after it began.
+        latest.merge(identity, at, BinaryOperator.maxBy(Comparator.<Instant>naturalOrder()));
+        if (latest.size() > 2 * view.count(Identities.TYPE)) {
             latest.keySet().removeIf(id -> view.get(Identities.TYPE, id).isEmpty());
         }
     }

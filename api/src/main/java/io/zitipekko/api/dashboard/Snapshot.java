@@ -241,7 +241,13 @@ final class Snapshot {
                     return new Router(
                             router.id().value(),
                             router.name(),
-                            router.disabled() ? "disabled" : status.isPresent() ? "online" : "offline",
+                            router.disabled()
+                                    ? "disabled"
+                                    : status.isPresent()
+                                                    && fabric.silentSince(router.id())
+                                                            .isEmpty()
+                                            ? "online"
+                                            : "offline",
                             routerProblems.getOrDefault(router.name(), ""),
                             status.map(online -> online.version().release()).orElse(""),
                             here.contains(router.id()),
@@ -307,7 +313,9 @@ final class Snapshot {
     /** A router's tunneler is online with its router. */
     boolean isOnline(Identity identity) {
         return identity.type().equals(Identities.TYPE_ROUTER)
-                ? fabric.router(new RouterId(identity.id().value())).isPresent()
+                ? fabric.router(new RouterId(identity.id().value()))
+                        .filter(router -> fabric.silentSince(router.id()).isEmpty())
+                        .isPresent()
                 : fabric.isOnline(identity.id());
     }
 

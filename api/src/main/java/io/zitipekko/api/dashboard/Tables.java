@@ -1,6 +1,7 @@
 package io.zitipekko.api.dashboard;
 
 import io.zitipekko.actors.controller.diagnosis.Connection;
+import io.zitipekko.actors.controller.diagnosis.Silences;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.status.TerminatorStatus;
@@ -145,6 +146,7 @@ record Tables(Snapshot network, FabricDirectory fabric, Search search, Instant n
                 terminator.precedence().name().toLowerCase(Locale.ROOT),
                 terminator.cost(),
                 fabric.refusal(terminator)
+                        .or(() -> fabric.silentSince(terminator).map(since -> "it " + Silences.text(since)))
                         .orElse(fabric.router(terminator.routerId()).isPresent() ? "" : "its router is offline"));
     }
 

@@ -87,6 +87,11 @@ public interface Channel {
     /** Shows all messages to {@code tap}, or to nobody again if it is null. Leaves out the heartbeats that this side sends. */
     void tap(@Nullable ChannelTap tap);
 
+    /** The time since the last message has arrived, a probe or a heartbeat included. */
+    default Duration quiet() {
+        return Duration.ZERO;
+    }
+
     /** Whether reading is paused. */
     boolean isPaused();
 

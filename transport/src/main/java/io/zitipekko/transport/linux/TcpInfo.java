@@ -1,5 +1,7 @@
 package io.zitipekko.transport.linux;
 
+import java.time.Duration;
+
 /**
  * What the kernel knows of a TCP connection. Rates are bytes per second, times are nanoseconds. A value is not positive if
  * the kernel does not tell it.
@@ -8,11 +10,21 @@ package io.zitipekko.transport.linux;
  * @param startupRate BBR's estimate of the bandwidth, as long as BBR is in its startup phase
  */
 public record TcpInfo(long pacingRate, long rtt, long leastRtt, int unacknowledged, long startupRate) {
+    /**
+     * What has come from the peer's kernel.
+     *
+     * @param quiet the time since its last packet
+     * @param unanswered the probes or retransmissions in a row that it has not answered
+     */
+    public record Contact(Duration quiet, int unanswered) {}
+
     private static final int TCP_INFO = 11;
     private static final int TCP_CC_INFO = 26;
 
     // Places in struct tcp_info, in integers.
     private static final int UNACKED = 6;
+    private static final int LAST_DATA = 13;
+    private static final int LAST_ACK = 14;
     private static final int RTT = 17;
     private static final int PACING_RATE = 26;
     private static final int MIN_RTT = 37;
@@ -38,6 +50,17 @@ public record TcpInfo(long pacingRate, long rtt, long leastRtt, int unacknowledg
                 info[MIN_RTT] * 1000L,
                 info[UNACKED],
                 startup ? int64(bbr, BANDWIDTH) : 0);
+    }
+
+    /** Call {@link LibC#link} first. */
+    public static Contact contact(int socket) {
+        int[] info = new int[LAST_ACK + 1];
+        LibC.getsockopt(socket, LibC.TCP, TCP_INFO, info, new int[] {info.length * Integer.BYTES});
+        // The third byte counts retransmissions, and the fourth probes.
+        return new Contact(
+                Duration.ofMillis(
+                        Math.min(Integer.toUnsignedLong(info[LAST_DATA]), Integer.toUnsignedLong(info[LAST_ACK]))),
+                Math.max(info[0] >>> 16 & 0xff, info[0] >>> 24));
     }
 
     private static long int64(int[] struct, int at) {

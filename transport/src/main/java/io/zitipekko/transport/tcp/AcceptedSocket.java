@@ -23,12 +23,14 @@ public final class AcceptedSocket {
 
     private final InetSocketAddress remote;
     private final InetSocketAddress local;
+    private final Keepalive keepalive;
     private final AtomicReference<@Nullable TcpSocket> untaken;
     private final Cancellable expiry;
 
     AcceptedSocket(ActorSystem system, TcpSocket socket) {
         this.remote = socket.remote();
         this.local = socket.local();
+        this.keepalive = socket.keepalive;
         this.untaken = new AtomicReference<>(socket);
         // A stream that ends drops the elements between its stages.
         this.expiry = system.scheduler().scheduleOnce(UNTIL_TAKEN, this::drop, system.dispatcher());
@@ -51,6 +53,10 @@ public final class AcceptedSocket {
 
     public InetSocketAddress localAddress() {
         return local;
+    }
+
+    public Keepalive keepalive() {
+        return keepalive;
     }
 
     /** The connection as a {@link SocketStage}. Materialize it once. */

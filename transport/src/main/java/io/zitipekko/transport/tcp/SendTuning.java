@@ -40,11 +40,12 @@ public final class SendTuning {
     private static final long ADJUST_NANOS = 50_000_000;
 
     /** Loading takes too long for the event loop. */
-    private static final class Linking {
+    static final class Linking {
         static final CompletableFuture<Boolean> DONE = CompletableFuture.supplyAsync(LibC::link)
                 .exceptionally(failure -> {
-                    LOG.info("sockets keep the system's congestion control and buffers, because native code cannot"
-                            + " be loaded. Let -Djna.tmpdir name a directory that allows it");
+                    LOG.info(
+                            "sockets keep the system's congestion control and buffers, and lost peers are noticed late, because native code cannot"
+                                    + " be loaded. Let -Djna.tmpdir name a directory that allows it");
                     LOG.debug("the reason", failure);
                     return false;
                 });

@@ -7,12 +7,9 @@ import io.zitipekko.transport.eventloop.Watch;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
-import java.net.SocketOption;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
-import java.util.Map;
-import jdk.net.ExtendedSocketOptions;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,16 +19,8 @@ import org.slf4j.LoggerFactory;
 public final class TcpSocket {
     private static final Logger LOG = LoggerFactory.getLogger(TcpSocket.class);
 
-    /**
-     * A peer whose machine has vanished is gone after two and a half minutes. Linux alone would begin to ask after two
-     * hours. The probes also keep a connection alive in firewalls and load balancers, which forget silent ones.
-     */
-    private static final Map<SocketOption<Integer>, Integer> KEEPALIVE = Map.of(
-            ExtendedSocketOptions.TCP_KEEPIDLE, 15,
-            ExtendedSocketOptions.TCP_KEEPINTERVAL, 15,
-            ExtendedSocketOptions.TCP_KEEPCOUNT, 9);
-
     final Watch watch;
+    final SocketKeepalive keepalive;
     private final SocketChannel channel;
     private final InetSocketAddress remote;
     private final InetSocketAddress local;
@@ -41,25 +30,22 @@ public final class TcpSocket {
     public TcpSocket(SocketChannel channel, Watch watch) throws IOException {
         this.channel = channel;
         this.watch = watch;
+        this.keepalive = new SocketKeepalive(channel);
         this.remote = (InetSocketAddress) channel.getRemoteAddress();
         this.local = (InetSocketAddress) channel.getLocalAddress();
         try {
-            tune(channel);
+            tune();
         } catch (SocketException e) {
             // macOS refuses options once the peer has reset the connection. The first read reports that.
             LOG.debug("the connection to {} has no options: {}", remote, e.toString());
         }
     }
 
-    private static void tune(SocketChannel channel) throws IOException {
+    private void tune() throws IOException {
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
         channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
-        for (Map.Entry<SocketOption<Integer>, Integer> time : KEEPALIVE.entrySet()) {
-            // Some operating systems have only their own times.
-            if (channel.supportedOptions().contains(time.getKey())) {
-                channel.setOption(time.getKey(), time.getValue());
-            }
-        }
+        // The probes also keep a connection alive in firewalls and load balancers, which forget silent ones.
+        keepalive.probe(15, 15);
     }
 
     /** Within one machine there is neither loss nor a slow line, and pacing would only cost time. */

@@ -9,6 +9,9 @@ public final class RefusalText {
     /** Begins a host's refusal of a dial that lacks the address or port to forward to. */
     public static final String NOT_SENT = "the client did not send ";
 
+    /** A router's reason if the host's SDK has neither accepted nor refused a dial. */
+    public static final String HOST_TIMED_OUT = "timed out waiting for the host";
+
     /** A refusal that has the code of a denial, but says nothing about access. */
     public static final String NO_DATA_MODEL =
             "this router cannot check access: no controller has sent it the data model yet";

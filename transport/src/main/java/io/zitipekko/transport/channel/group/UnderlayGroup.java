@@ -64,6 +64,7 @@ public final class UnderlayGroup implements Channel {
     private volatile UnderlaySet underlays;
     private volatile @Nullable String closeReason;
     private volatile boolean finished;
+    private volatile long heardAt = System.nanoTime();
     private volatile @Nullable ChannelHandler handler;
     private volatile @Nullable Cancellable ticker;
     private volatile @Nullable UnderlaySupply supply;
@@ -102,6 +103,10 @@ public final class UnderlayGroup implements Channel {
             if (!joined && heartbeats != null) {
                 heartbeats.restart(spec.options().firstResponseGrace());
             }
+        }
+        if (spec.kind().equals(ChannelKind.EDGE) || spec.kind().equals(ChannelKind.CONTROL)) {
+            // So that PeerContact knows in time of an SDK or a router that has lost its link.
+            underlay.info().peer().keepalive().quicken();
         }
         if (joined) {
             changed();
@@ -188,6 +193,7 @@ public final class UnderlayGroup implements Channel {
         if (closeReason != null || owner == null) {
             return;
         }
+        heardAt = System.nanoTime();
         ChannelTap watcher = tap;
         if (watcher != null) {
             watcher.saw(true, message, message.sequence());
@@ -371,6 +377,11 @@ public final class UnderlayGroup implements Channel {
     @Override
     public void tap(@Nullable ChannelTap newTap) {
         tap = newTap;
+    }
+
+    @Override
+    public Duration quiet() {
+        return Duration.ofNanos(System.nanoTime() - heardAt);
     }
 
     @Override

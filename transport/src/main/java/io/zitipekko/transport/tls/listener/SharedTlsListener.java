@@ -7,6 +7,7 @@ import io.zitipekko.transport.identity.ServerChain;
 import io.zitipekko.transport.refusal.RefusalLog;
 import io.zitipekko.transport.refusal.RefusalSink;
 import io.zitipekko.transport.tcp.AcceptedSocket;
+import io.zitipekko.transport.tcp.Keepalive;
 import io.zitipekko.transport.tcp.SendTuning;
 import io.zitipekko.transport.tcp.SocketStage;
 import io.zitipekko.transport.tcp.TcpListener;
@@ -214,7 +215,7 @@ public final class SharedTlsListener {
             Flow<ByteString, ByteString, SocketStage.Lifecycle> bytes,
             ProtocolChoice choice) {
         InetSocketAddress remote = connection.remoteAddress();
-        Accepted accepted = new Accepted(remote, connection.localAddress(), choice);
+        Accepted accepted = new Accepted(remote, connection.localAddress(), connection.keepalive(), choice);
         Pair<SocketStage.Lifecycle, TlsLifecycle> run = bytes.addAttributes(SendTuning.ON)
                 .joinMat(
                         TlsStage.server(accepted, limits.handshakeTimeout(), limits.lastBytesTimeout())
@@ -259,13 +260,15 @@ public final class SharedTlsListener {
     private final class Accepted implements EngineChoice {
         private final InetSocketAddress remote;
         private final InetSocketAddress local;
+        private final Keepalive keepalive;
         private final ProtocolChoice protocols;
         private final CompletableFuture<Flow<ByteString, ByteString, org.apache.pekko.NotUsed>> handler =
                 new CompletableFuture<>();
         /** Set before the handshake and read after it, both on the connection's stream. */
         private ProtocolChoice.@Nullable Chosen chosen;
 
-        Accepted(InetSocketAddress remote, InetSocketAddress local, ProtocolChoice protocols) {
+        Accepted(InetSocketAddress remote, InetSocketAddress local, Keepalive keepalive, ProtocolChoice protocols) {
+            this.keepalive = keepalive;
             this.protocols = protocols;
             this.remote = remote;
             this.local = local;
@@ -306,7 +309,9 @@ public final class SharedTlsListener {
                 return;
             }
             try {
-                handler.complete(chosen.protocol().handler().apply(TlsPeer.of(remote, local, handshake)));
+                handler.complete(chosen.protocol()
+                        .handler()
+                        .apply(TlsPeer.of(remote, local, handshake).with(keepalive)));
             } catch (RuntimeException e) {
                 LOG.error("the handler of protocol '{}' refused a new connection", chosen.alpn(), e);
                 handler.completeExceptionally(e);

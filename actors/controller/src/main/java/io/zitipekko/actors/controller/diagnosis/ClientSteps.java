@@ -8,6 +8,7 @@ import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.transport.control.EdgeTls;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +53,12 @@ record ClientSteps(ModelView view, FabricDirectory fabric, Question question, Se
             return CompletableFuture.completedStage(Optional.empty());
         }
         String name = Names.quoted(view, identity);
+        Optional<Instant> silent = fabric.silentSince(identity.id());
+        if (silent.isPresent()) {
+            return CompletableFuture.completedStage(Optional.of(Step.Kind.CLIENT
+                    .unknown(name + " " + Silences.text(silent.get()))
+                    .fix(Silences.ADVICE, "status")));
+        }
         boolean listed = !routers.isEmpty() || fabric.isOnline(identity.id());
         String asked = EdgeTls.RESPONDS + identity.id().value();
         // Routers report connections some seconds late, so they are asked. One that does not answer proves nothing.
@@ -75,7 +82,7 @@ record ClientSteps(ModelView view, FabricDirectory fabric, Question question, Se
             return !routers.isEmpty() && said.equals(Set.of("false"))
                     ? Optional.of(Step.Kind.CLIENT
                             .unknown(name + " does not respond to its router: it is offline, or very busy")
-                            .fix("Check the network of its machine, and run there:", "status"))
+                            .fix(Silences.ADVICE, "status"))
                     : Optional.empty();
         });
     }

@@ -2,6 +2,7 @@ package io.zitipekko.actors.controller.diagnosis;
 
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.event.EventBus;
+import io.zitipekko.actors.controller.event.access.SdkEvent;
 import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
 import io.zitipekko.actors.controller.event.fabric.TerminatorEvent;
 import io.zitipekko.actors.controller.event.output.Webhook;
@@ -133,6 +134,7 @@ public final class Diagnosis {
         this.dials = new DialResults(clock);
         this.servers = new ServerHealth(this.fabric, dials, clock);
         events.subscribe(CircuitEvent.class, dials::on);
+        events.subscribe(SdkEvent.class, dials::on);
         events.subscribe(TerminatorEvent.class, event -> remember(event.terminator()));
     }
 

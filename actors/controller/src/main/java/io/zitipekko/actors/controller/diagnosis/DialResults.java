@@ -1,9 +1,11 @@
 package io.zitipekko.actors.controller.diagnosis;
 
+import io.zitipekko.actors.controller.event.access.SdkEvent;
 import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
 import io.zitipekko.actors.controller.fabric.circuit.TrialDials;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitFailure;
 import io.zitipekko.actors.model.entity.Terminator;
+import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.text.RefusalText;
 import io.zitipekko.transport.verified.VerificationException;
@@ -49,8 +51,14 @@ final class DialResults {
         }
     }
 
+    /** @param end {@link Instant#MAX} while it lasts */
+    private record Outage(Instant begin, Instant end) {}
+
     private final InstantSource clock;
     private final Map<String, Last> byTerminator = new ConcurrentHashMap<>();
+    /** A dial that has failed because its host was silent says nothing once the host is back. */
+    private final Map<IdentityId, Outage> outages = new ConcurrentHashMap<>();
+
     private volatile int sweepAt = SMALLEST_SWEEP;
 
     DialResults(InstantSource clock) {
@@ -70,6 +78,25 @@ final class DialResults {
                 && OF_THE_CLIENT.stream().noneMatch(event.failureText()::contains)) {
             failed(terminator, words(cause), event.circuitId());
         }
+    }
+
+    void on(SdkEvent event) {
+        if (event.silentSince() != null) {
+            outages.put(event.identityId(), new Outage(event.silentSince(), Instant.MAX));
+            forgetOld();
+        } else {
+            outages.computeIfPresent(
+                    event.identityId(),
+                    (host, last) -> last.end().equals(Instant.MAX) ? new Outage(last.begin(), event.at()) : last);
+        }
+    }
+
+    private boolean isOfOutage(Terminator terminator, Last last) {
+        Outage outage = terminator.hostId() == null ? null : outages.get(terminator.hostId());
+        return outage != null
+                && last.failures() > 0
+                && last.failed().isAfter(outage.begin())
+                && !last.failed().isAfter(outage.end());
     }
 
     /** Events have only OpenZiti's name of the cause. */
@@ -107,9 +134,10 @@ final class DialResults {
     }
 
     private void forgetOld() {
-        if (byTerminator.size() > sweepAt) {
+        if (byTerminator.size() + outages.size() > sweepAt) {
+            outages.values().removeIf(outage -> !isRecent(outage.begin()));
             byTerminator.values().removeIf(last -> !isRecent(last.time()));
-            sweepAt = Math.max(SMALLEST_SWEEP, 2 * byTerminator.size());
+            sweepAt = Math.max(SMALLEST_SWEEP, 2 * (byTerminator.size() + outages.size()));
         }
     }
 
@@ -119,7 +147,8 @@ final class DialResults {
 
     private Stream<Last> recent(List<Terminator> terminators) {
         return terminators.stream()
-                .flatMap(each -> Stream.ofNullable(byTerminator.get(each.id().value())))
+                .flatMap(each ->
+                        Stream.ofNullable(byTerminator.get(each.id().value())).filter(last -> !isOfOutage(each, last)))
                 .filter(last -> isRecent(last.time()));
     }
 

@@ -127,8 +127,9 @@ public record Health(Section controllers, Section routers, Section services, Sec
         return Section.of(
                 enabled,
                 EdgeRouter::name,
-                router -> fabric.router(router.id())
-                        .map(status -> switch (status.syncStatus()) {
+                router -> fabric.silentSince(router.id())
+                        .map(Silences::text)
+                        .or(() -> fabric.router(router.id()).map(status -> switch (status.syncStatus()) {
                             case RESYNC_WAIT, HELLO_TIMEOUT, ERROR ->
                                 "is not in sync: " + status.syncStatus().json();
                             default ->
@@ -137,7 +138,7 @@ public record Health(Section controllers, Section routers, Section services, Sec
                                         : several && !linked.contains(router.id())
                                                 ? "has no link to another router"
                                                 : "";
-                        })
+                        }))
                         .orElse(router.trusted() ? "is offline" : "is not enrolled"),
                 limit);
     }
@@ -173,9 +174,13 @@ public record Health(Section controllers, Section routers, Section services, Sec
                             .map(reason -> ": " + reason)
                             .orElse("");
         }
-        return routers.stream().anyMatch(router -> fabric.router(router).isPresent())
-                ? ""
-                : "is hosted only at offline routers: " + Names.routers(view, routers);
+        List<Terminator> online = all.stream()
+                .filter(each -> fabric.refusal(each).isEmpty()
+                        && fabric.router(each.routerId()).isPresent())
+                .toList();
+        return online.isEmpty()
+                ? "is hosted only at offline routers: " + Names.routers(view, routers)
+                : Silences.ofService(view, fabric, online).orElse("");
     }
 
     private static Optional<String> onlyDevices(ModelView view, Service service) {

@@ -216,9 +216,16 @@ record PolicySteps(ModelView view, FabricDirectory fabric, Service service, Opti
         List<Terminator> online = wanted.stream()
                 .filter(each -> fabric.router(each.routerId()).isPresent())
                 .toList();
-        if (!online.isEmpty()) {
-            return HOST.ok("hosted by " + Names.host(view, online.get(0))
-                    + (online.size() > 1 ? ", and " + (online.size() - 1) + " more" : ""));
+        List<Terminator> heard = online.stream()
+                .filter(each -> fabric.silentSince(each).isEmpty())
+                .toList();
+        if (!heard.isEmpty()) {
+            return HOST.ok("hosted by " + Names.host(view, heard.get(0))
+                    + (heard.size() > 1 ? ", and " + (heard.size() - 1) + " more" : ""));
+        }
+        Optional<String> silent = online.stream().findFirst().flatMap(each -> Silences.of(view, fabric, each));
+        if (silent.isPresent()) {
+            return HOST.failed(silent.get()).own("its host has lost its link").fix(Silences.ADVICE, "status");
         }
         Optional<EdgeRouter> away = wanted.stream()
                 .flatMap(each -> view.get(EdgeRouters.TYPE, each.routerId()).stream())

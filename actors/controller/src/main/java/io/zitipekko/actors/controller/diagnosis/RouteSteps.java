@@ -283,6 +283,12 @@ record RouteSteps(
                         : TARGET.ok(host + " accepted a trial connection");
             }
             String reason = RefusalText.reason(result.get().reason());
+            if (reason.contains(RefusalText.HOST_TIMED_OUT)) {
+                return TARGET.failed(host + " did not answer the trial connection in time")
+                        .fix(
+                                "Its machine may have lost its link, or a firewall may drop its packets to the server. Run there:",
+                                "status");
+            }
             return result.get().router().equals(terminator.routerId())
                     ? LimitSteps.ofHost(TARGET, host, PlainText.of(reason))
                             .orElseGet(

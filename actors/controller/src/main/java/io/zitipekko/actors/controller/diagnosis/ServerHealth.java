@@ -58,7 +58,8 @@ final class ServerHealth {
         return List.copyOf(fabric.terminators(service.id()).stream()
                 .map(TerminatorStatus::terminator)
                 .filter(each -> fabric.refusal(each).isEmpty()
-                        && fabric.router(each.routerId()).isPresent())
+                        && fabric.router(each.routerId()).isPresent()
+                        && fabric.silentSince(each).isEmpty())
                 .sorted(Comparator.comparing(each -> each.id().value()))
                 .collect(Collectors.groupingBy(
                         each -> each.hostId() == null || DialTarget.hasSeveralServers(view, service)

@@ -96,8 +96,23 @@ public interface FabricDirectory {
     /** The reason why dials may not use a terminator, although its router has it; empty if they may. */
     Optional<String> refusal(Terminator terminator);
 
-    /** Whether an SDK with this identity is connected to a router, according to the routers' connect events. */
+    /** Whether an SDK with this identity is connected to a router and not silent, according to the routers' connect events. */
     boolean isConnected(IdentityId identity);
+
+    /** The last contact of an identity whose connections are all silent. */
+    default Optional<Instant> silentSince(IdentityId identity) {
+        return Optional.empty();
+    }
+
+    /** The last contact of a router whose channel to this controller is open but silent. */
+    default Optional<Instant> silentSince(RouterId router) {
+        return Optional.empty();
+    }
+
+    /** The last contact, if the terminator's router is silent, or its host at that router. Dials may still choose it. */
+    default Optional<Instant> silentSince(Terminator terminator) {
+        return Optional.empty();
+    }
 
     /** Whether the identity is {@linkplain #isConnected connected}, or is running without a router that it may use. */
     default boolean isOnline(IdentityId identity) {

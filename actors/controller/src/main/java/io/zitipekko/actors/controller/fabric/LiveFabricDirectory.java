@@ -233,6 +233,23 @@ final class LiveFabricDirectory implements FabricDirectory {
     }
 
     @Override
+    public Optional<Instant> silentSince(IdentityId identity) {
+        return connections.snapshots().silentSince(identity);
+    }
+
+    @Override
+    public Optional<Instant> silentSince(RouterId router) {
+        return state.routers().get(router).flatMap(ConnectedRouter::silence).map(state.now()::minus);
+    }
+
+    @Override
+    public Optional<Instant> silentSince(Terminator terminator) {
+        return Optional.ofNullable(terminator.hostId())
+                .flatMap(host -> connections.snapshots().silentSince(host, terminator.routerId()))
+                .or(() -> silentSince(terminator.routerId()));
+    }
+
+    @Override
     public boolean isOnline(IdentityId identity) {
         return isConnected(identity) || connections.routerless().isOnline(identity);
     }

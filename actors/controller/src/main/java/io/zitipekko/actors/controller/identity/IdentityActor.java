@@ -27,8 +27,10 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -151,12 +153,19 @@ final class IdentityActor extends AbstractBehavior<IdentityProtocol.Command> imp
 
     private void onPresence(Presence presence) {
         Set<RouterId> routers = new HashSet<>(state.routers());
-        boolean wasOnline = !routers.isEmpty();
-        if (presence.connected() ? routers.add(presence.router()) : routers.remove(presence.router())) {
-            publish(state.withRouters(routers));
-            if (wasOnline == routers.isEmpty()) {
-                shared.events().publish(new SdkEvent(now(), wasOnline ? "sdk-offline" : "sdk-online", id));
-            }
+        Map<RouterId, Instant> silent = new HashMap<>(state.silent());
+        boolean wasOnline = state.isOnline();
+        routers.remove(presence.router());
+        silent.remove(presence.router());
+        if (presence.connected()) {
+            routers.add(presence.router());
+            Optional.ofNullable(presence.silentSince()).ifPresent(since -> silent.put(presence.router(), since));
+        }
+        publish(state.withRouters(routers).withSilent(silent));
+        if (wasOnline != state.isOnline()) {
+            Instant since =
+                    presence.silentSince() == null ? null : state.silentSince().orElse(null);
+            shared.events().publish(new SdkEvent(now(), wasOnline ? "sdk-offline" : "sdk-online", id, since));
         }
     }
 

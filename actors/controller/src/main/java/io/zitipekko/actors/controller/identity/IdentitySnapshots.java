@@ -53,9 +53,24 @@ public final class IdentitySnapshots {
         return state != null && state.expiredIn() != null && state.expiredIn() == term.get();
     }
 
-    /** Whether any router reports a connection of the identity. */
+    /** Whether any router reports a connection of the identity that is not silent. */
     public boolean isOnline(IdentityId identity) {
+        return of(identity).isOnline();
+    }
+
+    /** Whether any router reports a connection of the identity, even a silent one. */
+    public boolean hasChannel(IdentityId identity) {
         return !of(identity).routers().isEmpty();
+    }
+
+    /** The last contact of an identity whose connections are all silent. */
+    public Optional<Instant> silentSince(IdentityId identity) {
+        return of(identity).silentSince();
+    }
+
+    /** The last contact of an identity that is silent at this router. */
+    public Optional<Instant> silentSince(IdentityId identity, RouterId router) {
+        return Optional.ofNullable(of(identity).silent().get(router));
     }
 
     /** The identities with a connection to this router. */

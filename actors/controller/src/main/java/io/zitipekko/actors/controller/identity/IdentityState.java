@@ -17,6 +17,7 @@ import io.zitipekko.actors.model.type.PostureAnswers;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +30,7 @@ import java.util.function.ToLongFunction;
  * The live state of an identity, as its {@link IdentityActor} publishes it. Immutable.
  *
  * @param routers the routers that report a connection of the identity
+ * @param silent those of the routers at which it is silent, with its last contact
  * @param devices the posture reports of its sessions with access tokens, the oldest first
  * @param previousPostures the answers of each certificate's last closed legacy API session
  * @param refusals the last service sessions that were refused because of posture, the oldest first
@@ -37,11 +39,12 @@ import java.util.function.ToLongFunction;
 record IdentityState(
         Map<AuthenticatorId, WrongPasswords> wrongPasswords,
         Set<RouterId> routers,
+        Map<RouterId, Instant> silent,
         List<ReportedDevice> devices,
         Map<AuthenticatorId, PostureData> previousPostures,
         List<FailedServiceRequest> refusals)
         implements IdentityStateBuilder.With {
-    static final IdentityState EMPTY = new IdentityState(Map.of(), Set.of(), List.of(), Map.of(), List.of());
+    static final IdentityState EMPTY = new IdentityState(Map.of(), Set.of(), Map.of(), List.of(), Map.of(), List.of());
 
     /** Limit on the reports of one identity's devices. A device takes 500 to 1,200 bytes. */
     static final int MAX_DEVICE_BYTES = 512 << 10;
@@ -61,9 +64,19 @@ record IdentityState(
     IdentityState {
         wrongPasswords = Map.copyOf(wrongPasswords);
         routers = Set.copyOf(routers);
+        silent = Map.copyOf(silent);
         devices = List.copyOf(devices);
         previousPostures = Map.copyOf(previousPostures);
         refusals = List.copyOf(refusals);
+    }
+
+    boolean isOnline() {
+        return routers.size() > silent.size();
+    }
+
+    /** The last contact, if it has connections and all are silent. */
+    Optional<Instant> silentSince() {
+        return silent.values().stream().max(Comparator.naturalOrder()).filter(any -> !isOnline());
     }
 
     WrongPasswords wrongPasswords(AuthenticatorId authenticator) {
@@ -125,7 +138,7 @@ record IdentityState(
     /** Drops devices whose tokens have expired, and all data of a deleted identity. Routers still report its disconnects. */
     IdentityState pruned(IdentityId id, ModelView view, Instant now) {
         return view.get(Identities.TYPE, id).isEmpty()
-                ? EMPTY.withRouters(routers)
+                ? EMPTY.withRouters(routers).withSilent(silent)
                 : withDevices(devices.stream()
                         .filter(known -> known.until().isAfter(now))
                         .toList());

@@ -8,11 +8,9 @@ import io.zitipekko.transport.logging.LogLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -40,8 +38,13 @@ final class IdentitySupervisor extends AbstractBehavior<IdentitySupervisor.Comma
 
     record ToIdentity(IdentityId identity, IdentityProtocol.Command message) implements Command {}
 
-    /** @param full whether the router has no connections but these */
-    record Connections(RouterId router, Map<IdentityId, Boolean> connected, boolean full) implements Command {
+    /**
+     * @param silent the last contacts of those that are connected but silent
+     * @param full whether the router has no connections but these
+     */
+    record Connections(
+            RouterId router, Map<IdentityId, Boolean> connected, Map<IdentityId, Instant> silent, boolean full)
+            implements Command {
         /** What it adds to the backlog. */
         int weight() {
             return 1 + connected.size();
@@ -62,8 +65,8 @@ final class IdentitySupervisor extends AbstractBehavior<IdentitySupervisor.Comma
     private final AtomicInteger backlog;
     private final Children<IdentityId, IdentityProtocol.Command> identities;
 
-    /** What each router has reported last, so that a full report wakes only the identities that it changes. */
-    private final Map<RouterId, Set<IdentityId>> reported = new HashMap<>();
+    /** What each router has reported last, so that a full report wakes only the identities that it changes. The value is whether it is silent. */
+    private final Map<RouterId, Map<IdentityId, Boolean>> reported = new HashMap<>();
 
     private IdentitySupervisor(
             ActorContext<Command> context,
@@ -126,19 +129,21 @@ final class IdentitySupervisor extends AbstractBehavior<IdentitySupervisor.Comma
 
     private Behavior<Command> onConnections(Connections report) {
         ModelView view = shared.model().view();
-        Set<IdentityId> online = reported.computeIfAbsent(report.router(), router -> new HashSet<>());
+        Map<IdentityId, Boolean> online = reported.computeIfAbsent(report.router(), router -> new HashMap<>());
         Map<IdentityId, Boolean> connected = new LinkedHashMap<>(report.connected());
         if (report.full()) {
-            online.forEach(identity -> connected.putIfAbsent(identity, false));
+            online.keySet().forEach(identity -> connected.putIfAbsent(identity, false));
         }
         connected.forEach((identity, is) -> {
+            Instant since = report.silent().get(identity);
+            Boolean silent = since != null;
             if (is
-                    ? view.get(Identities.TYPE, identity).isPresent() && online.add(identity)
-                    : online.remove(identity)) {
-                tell(identity, new IdentityProtocol.Presence(report.router(), is));
+                    ? view.get(Identities.TYPE, identity).isPresent() && !silent.equals(online.put(identity, silent))
+                    : online.remove(identity) != null) {
+                tell(identity, new IdentityProtocol.Presence(report.router(), is, since));
             }
         });
-        reported.remove(report.router(), Set.of());
+        reported.remove(report.router(), Map.of());
         backlog.addAndGet(-report.weight());
         return this;
     }

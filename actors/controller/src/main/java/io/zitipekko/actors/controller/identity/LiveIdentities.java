@@ -25,11 +25,13 @@ import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.PostureAnswers;
 import io.zitipekko.actors.model.type.PostureChecks;
 import io.zitipekko.actors.token.oidc.OidcClaims;
+import io.zitipekko.transport.control.SilentIdentity;
 import io.zitipekko.transport.control.proto.edge.ConnectEvents;
 import io.zitipekko.transport.refusal.RefusalLimiter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -204,10 +206,14 @@ public final class LiveIdentities implements LoginAttempts {
     /** Takes a router's report of its connections (20415). A full report replaces all earlier ones. */
     public void connectionsReported(RouterId router, ConnectEvents report) {
         Map<IdentityId, Boolean> connected = new LinkedHashMap<>();
+        Map<IdentityId, Instant> silent = new HashMap<>();
         for (ConnectEvents.IdentityConnectEvents event : report.getEventsList()) {
             if (EntityId.isPossible(event.getIdentityId())) {
                 IdentityId identity = new IdentityId(event.getIdentityId());
                 connected.put(identity, event.getIsConnected());
+                SilentIdentity.of(event)
+                        .ifPresent(silence ->
+                                silent.put(identity, shared.clock().instant().minus(silence)));
                 event.getConnectTimesList().forEach(detail -> shared.events()
                         .publish(new ConnectEvent(
                                 Instant.ofEpochMilli(detail.getConnectTime()),
@@ -218,13 +224,13 @@ public final class LiveIdentities implements LoginAttempts {
             }
         }
         IdentitySupervisor.Connections message =
-                new IdentitySupervisor.Connections(router, connected, report.getFullState());
+                new IdentitySupervisor.Connections(router, connected, silent, report.getFullState());
         offer(message, message.weight(), MAX_BACKLOG_OF_REPORTS);
     }
 
     /** The router's control channel has closed, so its connections are unknown. Never dropped: nobody repeats it. */
     public void routerGone(RouterId router) {
-        offer(new IdentitySupervisor.Connections(router, Map.of(), true), 1, Integer.MAX_VALUE);
+        offer(new IdentitySupervisor.Connections(router, Map.of(), Map.of(), true), 1, Integer.MAX_VALUE);
     }
 
     /** Runs on the model's thread. */

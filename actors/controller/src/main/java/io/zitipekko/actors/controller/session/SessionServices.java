@@ -142,7 +142,7 @@ public record SessionServices(
         PasswordHashing passwords = new PasswordHashing(hashing);
         LiveIdentities identities = LiveIdentities.start(
                 system, model, cluster, passwords, settings.timeout(), settings.longestToken(), events, clock);
-        Presence presence = Presence.start(system, model, cluster, identities.snapshots()::isOnline);
+        Presence presence = Presence.start(system, model, cluster, identities.snapshots()::hasChannel);
         SessionCertificateSigner certificateSigner = new SessionCertificateSigner(settings.authority(), signing, ids);
         SignedTokens signed = new SignedTokens(settings.signingKey(), settings.trustedKeys(), clock, () -> model.view()
                 .index());

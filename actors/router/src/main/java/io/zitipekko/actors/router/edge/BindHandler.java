@@ -56,6 +56,10 @@ final class BindHandler {
         return Integer.toUnsignedLong(connId) <= highestId.get();
     }
 
+    boolean hasBound() {
+        return highestId.get() >= 0;
+    }
+
     void bind(EdgeSession owner, Message request) {
         OptionalInt id = request.headers().int32(EdgeHeader.CONN_ID);
         if (id.isEmpty()) {

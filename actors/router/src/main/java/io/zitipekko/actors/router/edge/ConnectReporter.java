@@ -8,14 +8,18 @@ import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.control.ControlContentType;
+import io.zitipekko.transport.control.SilentIdentity;
 import io.zitipekko.transport.control.proto.edge.ConnectEvents;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -26,6 +30,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 /**
  * Reports the identities with a channel to this router to the controllers (message 20415, protocol/03 section 11).
  * Sends changes within three seconds, and a full report every five minutes and to each controller that reconnects.
+ * An identity whose channels are all {@linkplain SdkSilence silent} is marked, and reported at once.
  * {@link EdgeSide} starts it. It is restarted after a failure, because the next full report corrects any loss.
  */
 final class ConnectReporter extends AbstractBehavior<ConnectReporter.Command> {
@@ -39,6 +44,10 @@ final class ConnectReporter extends AbstractBehavior<ConnectReporter.Command> {
     record ControllerConnected(ControllerId controller) implements Command {}
 
     private enum Flush implements Command {
+        INSTANCE
+    }
+
+    private enum Check implements Command {
         INSTANCE
     }
 
@@ -68,6 +77,7 @@ final class ConnectReporter extends AbstractBehavior<ConnectReporter.Command> {
         this.parts = parts;
         this.registry = registry;
         timers.startTimerWithFixedDelay(ReportAll.INSTANCE, FULL);
+        timers.startTimerWithFixedDelay(Check.INSTANCE, SdkSilence.CHECK);
     }
 
     @Override
@@ -75,6 +85,7 @@ final class ConnectReporter extends AbstractBehavior<ConnectReporter.Command> {
         return newReceiveBuilder()
                 .onMessage(Changed.class, this::onChanged)
                 .onMessageEquals(Flush.INSTANCE, this::onFlush)
+                .onMessageEquals(Check.INSTANCE, this::onCheck)
                 .onMessageEquals(ReportAll.INSTANCE, this::onReportAll)
                 .onMessage(ControllerConnected.class, this::onControllerConnected)
                 .build();
@@ -85,7 +96,28 @@ final class ConnectReporter extends AbstractBehavior<ConnectReporter.Command> {
             timers.startSingleTimer(Flush.INSTANCE, BATCH);
         }
         changed.add(change.identity());
+        if (!timers.isTimerActive(Check.INSTANCE)) {
+            timers.startTimerWithFixedDelay(Check.INSTANCE, SdkSilence.CHECK);
+        }
         return this;
+    }
+
+    private Behavior<Command> onCheck() {
+        List<EdgeConnection> all = registry.all();
+        if (all.isEmpty()) {
+            timers.cancel(Check.INSTANCE);
+        }
+        boolean urgent = false;
+        for (EdgeConnection connection : all) {
+            IdentityId identity = connection.session().orElseThrow().identityId();
+            // An SDK that returns often brings a new channel, and leaves the silent one behind.
+            if (connection.silence().check(connection.channel().quiet())
+                    || (connection.silence().silence().isPresent() && changed.contains(identity))) {
+                changed.add(identity);
+                urgent = true;
+            }
+        }
+        return urgent ? onFlush() : this;
     }
 
     private Behavior<Command> onFlush() {
@@ -128,10 +160,16 @@ final class ConnectReporter extends AbstractBehavior<ConnectReporter.Command> {
      */
     private Map<IdentityId, ConnectEvents.IdentityConnectEvents.Builder> connected(Instant since) {
         Map<IdentityId, ConnectEvents.IdentityConnectEvents.Builder> found = new HashMap<>();
+        // An identity with any channel that is not silent gets zero.
+        Map<IdentityId, Duration> silences = new HashMap<>();
         for (EdgeConnection connection : registry.all()) {
             connection.session().ifPresent(session -> {
                 ConnectEvents.IdentityConnectEvents.Builder event =
                         found.computeIfAbsent(session.identityId(), id -> event(id, true));
+                silences.merge(
+                        session.identityId(),
+                        connection.silence().silence().orElse(Duration.ZERO),
+                        BinaryOperator.minBy(Comparator.<Duration>naturalOrder()));
                 if (connection.connectedAt().isAfter(since)) {
                     event.addConnectTimes(ConnectEvents.ConnectDetails.newBuilder()
                             .setConnectTime(connection.connectedAt().toEpochMilli())
@@ -142,6 +180,9 @@ final class ConnectReporter extends AbstractBehavior<ConnectReporter.Command> {
                 }
             });
         }
+        found.forEach((identity, event) -> Optional.ofNullable(silences.get(identity))
+                .filter(silence -> !silence.isZero())
+                .ifPresent(silence -> SilentIdentity.mark(event, silence)));
         return found;
     }
 

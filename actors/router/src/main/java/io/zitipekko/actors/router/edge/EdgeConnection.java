@@ -23,7 +23,9 @@ import io.zitipekko.actors.router.forwarder.Transit;
 import io.zitipekko.actors.token.InvalidTokenException;
 import io.zitipekko.transport.channel.Channel;
 import io.zitipekko.transport.channel.ChannelHandler;
+import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.PeerContact;
 import io.zitipekko.transport.edge.EdgeContentType;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.logging.LogLine;
@@ -61,6 +63,7 @@ public final class EdgeConnection implements ChannelHandler, HostChannel, LogSub
     private final Subscription subscription = new Subscription();
     private final AtomicInteger nextChild = new AtomicInteger(FIRST_CHILD);
     private final HangUp hangUp = new HangUp(System::nanoTime);
+    private final SdkSilence silence;
     private final Transit transit;
     private final DialHandler dials;
     private final BindHandler binds;
@@ -73,6 +76,7 @@ public final class EdgeConnection implements ChannelHandler, HostChannel, LogSub
     EdgeConnection(Channel channel, EdgeServices services, RouterSettings.EdgeListener settings) {
         this.channel = channel;
         this.settings = settings;
+        this.silence = new SdkSilence(() -> PeerContact.of(channel), this::askHost);
         this.services = services;
         this.transit = services.parts().ends().forwarder().transit(channel::pauseReading, channel::resumeReading);
         this.relays = new SdkRelays(services.parts().ends().forwarder()::later);
@@ -88,6 +92,18 @@ public final class EdgeConnection implements ChannelHandler, HostChannel, LogSub
                 (token, access) ->
                         services.registry().of(access.apiSessionId()).forEach(each -> each.renew(token, access)),
                 this::close);
+    }
+
+    SdkSilence silence() {
+        return silence;
+    }
+
+    /** Asks only our hosts, whose probes are missing. OpenZiti's would get a question every few seconds. */
+    private boolean askHost() {
+        return binds.hasBound()
+                && EdgeSide.canMove(channel)
+                && !channel.isPaused()
+                && channel.offer(Lane.HIGH, EdgeSide.PROBE);
     }
 
     /** Sets the session. The channel's messages are handled only after this call. */

@@ -72,6 +72,12 @@ public final class EdgeSide implements AutoCloseable {
     private static final Duration RESPONSE_TIME = Duration.ofSeconds(2);
     private static final int MOST_ASKED = 32;
 
+    /** SDKs also answer the inspection of a connection that they do not have. */
+    static final Message PROBE = Message.of(
+            EdgeContentType.CONN_INSPECT_REQUEST,
+            Headers.builder().int32(EdgeHeader.CONN_ID, 0).build(),
+            "");
+
     private final EdgeServices services;
     private final ActorRef<AccessGuard.Command> guard;
     private final List<Registration> registrations;
@@ -318,14 +324,9 @@ public final class EdgeSide implements AutoCloseable {
     /** Whether an SDK of this identity responds in time. A connection stays open for minutes after its network is gone. */
     public CompletionStage<Boolean> responds(String identity) {
         CompletableFuture<Boolean> responded = new CompletableFuture<>();
-        // SDKs also answer the inspection of a connection that they do not have.
-        Message request = Message.of(
-                EdgeContentType.CONN_INSPECT_REQUEST,
-                Headers.builder().int32(EdgeHeader.CONN_ID, 0).build(),
-                "");
         List<EdgeConnection> sdks = channelsOf(identity);
-        sdks.forEach(sdk ->
-                sdk.channel().request(Lane.HIGH, request, RESPONSE_TIME).thenRun(() -> responded.complete(true)));
+        sdks.forEach(
+                sdk -> sdk.channel().request(Lane.HIGH, PROBE, RESPONSE_TIME).thenRun(() -> responded.complete(true)));
         return responded.completeOnTimeout(false, sdks.isEmpty() ? 0 : RESPONSE_TIME.toMillis(), TimeUnit.MILLISECONDS);
     }
 
@@ -363,7 +364,7 @@ public final class EdgeSide implements AutoCloseable {
                 .anyMatch(terminator -> canMove(terminator.connection().channel()));
     }
 
-    private static boolean canMove(Channel sdk) {
+    static boolean canMove(Channel sdk) {
         return sdk.handshake().headers().bool(EdgeHeader.CHANGES_CHANNELS);
     }
 

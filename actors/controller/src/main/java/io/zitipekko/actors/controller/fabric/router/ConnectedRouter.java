@@ -12,6 +12,7 @@ import io.zitipekko.transport.channel.ChannelTap;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.LaneShare;
 import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.PeerContact;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.proto.Unroute;
@@ -23,6 +24,7 @@ import io.zitipekko.transport.xgress.PathNotice;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -179,6 +181,13 @@ public final class ConnectedRouter {
      */
     public Proposal.Source source(String method) {
         return new Proposal.Source("control.channel", "router", channel.peer().localAddress(), remoteAddress(), method);
+    }
+
+    /** The time since the last contact, if the router has lost its link. Its channel stays open for longer. */
+    public Optional<Duration> silence() {
+        return channel.quiet().compareTo(PeerContact.LOST_AFTER) < 0
+                ? Optional.empty()
+                : PeerContact.of(channel).filter(PeerContact::lost).map(PeerContact::quiet);
     }
 
     /** See {@link Channel#doubt}. */

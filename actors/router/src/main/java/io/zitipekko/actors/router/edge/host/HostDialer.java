@@ -21,6 +21,7 @@ import io.zitipekko.transport.edge.EdgeContentType;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.text.RefusalText;
 import io.zitipekko.transport.xgress.end.CircuitEnd;
 import java.nio.ByteOrder;
 import java.time.Clock;
@@ -256,7 +257,7 @@ public final class HostDialer implements EgressDialer {
                     text(
                             t,
                             late
-                                    ? "timed out waiting for the host"
+                                    ? RefusalText.HOST_TIMED_OUT
                                     : cause == null ? "it did not respond" : Explanation.of(cause)));
         }
         if (answer.contentType() != EdgeContentType.DIAL_SUCCESS) {
