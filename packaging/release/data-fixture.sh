@@ -140,6 +140,12 @@ manage PUT "sso-providers/$company/scim" '{}' >scim.json
 curl -sS --fail -o /dev/null --cacert public.pem --connect-to ::127.0.0.1 "$(jq -er .data.url scim.json)/Groups" \
   -H "Authorization: Bearer $(jq -er .data.token scim.json)" -H 'Content-Type: application/scim+json' \
   -d '{"schemas":["urn:ietf:params:scim:schemas:core:2.0:Group"],"displayName":"oncall"}'
+# Stores: revoked-accounts
+curl -sS --fail -o /dev/null --cacert public.pem --connect-to ::127.0.0.1 "$(jq -er .data.url scim.json)/Users" \
+  -H "Authorization: Bearer $(jq -er .data.token scim.json)" -H 'Content-Type: application/scim+json' \
+  -d '{"schemas":["urn:ietf:params:scim:schemas:core:2.0:User"],"userName":"erin@example.net","externalId":"erin"}'
+"$ziti" revoke person:erin@example.net >/dev/null
+"$ziti" delete person erin@example.net >/dev/null
 # Stores: people devices own-ends
 "$ziti" invite --person carol --group engineering 2>&1 | grep -oE 'ey[A-Za-z0-9_.-]{100,}' | head -n 1 >carol.jwt
 "$ziti" up carol.jwt --home "$work/carol" --enroll-only >carol.enroll 2>&1

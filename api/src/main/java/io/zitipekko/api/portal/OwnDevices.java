@@ -178,10 +178,17 @@ final class OwnDevices {
     }
 
     CompletionStage<Changed> remove(Visit visit) {
-        return writes.derived(
-                        visit.author(),
-                        view -> List.of(new Change.Delete(
-                                Identities.TYPE, named(visit, view).id())))
+        return writes.derived(visit.author(), view -> {
+                    Identity identity = named(visit, view);
+                    if (identity.disabled(visit.now())) {
+                        throw ApiErrors.canNotBeDeleted(
+                                "this device is revoked, so only an administrator can remove it");
+                    }
+                    // The put fails if an administrator has revoked the device meanwhile.
+                    return List.of(
+                            new Change.Put<>(Identities.TYPE, identity, identity),
+                            new Change.Delete(Identities.TYPE, identity.id()));
+                })
                 .thenApply(done -> new Changed(visit.request().variable("id")));
     }
 }

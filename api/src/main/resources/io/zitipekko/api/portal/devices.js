@@ -11,7 +11,8 @@ import { load, send } from './session.js';
 
 /** @type {(row: Device) => HTMLElement} */
 const presence = (row) => state(row.state === 'online' ? 'good' : ['expired', 'revoked', 'not allowed'].includes(row.state) ? 'bad' : 'idle',
-  row.state === 'not allowed' ? 'Not allowed: your administrator forbids OpenZiti’s apps. Use ziti-pekko.' : label(row.state));
+  row.state === 'not allowed' ? 'Not allowed: your administrator forbids OpenZiti’s apps. Use ziti-pekko.'
+    : row.state === 'revoked' ? 'Revoked: only an administrator can restore or remove it.' : label(row.state));
 
 /** @type {(row: Device) => HTMLElement | string} */
 const end = ({ endsAt, state: now }) => (endsAt ? el('span', {}, now === 'expired' ? 'Login expired: ' : 'Login lasts until ', time(endsAt)) : '');
@@ -70,6 +71,7 @@ export function device(id) {
     const row = await send('GET', `devices/${id}`);
     update(about, ...terms(ABOUT, row));
     renew.hidden = !row.endsAt;
+    remove.hidden = row.state === 'revoked' || !confirm.hidden;
   }
   return { title: 'Device', tab: 'devices', parts: [{ element: about, refresh }, { element: renew }, outcome, { element: remove }, { element: confirm }] };
 }

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.entity.RevokedAccount;
 import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.people.People;
+import io.zitipekko.actors.model.type.people.RevokedAccounts;
 import io.zitipekko.actors.model.type.people.Selection;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.api.http.ApiRoutes;
@@ -26,6 +28,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Revokes a person or the present members of a group, and undoes that. The body's {@code who} names them. */
 public final class PeopleActions {
@@ -44,13 +48,25 @@ public final class PeopleActions {
                 .post(PersonResource.COLLECTION + "/restore", Access.ADMIN, this::restore);
     }
 
-    private Selection selection(RequestContext request) {
+    private static String who(RequestContext request) {
+        return Fields.<Person>create(request.jsonObject()).requiredText("who", Person::name);
+    }
+
+    /** The deleted people who were revoked with this group. */
+    private static List<RevokedAccount> deleted(Selection who, ModelView view) {
+        return view.all(RevokedAccounts.TYPE).stream()
+                .filter(account -> who instanceof Selection.OfGroup group
+                        && group.key().equals(account.meta().tags().get(REVOKED_WITH)))
+                .toList();
+    }
+
+    private Selection selection(RequestContext request, boolean undoing) {
         ModelView view = context.model().view();
-        String who = Fields.<Person>create(request.jsonObject()).requiredText("who", Person::name);
+        String who = who(request);
         Selection found = Selection.of(view, who)
                 .orElseThrow(() ->
                         ApiErrors.notFound("'" + PlainText.of(who) + "' is no identity or person: see 'list people'"));
-        if (found.people(view).isEmpty()) {
+        if (found.people(view).isEmpty() && (!undoing || deleted(found, view).isEmpty())) {
             throw ApiErrors.notFound(PlainText.of(found.described()) + " has no members: see 'list groups'");
         }
         return found;
@@ -58,7 +74,7 @@ public final class PeopleActions {
 
     /** Writes the change even if they are revoked already. Otherwise a controller without a quorum would give a receipt. */
     private CompletionStage<ApiResponse> revoke(RequestContext request) {
-        Selection who = selection(request);
+        Selection who = selection(request, false);
         return context.fabric()
                 .revoke(
                         who::devices,
@@ -83,13 +99,28 @@ public final class PeopleActions {
     }
 
     private CompletionStage<ApiResponse> restore(RequestContext request) {
-        Selection who = selection(request);
+        RevokedAccount account =
+                RevokedAccounts.named(context.model().view(), who(request)).orElse(null);
+        if (account != null) {
+            return context.writes()
+                    .put(request.author(), List.of(new Change.Delete(RevokedAccounts.TYPE, account.id())))
+                    .thenApply(done -> ApiResponse.ok(
+                            summary("deleted person '" + account.name() + "'", null, List.of(), Set.of())));
+        }
+        Selection who = selection(request, true);
         return context.writes()
-                .derived(request.author(), view -> who.people(view).stream()
-                        .filter(person -> who instanceof Selection.OfGroup group
-                                ? group.key().equals(person.meta().tags().get(REVOKED_WITH))
-                                : person.revokedAt() != null)
-                        .<Change>map(person -> new Change.Put<>(People.TYPE, restored(person, request.now()), person))
+                .derived(request.author(), view -> Stream.concat(
+                                deleted(who, view).stream()
+                                        .map(gone -> new Change.Delete(RevokedAccounts.TYPE, gone.id())),
+                                who.people(view).stream()
+                                        .filter(person -> who instanceof Selection.OfGroup group
+                                                ? group.key()
+                                                        .equals(person.meta()
+                                                                .tags()
+                                                                .get(REVOKED_WITH))
+                                                : person.revokedAt() != null)
+                                        .<Change>map(person ->
+                                                new Change.Put<>(People.TYPE, restored(person, request.now()), person)))
                         .toList())
                 .thenApply(done -> ApiResponse.ok(summary(who)));
     }
@@ -103,17 +134,17 @@ public final class PeopleActions {
     /** The state after the change. */
     private ObjectNode summary(Selection who) {
         ModelView view = context.model().view();
-        List<Person> people = who.people(view);
-        Set<IdentityId> devices = who.devices(view);
+        String provider = who instanceof Selection.OfPerson one
+                ? SsoProviders.of(view, one.person()).map(SsoProvider::name).orElse(null)
+                : null;
+        return summary(who.described(), provider, who.people(view), who.devices(view));
+    }
+
+    private ObjectNode summary(String who, @Nullable String provider, List<Person> people, Set<IdentityId> devices) {
+        ModelView view = context.model().view();
         return Json.object()
-                .put("who", who.described())
-                .put(
-                        "provider",
-                        who instanceof Selection.OfPerson one
-                                ? SsoProviders.of(view, one.person())
-                                        .map(SsoProvider::name)
-                                        .orElse(null)
-                                : null)
+                .put("who", who)
+                .put("provider", provider)
                 .put("people", people.size())
                 .put("blockedPeople", people.stream().filter(Person::blocked).count())
                 .put("devices", devices.size())

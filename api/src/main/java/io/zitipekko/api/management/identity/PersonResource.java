@@ -9,6 +9,7 @@ import io.zitipekko.actors.model.entity.Enrollment;
 import io.zitipekko.actors.model.entity.Group;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.entity.RevokedAccount;
 import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PersonId;
@@ -23,6 +24,7 @@ import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.ReportedHost;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
+import io.zitipekko.actors.model.type.people.RevokedAccounts;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.people.Written;
 import io.zitipekko.api.entity.Lists;
@@ -75,6 +77,12 @@ public final class PersonResource extends EntityResource<Person> {
     private static final SymbolTable<String> GROUP_SYMBOLS =
             SymbolTable.<String>of(key -> key).string("name", key -> key).build();
 
+    private static final SymbolTable<RevokedAccount> ACCOUNT_SYMBOLS = Symbols.<RevokedAccount>base()
+            .string("name", RevokedAccount::name)
+            .string("issuer", RevokedAccount::issuer)
+            .string("subject", RevokedAccount::subject)
+            .build();
+
     public PersonResource(ManagementContext context) {
         super(
                 context,
@@ -92,6 +100,7 @@ public final class PersonResource extends EntityResource<Person> {
                 .patch(COLLECTION + "/{id}", Access.ADMIN, this::patch)
                 .delete(COLLECTION + "/{id}", Access.ADMIN, this::delete)
                 .get("named-people", READ, ApiHandler.direct(this::named))
+                .get("revoked-accounts", READ, ApiHandler.direct(this::revokedAccounts))
                 .get("groups", READ, ApiHandler.direct(this::groups));
     }
 
@@ -260,6 +269,18 @@ public final class PersonResource extends EntityResource<Person> {
                 .filter(device -> DeviceInvitations.isLapsed(view, device, now))
                 .<Change>map(device -> new Change.Delete(Identities.TYPE, device.id()))
                 .toList();
+    }
+
+    private ApiResponse revokedAccounts(RequestContext request) {
+        ModelView view = context.model().view();
+        return Lists.answer(request, RevokedAccounts.all(view), ACCOUNT_SYMBOLS, view, account -> Json.object()
+                .put("id", account.id().value())
+                .put("name", account.name())
+                .put("email", account.email())
+                .put("issuer", account.issuer())
+                .put("subject", account.subject())
+                .put("revokedAt", Json.date(account.revokedAt()))
+                .put("isDeleted", view.get(People.TYPE, account.id()).isEmpty()));
     }
 
     /** All groups that have members, and SCIM's empty ones. */

@@ -19,6 +19,7 @@ import io.zitipekko.actors.model.type.people.Apps;
 import io.zitipekko.actors.model.type.people.GroupNames;
 import io.zitipekko.actors.model.type.people.GroupPrefixes;
 import io.zitipekko.actors.model.type.people.People;
+import io.zitipekko.actors.model.type.people.RevokedAccounts;
 import io.zitipekko.actors.model.type.people.ScimTokens;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.trust.StrictModes;
@@ -107,6 +108,7 @@ public final class SsoProviderResource extends EntityResource<SsoProvider> {
         out.put("authPolicyId", provider.authPolicyId().value());
         out.put("appDevices", Apps.count(reading.view(), provider));
         out.put("people", people(provider, reading.view()));
+        out.put("revokedAccounts", RevokedAccounts.count(reading.view(), provider.issuer()));
     }
 
     private static int people(SsoProvider provider, ModelView view) {

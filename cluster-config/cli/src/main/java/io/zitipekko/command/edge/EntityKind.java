@@ -18,7 +18,7 @@ public record EntityKind(String collection, boolean fabric) {
     public static final String LISTED =
             "api-sessions, auth-policies, authenticators, cas, circuits, config-types, configs, controllers,"
                     + " edge-router-policies, edge-routers, enrollments, ext-jwt-signers, grants, groups, identities, links, people, posture-checks,"
-                    + " request-policies, revocations, service-edge-router-policies, service-policies, services, sessions, summary,"
+                    + " request-policies, revocations, revoked-accounts, service-edge-router-policies, service-policies, services, sessions, summary,"
                     + " terminators, transit-routers";
 
     private static final Map<String, String> SHORT = Map.of(

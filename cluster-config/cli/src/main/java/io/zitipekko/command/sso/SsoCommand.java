@@ -243,6 +243,13 @@ public final class SsoCommand {
             }
             client.call("DELETE", PROVIDERS + "/" + provider.path("id").asText() + "?withPeople=" + withPeople, null);
             Invocation.out().println("Removed provider " + name + (people > 0 ? " and " + count : "") + ".");
+            int revoked = provider.path("revokedAccounts").asInt();
+            if (revoked > 0) {
+                Invocation.out()
+                        .println("Revoked accounts at its issuer: " + revoked
+                                + ". They stay revoked if you add it again."
+                                + " 'list revoked-accounts' shows them, and 'revoke --undo' lets one in.");
+            }
         }
     }
 }

@@ -6,6 +6,8 @@ import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
 import io.zitipekko.actors.controller.login.external.ClaimSelector;
 import io.zitipekko.actors.controller.login.external.ExternalTokens;
+import io.zitipekko.actors.controller.login.external.SsoLogins;
+import io.zitipekko.actors.controller.login.external.SsoRefusal;
 import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
@@ -107,6 +109,12 @@ public final class TokenEnrollments {
                     SsoProviders.ofSigner(model.view(), token.signer().id());
             if (provider.isPresent()) {
                 return devices.enroll(provider.get(), token, request);
+            }
+            try {
+                SsoLogins.checkNotRevoked(token, model.view());
+            } catch (SsoRefusal revoked) {
+                throw new EnrollmentException(
+                        EnrollmentException.Code.INVALID_ENROLLMENT_TOKEN, String.valueOf(revoked.getMessage()));
             }
             String csrPem = request.csrPem();
             Claims claims = claims(token);

@@ -12,6 +12,7 @@ import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.FormerNames;
 import io.zitipekko.actors.model.type.people.Groups;
 import io.zitipekko.actors.model.type.people.People;
+import io.zitipekko.actors.model.type.people.RevokedAccounts;
 import io.zitipekko.actors.model.type.people.ScimTokens;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.trust.OwnEnds;
@@ -75,6 +76,7 @@ public final class EntityTypes {
             JobIdentities.TYPE,
             SpentTokens.TYPE,
             FormerNames.TYPE,
+            RevokedAccounts.TYPE,
             StrictModes.TYPE,
             RetiredKeys.TYPE,
             RetiredRouters.TYPE);

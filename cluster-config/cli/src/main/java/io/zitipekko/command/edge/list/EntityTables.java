@@ -83,6 +83,14 @@ final class EntityTables {
                         Field.of("IDENTITIES", person -> Field.items(person.path("devices"))
                                 .map(device -> device.path("name").asText())
                                 .collect(Collectors.joining(","))));
+            case "revoked-accounts" ->
+                List.of(
+                        ID,
+                        NAME,
+                        at("ISSUER", "/issuer"),
+                        at("SUBJECT", "/subject"),
+                        at("REVOKED", "/revokedAt"),
+                        at("DELETED", "/isDeleted"));
             case "grants" ->
                 List.of(
                         ID,

@@ -17,6 +17,7 @@ import io.zitipekko.actors.model.id.SsoProviderId;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.GroupNames;
 import io.zitipekko.actors.model.type.people.People;
+import io.zitipekko.actors.model.type.people.RevokedAccounts;
 import io.zitipekko.actors.model.type.people.ScimTokens;
 import io.zitipekko.actors.model.type.people.SsoAdministrators;
 import io.zitipekko.actors.model.type.people.SsoProviders;
@@ -38,6 +39,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -154,6 +156,7 @@ public final class SsoLogins {
         claims.checkDomain();
         Optional<Person> known = People.bySubject(view, provider.id().value(), claims.subject());
         known.ifPresent(person -> checkAllowed(person, view, now));
+        checkNotRevoked(token, view);
         if (ScimTokens.provisions(view, provider.id())) {
             // Without a look at the groups claim, which Entra leaves out for somebody in many groups.
             return known.filter(Person::provisioned)
@@ -171,6 +174,18 @@ public final class SsoLogins {
                         .map(name -> GroupNames.atLogin(view, provider, name))
                         .collect(Collectors.toSet()))
                 .build();
+    }
+
+    /** Tries both claims that can be a subject, because the issuer may have had another preset at the revocation. */
+    public static void checkNotRevoked(ExternalTokens.Verified token, ModelView view) {
+        String issuer = token.signer().issuer();
+        Stream.of("sub", "oid")
+                .flatMap(claim -> ClaimSelector.text(token.claims(), claim).stream())
+                .flatMap(subject -> RevokedAccounts.find(view, issuer, subject).stream())
+                .findFirst()
+                .ifPresent(account -> {
+                    throw new SsoRefusal("'" + account.name() + "' is revoked: ask an administrator");
+                });
     }
 
     private static void checkAllowed(Person person, ModelView view, Instant now) {

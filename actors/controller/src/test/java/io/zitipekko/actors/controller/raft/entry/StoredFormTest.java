@@ -29,6 +29,7 @@ import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.PostureCheck;
 import io.zitipekko.actors.model.entity.RetiredKey;
 import io.zitipekko.actors.model.entity.RetiredRouter;
+import io.zitipekko.actors.model.entity.RevokedAccount;
 import io.zitipekko.actors.model.entity.RouterExclusion;
 import io.zitipekko.actors.model.entity.ScimToken;
 import io.zitipekko.actors.model.entity.Semantic;
@@ -76,6 +77,7 @@ import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.FormerNames;
 import io.zitipekko.actors.model.type.people.Groups;
 import io.zitipekko.actors.model.type.people.People;
+import io.zitipekko.actors.model.type.people.RevokedAccounts;
 import io.zitipekko.actors.model.type.people.ScimTokens;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.trust.OwnEnds;
@@ -161,6 +163,16 @@ class StoredFormTest {
                         put(Controllers.TYPE, controller("c1")),
                         put(RemovedControllers.TYPE, removedController("c2")),
                         StrictModes.on(Instant.EPOCH),
+                        put(
+                                RevokedAccounts.TYPE,
+                                new RevokedAccount(
+                                        new PersonId("gone"),
+                                        Samples.META,
+                                        "gone",
+                                        null,
+                                        "https://idp.test",
+                                        "s1",
+                                        Instant.EPOCH)),
                         put(
                                 FormerNames.TYPE,
                                 new NameRecord(
@@ -278,6 +290,7 @@ class StoredFormTest {
                         "strict-modes",
                         "spent-tokens",
                         "former-names",
+                        "revoked-accounts",
                         "join-rules",
                         "job-identities",
                         "retired-keys",

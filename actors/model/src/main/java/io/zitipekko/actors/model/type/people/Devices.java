@@ -110,7 +110,7 @@ public final class Devices {
         // A thief's invitation must not outlast the revocation, which may be undone within minutes.
         boolean lapses =
                 person.blocked() && device.invitation() != null && DeviceInvitations.isInvited(entities, device);
-        if (lapses || SsoAdministrators.hasLeft(before, person, entities)) {
+        if (lapses || (SsoAdministrators.hasLeft(before, person, entities) && !isRevoked(device, before))) {
             return List.of(new Change.Delete(Identities.TYPE, device.id()));
         }
         Identity after = following(before, person);
@@ -180,6 +180,11 @@ public final class Devices {
 
     private static boolean disabledForGood(Identity identity) {
         return identity.disabledAt() != null && identity.disabledUntil() == null;
+    }
+
+    /** Whether an administrator has revoked this device by itself. Only they may delete it, because that ends the revocation. */
+    private static boolean isRevoked(Device device, Identity identity) {
+        return disabledForGood(identity) && !suspended(device, identity);
     }
 
     private static boolean suspended(Device device, Identity identity) {
@@ -252,7 +257,10 @@ public final class Devices {
             return changes;
         }
 
-        /** The devices that make room for a new one at the limit: lapsed invitations, then those whose login ended first. */
+        /**
+         * The devices that make room for a new one at the limit: lapsed invitations, then those whose login ended first. A
+         * revoked one stays.
+         */
         private static List<Device> unusable(Device added, Entities entities) {
             Instant now = added.meta().createdAt();
             Function<Device, Instant> end = device -> DeviceInvitations.isLapsed(entities, device, now)
@@ -260,7 +268,8 @@ public final class Devices {
                     : LoginPeriods.end(entities, device.id()).orElse(Instant.MAX);
             return ends(entities, added.personId()).stream()
                     .filter(device -> !device.id().equals(added.id())
-                            && !end.apply(device).isAfter(now))
+                            && !end.apply(device).isAfter(now)
+                            && !identity(device, entities).disabled(now))
                     .sorted(Comparator.comparing(end))
                     .toList();
         }

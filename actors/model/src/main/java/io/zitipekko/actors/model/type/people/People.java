@@ -235,6 +235,14 @@ public final class People {
         }
 
         @Override
+        public Person completed(Person person, Entities entities) {
+            return RevokedAccounts.inheritedBy(person, entities).stream()
+                    .findFirst()
+                    .map(account -> person.withRevokedAt(account.revokedAt()))
+                    .orElse(person);
+        }
+
+        @Override
         public void checkCreation(Person person, Entities entities) {
             ReservedAttributes.checkUnused(entities);
         }
@@ -251,6 +259,10 @@ public final class People {
             List<Change> changes =
                     new ArrayList<>(before == null ? List.of() : PersonNames.onChange(person, before, entities));
             changes.addAll(inStep(person, entities));
+            if (person.revokedAt() != null) {
+                RevokedAccounts.inheritedBy(person, entities)
+                        .forEach(account -> changes.add(new Change.Delete(RevokedAccounts.TYPE, account.id())));
+            }
             return changes;
         }
 
@@ -258,6 +270,7 @@ public final class People {
         public List<Change> onDelete(Person person, Entities entities) {
             List<Change> changes = PersonRoles.removal(person.id(), entities);
             changes.addAll(PersonNames.onDelete(person, entities));
+            changes.addAll(RevokedAccounts.onDelete(person, entities));
             Devices.of(entities, person.id())
                     .forEach(device -> changes.add(new Change.Delete(Identities.TYPE, device.id())));
             return changes;

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the person whom a text means: by id, name, address, or the short name before the {@code @}. Never guesses. */
 public final class PersonNames {
 
-    private static final int MAX_LISTED = 5;
+    static final int MAX_LISTED = 5;
 
     static final Key<Person> BY_SPELLING = new Key<>("spellings", person -> Stream.concat(
                     spellings(People.lower(person.name())),
@@ -87,7 +87,7 @@ public final class PersonNames {
                 .orElse(person.id().value());
     }
 
-    private static List<Person> candidates(Entities entities, String text, Written written) {
+    static List<Person> candidates(Entities entities, String text, Written written) {
         // The administrator chose a local person's name, so no login may break a file that has it.
         Optional<Person> local = People.byName(entities, text).filter(person -> person.providerId() == null);
         if (written == Written.EARLIER && local.isPresent() && !text.contains("@")) {

@@ -17,7 +17,8 @@ import java.util.Optional;
 /**
  * The members of a provider's admin group. Each logs in as a device of its own that has no key, so that no tunneler's key
  * has these rights. No policy selects it, and it is not among the person's {@link Devices#ends ends}. The commit that takes
- * a person out of the group deletes it, and with it the sessions.
+ * a person out of the group deletes it, and with it the sessions. A revoked one stays, so that rejoining the group does not
+ * undo the revocation.
  */
 public final class SsoAdministrators {
     /** Counts only on an administrator's identity, whose tags nobody else can change. */
