@@ -57,7 +57,9 @@ final class OwnPageTest {
     private static final Entity.Meta META = Entity.Meta.created(Instant.EPOCH, Map.of());
 
     private final SsoNetwork net = new SsoNetwork();
-    private final SsoNetwork.Provider company = net.add(net.settings().put("anyone", true));
+    /** As the README adds it: apps join by the portal's invitations. */
+    private final SsoNetwork.Provider company =
+            net.add(net.settings().put("anyone", true).put("boundOnly", true));
 
     /** Never back, because rate limits and grants remember the time. */
     private void pass(Duration time) {

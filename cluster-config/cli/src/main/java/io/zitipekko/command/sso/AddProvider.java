@@ -91,6 +91,7 @@ final class AddProvider implements Runnable {
                             + added.path("groupPrefix").asText() + ":NAME, because "
                             + added.path("heldBack").asText() + "."));
         }
+        SsoCommand.printUnbound(added);
         SsoCommand.printApps(added);
         JoinUrl.of(login, client).ifPresent(address -> {
             Invocation.out()

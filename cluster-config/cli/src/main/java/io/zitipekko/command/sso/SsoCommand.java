@@ -100,6 +100,20 @@ public final class SsoCommand {
         }
     }
 
+    /** What logins that are not bound cost, and how to refuse them. */
+    static void printUnbound(JsonNode provider) {
+        if (!provider.path("boundOnly").asBoolean(true)) {
+            Invocation.out()
+                    .println(
+                            "Logins that are not bound to this network may join. So a foreign network at which somebody"
+                                    + " logs in could use their token to enroll a device here, as that person. To refuse them,"
+                                    + " and so device codes and apps that join by URL instead of from the portal:\n  "
+                                    + ProgramName.typed() + " sso update "
+                                    + provider.path("name").asText() + " --bound-only"
+                                    + (provider.path("deviceCodes").asBoolean() ? " --no-device-codes" : ""));
+        }
+    }
+
     /** Also names each configured group that the login lacks, because a misspelled one would admit nobody. */
     static void printTrial(JsonNode trial) {
         JsonNode login = trial.path("login");
@@ -195,6 +209,9 @@ public final class SsoCommand {
                 Invocation.out()
                         .println("The period counts from each device's last login, also for its open connections."
                                 + " Expired devices stay expired until their owners log in.");
+            }
+            if (options.boundOnly != null) {
+                printUnbound(changed);
             }
             if (options.apps != null || options.appGrants != null) {
                 printApps(changed);

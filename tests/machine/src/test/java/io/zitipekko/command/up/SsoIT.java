@@ -68,6 +68,14 @@ final class SsoIT {
                             "sso add company --issuer " + issuer + " --client-id ziti --domain example.com"
                                     + " --admin-group engineering --bound-only")
                     .replaceFirst("(?s).* up '?(https://[^'\\s]+).*", "$1");
+            assertThat(LineCommands.run(shell, "sso update company --no-bound-only"))
+                    .contains("could use their token", "sso update company --bound-only");
+            assertThat(LineCommands.run(shell, "sso update company --bound-only"))
+                    .doesNotContain("could use their token");
+            assertThat(LineCommands.run(
+                            shell, "sso add other --no-trial --anyone --client-id ziti --issuer " + issuer + "2"))
+                    .contains("could use their token", "sso update other --bound-only");
+            LineCommands.run(shell, "sso remove other");
             LineCommands.run(shell, "expose db --on router1 --to 127.0.0.1:5432 --allow group:engineering");
             LineCommands.run(shell, "expose books --on router1 --to 127.0.0.1:5432 --allow group:finance");
 

@@ -51,7 +51,7 @@ public record LoginBinding(Purpose purpose, Optional<PublicKey> key) {
         }
         if (claims.provider().boundOnly()) {
             throw new SsoRefusal("provider '" + claims.provider().name() + "' allows only logins that are bound to this"
-                    + " network: use 'up' of ziti-pekko 0.4.0 or later, with a browser");
+                    + " network: use 'up' of ziti-pekko 0.4.0 or later, with a browser, or add an app in the portal");
         }
     }
 }
