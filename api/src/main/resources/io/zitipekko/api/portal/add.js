@@ -90,7 +90,8 @@ function withApp(key) {
     if (!open) return shown.replaceChildren(create);
     const save = primary(action('Save the file', open.file));
     // The app for Windows names the identity after the file, and refuses a name that it has.
-    save.download = `${location.hostname}-${open.id.slice(-6)}.jwt`;
+    // Android offers the app only for a name whose first dot is that of .jwt.
+    save.download = `${location.hostname.replaceAll('.', '-')}-${open.id.slice(-6)}.jwt`;
     shown.replaceChildren(save, qrCode(open.qr),
       el('p', { class: 'muted' }, 'It works once, until ', time(open.expiresAt), '. Whoever uses it joins as you, so share it with nobody.'));
   }
@@ -111,7 +112,7 @@ function withApp(key) {
   const element = card('With OpenZiti’s app', steps(
     ['Install ', el('a', { href: DOWNLOADS, target: '_blank', rel: 'noreferrer' }, `${app}`), '. If it still has a removed identity of this network, delete that one: it would keep the addresses.'],
     ['Get your invitation.', shown, outcome.element],
-    [phone ? 'In the app, add an identity, and scan the code. If you are reading this on that phone, save the file and open it with the app.'
+    [phone ? 'In the app, add an identity, and scan the code. If you are reading this on that phone, save the file and open it with the app. On Android, you can also choose Select JWT File in the app.'
       : 'Save the file. In the app, add an identity from that JWT file, and enroll it.']), progress);
   return { element, refresh };
 }

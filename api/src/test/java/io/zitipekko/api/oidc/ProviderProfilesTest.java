@@ -114,7 +114,7 @@ final class ProviderProfilesTest {
                         switch (profile) {
                             case ENTRA ->
                                 List.of(
-                                        "optional claims 'email' and 'xms_edov'",
+                                        "optional claims 'email' and 'xms_edov' to optionalClaims.idToken in the application's manifest",
                                         "claims came: aud, email, exp, groups");
                             case AUTHENTIK ->
                                 List.of("replace the scope mapping 'email'", "claims came: aud, email, email_verified");

@@ -400,7 +400,7 @@ final class PortalIT {
         IdentityId id = new IdentityId(
                 TokenClaims.of(token).flatMap(claims -> claims.text("sub")).orElseThrow());
         Path file = folder.path()
-                .resolve(URI.create(portal).getHost() + "-"
+                .resolve(URI.create(portal).getHost().replace('.', '-') + "-"
                         + id.value().substring(id.value().length() - 6) + ".jwt");
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(file).hasContent(token));

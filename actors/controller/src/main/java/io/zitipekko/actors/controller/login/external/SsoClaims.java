@@ -203,8 +203,8 @@ public record SsoClaims(SsoProvider provider, JWTClaimsSet claims, Optional<JWTC
         return new SsoRefusal(problemOfAddress() + ": "
                 + switch (provider.preset()) {
                     case ENTRA ->
-                        "an administrator must add the optional claims 'email' and 'xms_edov' under the"
-                                + " application's Token configuration, or use --group";
+                        "an administrator must add the optional claims 'email' and 'xms_edov' to optionalClaims.idToken"
+                                + " in the application's manifest, or use --group";
                     case AUTHENTIK ->
                         "Authentik's own mapping never sets it, so an administrator must replace the"
                                 + " scope mapping 'email', or use --group";
