@@ -1,5 +1,9 @@
 package io.zitipekko.api.client;
 
+import io.zitipekko.actors.controller.work.BoundedWork;
+import io.zitipekko.actors.controller.work.FairQueue;
+import io.zitipekko.transport.refusal.AddressQuota;
+import java.nio.ByteBuffer;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.login.CertificateLogin;
@@ -37,24 +41,25 @@ import org.jspecify.annotations.Nullable;
 /** What clients need to log people in at an SSO provider. OpenZiti has none of these routes. */
 final class SsoRoutes {
     /** A slow provider must leave threads for the downloads of keys. */
-    private static final int MAX_RELAYED = 8;
+    private static final FairQueue.Limits RELAYED = new FairQueue.Limits(8, 1024, Duration.ofSeconds(10));
 
     private static final String FORM = "application/x-www-form-urlencoded";
 
     private final ClientContext context;
-    private final Semaphore relaying = new Semaphore(MAX_RELAYED);
-    private final RateLimit<InetAddress> relayed;
+    private final FairQueue<ByteBuffer> relaying;
+    private final RateLimit<ByteBuffer> failures;
     private final CertificateLogin certificates;
 
     SsoRoutes(ClientContext context) {
         this.context = context;
         this.certificates = new CertificateLogin(context.authority());
-        this.relayed = new RateLimit<>(60, Duration.ofSeconds(1), context.api().clock());
+        this.relaying = new FairQueue<>(RELAYED, "redeeming of codes", context.api().handlers());
+        this.failures = new RateLimit<>(60, Duration.ofSeconds(1), context.api().clock());
     }
 
     void addTo(ApiRoutes.Builder routes) {
         routes.get("sso/providers", Access.ANONYMOUS, ApiHandler.direct(request -> providers()))
-                .post("sso/providers/{id}/token", Access.ANONYMOUS, List.of(FORM), this::redeem)
+                .post("sso/providers/{id}/token", Access.ANONYMOUS, List.of(FORM), ApiHandler.slow(RELAYED.patience(), this::redeem))
                 // A device whose login has expired gets no session, so its certificate alone identifies it.
                 .get("sso/login", Access.ANONYMOUS, ApiHandler.direct(request -> login(device(request), request)))
                 .post("sso/login", Access.ANONYMOUS, this::logInAgain);
@@ -89,20 +94,33 @@ final class SsoRoutes {
                 .get(SsoProviders.TYPE, request.id("id", SsoProviderId::new))
                 .orElseThrow(() -> ClientContext.notFound("SSO provider", request.variable("id")));
         Map<String, List<String>> given = request.form();
-        if (!relayed.take(request.peer().remote().getAddress()) || !relaying.tryAcquire()) {
-            return refusal(429, "temporarily_unavailable", "too many logins at once: try again shortly");
+        ByteBuffer address = AddressQuota.key(request.peer().remote().getAddress());
+        return relaying.run(address, () -> relay(provider, given, address))
+                .thenCompose(answer -> answer(answer.has("error") ? 400 : 200, answer))
+                .exceptionallyCompose(failure -> Cause.of(failure) instanceof BoundedWork.Overloaded
+                        ? refusal(429, "temporarily_unavailable", "too many logins at once: try again shortly")
+                        : refusal(
+                                502,
+                                "temporarily_unavailable",
+                                "the controller cannot reach the provider: " + Explanation.of(Cause.of(failure))));
+    }
+
+    /** A code that works counts against no limit, because a whole office may share one address. */
+    private CompletionStage<ObjectNode> relay(SsoProvider provider, Map<String, List<String>> form, ByteBuffer address) {
+        if (!failures.take(address)) {
+            throw new BoundedWork.Overloaded("redeeming of codes");
         }
         return context.sessions()
                 .externalTokens()
-                .redeem(provider, name -> given.getOrDefault(name, List.of()).stream()
+                .redeem(provider, name -> form.getOrDefault(name, List.of()).stream()
                         .findFirst()
                         .orElse(""))
-                .whenComplete((answer, failure) -> relaying.release())
-                .thenCompose(answer -> answer(answer.has("error") ? 400 : 200, answer))
-                .exceptionallyCompose(failure -> refusal(
-                        502,
-                        "temporarily_unavailable",
-                        "the controller cannot reach the provider: " + Explanation.of(Cause.of(failure))));
+                .thenApply(answer -> {
+                    if (!answer.has("error")) {
+                        failures.giveBack(address);
+                    }
+                    return answer;
+                });
     }
 
     private static CompletionStage<ApiResponse> refusal(int status, String code, String reason) {

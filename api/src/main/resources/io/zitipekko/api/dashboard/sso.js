@@ -5,6 +5,8 @@ import { MANAGEMENT, call } from './api.js';
 
 const KEY = 'ziti-pekko-sso';
 const REDIRECT = `${location.origin}/dashboard/`;
+/** A provider may keep a code valid for only a minute. */
+const PATIENCE_MILLIS = 30_000;
 
 /** @type {(bytes: Uint8Array) => string} */
 const base64url = (bytes) => btoa(String.fromCharCode(...bytes)).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
@@ -55,6 +57,19 @@ export function passOn() {
   return elsewhere;
 }
 
+/**
+ * A controller that answers 429 has not used the code. The pauses differ, so that a crowd does not return together.
+ * @type {(provider: string, body: URLSearchParams) => Promise<Response>}
+ */
+async function redeem(provider, body) {
+  const end = performance.now() + PATIENCE_MILLIS;
+  for (;;) {
+    const response = await fetch(`${MANAGEMENT}/sso/providers/${encodeURIComponent(provider)}/token`, { method: 'POST', body });
+    if (response.status !== 429 || performance.now() > end) return response;
+    await new Promise((resolve) => setTimeout(resolve, 500 + Math.random() * 2000));
+  }
+}
+
 /** @returns {Promise<string | null>} the ID token, if the provider has just sent the browser back */
 export async function returned() {
   const answer = new URLSearchParams(location.search);
@@ -65,10 +80,7 @@ export async function returned() {
   if (login?.state !== answer.get('state')) throw new Error('That login did not start in this tab. Try again.');
   const code = answer.get('code');
   if (!code) throw new Error(`The provider refused the login: ${answer.get('error_description') ?? answer.get('error')}`);
-  const response = await fetch(`${MANAGEMENT}/sso/providers/${encodeURIComponent(login.provider)}/token`, {
-    method: 'POST',
-    body: new URLSearchParams({ code, code_verifier: login.verifier, redirect_uri: REDIRECT }),
-  });
+  const response = await redeem(login.provider, new URLSearchParams({ code, code_verifier: login.verifier, redirect_uri: REDIRECT }));
   const tokens = await response.json().catch(() => ({}));
   if (!tokens.id_token) throw new Error(`The login failed: ${tokens.error_description ?? response.statusText}`);
   if (nonceOf(tokens.id_token) !== login.nonce) throw new Error('The provider’s token belongs to another login. Try again.');

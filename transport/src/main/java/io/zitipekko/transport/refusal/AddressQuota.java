@@ -43,7 +43,8 @@ public final class AddressQuota {
         return taken.size();
     }
 
-    private static ByteBuffer key(InetAddress address) {
+    /** Equal for the addresses that count as one. */
+    public static ByteBuffer key(InetAddress address) {
         byte[] bytes = address.getAddress();
         return address instanceof Inet6Address
                 ? ByteBuffer.wrap(bytes, 0, IPV6_PREFIX_BYTES).slice()

@@ -1,5 +1,6 @@
 package io.zitipekko.command.credentials;
 
+import io.zitipekko.transport.retry.Backoff;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
@@ -208,7 +209,8 @@ public final class CredentialOptions {
         Redemption relay = Redemption.at(
                 URI.create(ZitiIdentityFile.clientApi(ControllerUrl.base(url)) + "/sso/providers/"
                         + URLEncoder.encode(signer.path("id").asText(), StandardCharsets.UTF_8) + "/token"),
-                new ProviderCalls(new HttpsCalls(tls, TIMEOUT, LARGEST_ANSWER)));
+                new ProviderCalls(new HttpsCalls(tls, TIMEOUT, LARGEST_ANSWER)))
+.retried(Backoff.Policy.doubling(Duration.ofSeconds(1), Duration.ofSeconds(4)).with(Backoff.Jitter.SPREAD), TIMEOUT);
         return provider.with(secret ? relay : relay.whileUnavailable(provider.redemption()));
     }
 

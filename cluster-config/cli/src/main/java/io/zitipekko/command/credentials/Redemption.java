@@ -1,5 +1,8 @@
 package io.zitipekko.command.credentials;
 
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import io.zitipekko.transport.retry.Backoff;
 import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.util.URLUtils;
 import java.io.IOException;
@@ -28,6 +31,25 @@ interface Redemption {
             Map<String, List<String>> all = new HashMap<>(form);
             all.put("client_secret", List.of(secret));
             return redeem(all);
+        };
+    }
+
+    /** A controller that answers 429 has not used the code. A provider may keep it valid for only a minute. */
+    default Redemption retried(Backoff.Policy pauses, Duration patience) {
+        return form -> {
+            Backoff backoff = new Backoff(pauses);
+            long end = System.nanoTime() + patience.toNanos();
+            ProviderAnswer answer = redeem(form);
+            while (answer.status() == 429 && System.nanoTime() - end < 0) {
+                try {
+                    Thread.sleep(backoff.next().toMillis());
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                    throw new InterruptedIOException("interrupted");
+                }
+                answer = redeem(form);
+            }
+            return answer;
         };
     }
 

@@ -1,5 +1,7 @@
 package io.zitipekko.command.credentials;
 
+import java.util.Iterator;
+import io.zitipekko.transport.retry.Backoff;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -160,6 +162,18 @@ class ThirdPartyTokenTest {
                 .isEqualTo(ID_TOKEN);
         assertThatThrownBy(() -> byBrowser(state -> state).token(relayed.apply("access_denied")))
                 .hasMessageContaining("access_denied");
+    }
+
+    @Test
+    void aBusyControllerIsAskedAgainForAWhile() throws IOException {
+        Iterator<Integer> statuses = List.of(429, 429, 400, 429).iterator();
+        Redemption relay = form -> new ProviderAnswer(statuses.next(), JsonNodeFactory.instance.objectNode());
+        Backoff.Policy pauses = Backoff.Policy.doubling(Duration.ofMillis(1), Duration.ofMillis(1));
+
+        assertThat(relay.retried(pauses, Duration.ofHours(1)).redeem(Map.of()).status())
+                .isEqualTo(400);
+        assertThat(relay.retried(pauses, Duration.ZERO).redeem(Map.of()).status())
+                .isEqualTo(429);
     }
 
     @Test

@@ -38,4 +38,9 @@ public final class RateLimit<K> {
         restored.put(caller, after);
         return true;
     }
+
+    /** Undoes one {@link #take}, for a limit that only failed requests use up. */
+    public synchronized void giveBack(K caller) {
+        restored.computeIfPresent(caller, (known, time) -> time.minus(interval));
+    }
 }
