@@ -1,16 +1,15 @@
 package io.zitipekko.api.client;
 
-import io.zitipekko.actors.controller.work.BoundedWork;
-import io.zitipekko.actors.controller.work.FairQueue;
-import io.zitipekko.transport.refusal.AddressQuota;
-import java.nio.ByteBuffer;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.login.CertificateLogin;
 import io.zitipekko.actors.controller.login.LoginCheck;
+import io.zitipekko.actors.controller.work.BoundedWork;
+import io.zitipekko.actors.controller.work.FairQueue;
 import io.zitipekko.actors.controller.work.RateLimit;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.id.SsoProviderId;
 import io.zitipekko.actors.model.type.people.Devices;
@@ -26,16 +25,16 @@ import io.zitipekko.api.http.answer.ApiResponse;
 import io.zitipekko.api.http.caller.Access;
 import io.zitipekko.transport.identity.LoginNonce;
 import io.zitipekko.transport.identity.LoginRefusal;
+import io.zitipekko.transport.refusal.AddressQuota;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
-import java.net.InetAddress;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /** What clients need to log people in at an SSO provider. OpenZiti has none of these routes. */
@@ -53,13 +52,18 @@ final class SsoRoutes {
     SsoRoutes(ClientContext context) {
         this.context = context;
         this.certificates = new CertificateLogin(context.authority());
-        this.relaying = new FairQueue<>(RELAYED, "redeeming of codes", context.api().handlers());
+        this.relaying =
+                new FairQueue<>(RELAYED, "redeeming of codes", context.api().handlers());
         this.failures = new RateLimit<>(60, Duration.ofSeconds(1), context.api().clock());
     }
 
     void addTo(ApiRoutes.Builder routes) {
         routes.get("sso/providers", Access.ANONYMOUS, ApiHandler.direct(request -> providers()))
-                .post("sso/providers/{id}/token", Access.ANONYMOUS, List.of(FORM), ApiHandler.slow(RELAYED.patience(), this::redeem))
+                .post(
+                        "sso/providers/{id}/token",
+                        Access.ANONYMOUS,
+                        List.of(FORM),
+                        ApiHandler.slow(RELAYED.patience(), this::redeem))
                 // A device whose login has expired gets no session, so its certificate alone identifies it.
                 .get("sso/login", Access.ANONYMOUS, ApiHandler.direct(request -> login(device(request), request)))
                 .post("sso/login", Access.ANONYMOUS, this::logInAgain);
@@ -82,6 +86,7 @@ final class SsoRoutes {
     static ObjectNode json(SsoProvider provider) {
         return Json.object()
                 .put("authorizationEndpoint", provider.endpoints().authorization())
+                .put("accountPrompt", provider.accountPrompt())
                 .put("deviceCodes", provider.deviceCodes())
                 .put("asksUserInfo", true)
                 .put("hasClientSecret", provider.clientSecret() != null)
@@ -106,7 +111,8 @@ final class SsoRoutes {
     }
 
     /** A code that works counts against no limit, because a whole office may share one address. */
-    private CompletionStage<ObjectNode> relay(SsoProvider provider, Map<String, List<String>> form, ByteBuffer address) {
+    private CompletionStage<ObjectNode> relay(
+            SsoProvider provider, Map<String, List<String>> form, ByteBuffer address) {
         if (!failures.take(address)) {
             throw new BoundedWork.Overloaded("redeeming of codes");
         }
@@ -177,6 +183,11 @@ final class SsoRoutes {
         if (refusal != null) {
             out.putObject("refusal").put("code", refusal.reason().name()).put("message", refusal.text());
         }
-        return ApiResponse.ok(out.set("signer", NetworkRoutes.json(provider.signer(), view)));
+        ObjectNode signer = NetworkRoutes.json(provider.signer(), view);
+        Devices.owner(view, device.id())
+                // Entra knows people by a name that may differ from their address.
+                .map(provider.preset() == SsoProvider.Preset.ENTRA ? Person::userName : Person::email)
+                .ifPresent(hint -> signer.withObjectProperty("sso").put("loginHint", hint));
+        return ApiResponse.ok(out.set("signer", signer));
     }
 }

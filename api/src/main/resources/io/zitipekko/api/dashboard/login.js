@@ -103,9 +103,6 @@ export function logIn(parent, message, done) {
   void sso.providers().then((all) => {
     form.append(...all.filter((provider) => provider.sso.hasAdminGroup).map(offer), ...(all.length > 0 ? [portal] : []));
   }, () => {});
-  sso.returned()
-    .then(async (token) => {
-      if (token) await opened(await call('POST', `${MANAGEMENT}/authenticate?method=ext-jwt`, undefined, {}, { authorization: `Bearer ${token}` }));
-    })
+  sso.finish((token) => call('POST', `${MANAGEMENT}/authenticate?method=ext-jwt`, undefined, {}, { authorization: `Bearer ${token}` }).then(opened))
     .catch(report);
 }

@@ -4,7 +4,7 @@ import { named } from './cells.js';
 import { address, el, plain, update } from './dom.js';
 import { logIn } from './login.js';
 import { page } from './pages.js';
-import { passOn } from './sso.js';
+import { chooseNext, passOn } from './sso.js';
 
 const POLL_MILLIS = 3000;
 
@@ -102,7 +102,10 @@ for (const type of ['pointerdown', 'pointermove', 'keydown', 'input', 'wheel']) 
 addEventListener('hashchange', show);
 addEventListener('refresh', poll);
 document.addEventListener('visibilitychange', poll);
-logout.addEventListener('click', () => logOut('You are logged out.'));
+logout.addEventListener('click', () => {
+  chooseNext();
+  logOut('You are logged out.');
+});
 
 if (!passOn()) {
   if (session()) show();

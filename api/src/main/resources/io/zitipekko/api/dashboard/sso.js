@@ -1,12 +1,15 @@
 // The login at an SSO provider: the authorization code flow with PKCE. The controller redeems the code.
 import { MANAGEMENT, call } from './api.js';
 
-/** @typedef {{id: string, name: string, clientId: string, network: string, scopes: string[] | null, sso: {authorizationEndpoint: string, hasAdminGroup: boolean}}} Provider */
+/** @typedef {{id: string, name: string, clientId: string, network: string, scopes: string[] | null, sso: {authorizationEndpoint: string, accountPrompt: string, hasAdminGroup: boolean}}} Provider */
 
 const KEY = 'ziti-pekko-sso';
+/** The accounts that the network has accepted last, by purpose and provider. It is empty once the person must choose. */
+const ACCOUNTS = 'ziti-pekko-accounts';
 const REDIRECT = `${location.origin}/dashboard/`;
 /** A provider may keep a code valid for only a minute. */
 const PATIENCE_MILLIS = 30_000;
+const DOUBLE_CLICK_MILLIS = 500;
 
 /** @type {(bytes: Uint8Array) => string} */
 const base64url = (bytes) => btoa(String.fromCharCode(...bytes)).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
@@ -18,8 +21,25 @@ export const providers = () => call('GET', `${MANAGEMENT}/sso/providers`, undefi
 
 const begun = () => JSON.parse(sessionStorage.getItem(KEY) ?? 'null');
 
-/** @type {(token: string) => unknown} */
-const nonceOf = (token) => JSON.parse(atob(token.split('.')[1].replaceAll('-', '+').replaceAll('_', '/'))).nonce;
+/** @param {string} token */
+function claimsOf(token) {
+  const bytes = atob(token.split('.')[1].replaceAll('-', '+').replaceAll('_', '/'));
+  return JSON.parse(new TextDecoder().decode(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0))));
+}
+
+/** @type {() => Record<string, string | undefined>} */
+const accounts = () => JSON.parse(localStorage.getItem(ACCOUNTS) || '{}');
+
+/** Lets the person choose an account at the next login. The provider would answer at once, with the one that the browser has. */
+export const chooseNext = () => localStorage.setItem(ACCOUNTS, '');
+
+/** @type {(provider: Provider, account: string) => Record<string, string>} */
+function accountParameters(provider, account) {
+  // A provider that refuses an account may never send the browser back, so this tab's last login is then still open.
+  if (Date.now() - begun()?.at > DOUBLE_CLICK_MILLIS || localStorage.getItem(ACCOUNTS) === '') return { prompt: provider.sso.accountPrompt };
+  const hint = accounts()[account];
+  return hint ? { login_hint: hint } : {};
+}
 
 /**
  * Leaves this page for the provider's.
@@ -29,7 +49,7 @@ const nonceOf = (token) => JSON.parse(atob(token.split('.')[1].replaceAll('-', '
 export async function begin(provider, purpose) {
   // The form of LoginNonce.java, without a key. The token then counts only here, and only for this purpose.
   const nonce = `ziti1.${purpose}.${provider.network}..${random()}`;
-  const login = { provider: provider.id, state: random(), nonce, verifier: random(), path: location.pathname, page: location.hash };
+  const login = { at: Date.now(), provider: provider.id, account: `${purpose} ${provider.id}`, state: random(), nonce, verifier: random(), path: location.pathname, page: location.hash };
   const challenge = await crypto.subtle.digest('SHA-256', new TextEncoder().encode(login.verifier));
   const url = new URL(provider.sso.authorizationEndpoint);
   Object.entries({
@@ -41,6 +61,7 @@ export async function begin(provider, purpose) {
     nonce: login.nonce,
     code_challenge: base64url(new Uint8Array(challenge)),
     code_challenge_method: 'S256',
+    ...accountParameters(provider, login.account),
   }).forEach(([name, value]) => url.searchParams.set(name, value));
   sessionStorage.setItem(KEY, JSON.stringify(login));
   location.assign(url);
@@ -70,19 +91,37 @@ async function redeem(provider, body) {
   }
 }
 
-/** @returns {Promise<string | null>} the ID token, if the provider has just sent the browser back */
-export async function returned() {
+/**
+ * Finishes the login, if the provider has just sent the browser back.
+ * @param {(idToken: string) => Promise<void>} present fails unless the network accepts the token
+ * @returns {Promise<boolean>} whether there was a login to finish
+ */
+export async function finish(present) {
   const answer = new URLSearchParams(location.search);
-  if (!answer.has('state')) return null;
+  if (!answer.has('state')) return false;
   const login = begun();
   sessionStorage.removeItem(KEY);
   history.replaceState(null, '', location.pathname + (login?.page ?? ''));
-  if (login?.state !== answer.get('state')) throw new Error('That login did not start in this tab. Try again.');
+  try {
+    const token = await idToken(login, answer);
+    await present(token);
+    const claims = claimsOf(token);
+    localStorage.setItem(ACCOUNTS, JSON.stringify({ ...accounts(), [login.account]: claims.preferred_username ?? claims.email }));
+    return true;
+  } catch (error) {
+    chooseNext();
+    throw error;
+  }
+}
+
+/** @type {(login: Record<string, string> | null, answer: URLSearchParams) => Promise<string>} */
+async function idToken(login, answer) {
+  if (!login || login.state !== answer.get('state')) throw new Error('That login did not start in this tab. Try again.');
   const code = answer.get('code');
   if (!code) throw new Error(`The provider refused the login: ${answer.get('error_description') ?? answer.get('error')}`);
   const response = await redeem(login.provider, new URLSearchParams({ code, code_verifier: login.verifier, redirect_uri: REDIRECT }));
   const tokens = await response.json().catch(() => ({}));
   if (!tokens.id_token) throw new Error(`The login failed: ${tokens.error_description ?? response.statusText}`);
-  if (nonceOf(tokens.id_token) !== login.nonce) throw new Error('The provider’s token belongs to another login. Try again.');
+  if (claimsOf(tokens.id_token).nonce !== login.nonce) throw new Error('The provider’s token belongs to another login. Try again.');
   return tokens.id_token;
 }

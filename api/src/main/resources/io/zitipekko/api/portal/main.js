@@ -59,6 +59,7 @@ function logIn(why, unasked = false) {
 /** Ends the browser's session in all web apps, and that of each tab of the portal. */
 function logOut() {
   localStorage.setItem(PERSON, '');
+  sso.chooseNext();
   forget();
   send('POST', 'logout', {}).then(() => {
     history.replaceState(null, '', location.pathname);
@@ -140,11 +141,7 @@ function show() {
 
 try {
   adoptQuery();
-  const token = await sso.returned();
-  if (token) {
-    await open(token);
-    justLoggedIn = true;
-  }
+  justLoggedIn = await sso.finish(open);
   show();
 } catch (error) {
   logIn(problem(error));

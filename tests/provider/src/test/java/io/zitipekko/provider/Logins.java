@@ -33,6 +33,9 @@ public final class Logins {
     /** The bodies that the token endpoint has received. */
     public final List<String> tokenRequests = new CopyOnWriteArrayList<>();
 
+    /** What each browser has asked for. */
+    public final List<Map<String, String>> authorizations = new CopyOnWriteArrayList<>();
+
     /** So many token requests get no answer. */
     public final AtomicInteger dropped = new AtomicInteger();
 
@@ -90,6 +93,7 @@ public final class Logins {
 
     Answer authorize(HttpExchange exchange, String issuer) {
         Map<String, String> asked = parameters(exchange.getRequestURI().getRawQuery());
+        authorizations.add(asked);
         if (!redirectUri.isEmpty() && !redirectUri.equals(asked.get("redirect_uri"))) {
             return error("unknown redirect URI");
         }

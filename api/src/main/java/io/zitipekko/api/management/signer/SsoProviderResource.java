@@ -90,6 +90,7 @@ public final class SsoProviderResource extends EntityResource<SsoProvider> {
         out.put("name", provider.name());
         out.put("preset", SsoPresets.name(provider.preset()));
         out.put("issuer", provider.issuer());
+        out.put("accountPrompt", provider.accountPrompt());
         out.put("clientId", provider.clientId());
         out.put("hasClientSecret", provider.clientSecret() != null);
         out.set("scopes", Shapes.texts(provider.scopes()));

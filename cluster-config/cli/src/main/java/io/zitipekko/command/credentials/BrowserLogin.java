@@ -23,6 +23,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -72,12 +73,13 @@ record BrowserLogin(URI redirect, Consumer<URI> browser, InputStream pasted) {
         return new BrowserLogin(new BrowserLogin().redirect(), browser, Invocation.in());
     }
 
-    String token(ExternalProvider provider) {
-        return provider.token(tokens(provider));
+    /** @param account the parameters of an {@link AccountChoice} */
+    String token(ExternalProvider provider, Map<String, String> account) {
+        return provider.token(tokens(provider, account));
     }
 
     /** The provider's answer with all its tokens, or with a refusal. */
-    ProviderAnswer tokens(ExternalProvider provider) {
+    ProviderAnswer tokens(ExternalProvider provider, Map<String, String> account) {
         CompletableFuture<URI> back = new CompletableFuture<>();
         HttpServer server = listen(back);
         try {
@@ -94,6 +96,7 @@ record BrowserLogin(URI redirect, Consumer<URI> browser, InputStream pasted) {
                     .nonce(new Nonce(provider.nonce().fresh()))
                     .codeChallenge(verifier, CodeChallengeMethod.S256);
             provider.requestedAudience().ifPresent(audience -> request.customParameter("audience", audience));
+            account.forEach(request::customParameter);
             browser.accept(request.build().toURI());
             AuthorizationCode code = code(await(back), state, provider);
             return provider.ask(new AuthorizationCodeGrant(code, redirect), verifier);

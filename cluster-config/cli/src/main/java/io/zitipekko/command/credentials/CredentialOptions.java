@@ -1,6 +1,5 @@
 package io.zitipekko.command.credentials;
 
-import io.zitipekko.transport.retry.Backoff;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
@@ -17,6 +16,7 @@ import io.zitipekko.transport.address.ControllerUrl;
 import io.zitipekko.transport.identity.LoginNonce;
 import io.zitipekko.transport.identity.LoginNonce.Purpose;
 import io.zitipekko.transport.identity.TrustAnchors;
+import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.SslContexts;
 import io.zitipekko.transport.tls.SystemRoots;
@@ -29,8 +29,10 @@ import java.security.PublicKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -76,6 +78,16 @@ public final class CredentialOptions {
 
     /** Whether the identity file belongs to another process, which renews its certificate. */
     public boolean borrowed;
+
+    /** Taken here, because a login may run on another thread than its command. */
+    private final AccountChoice ofAdministrator = AccountChoice.ofAdministrator();
+
+    /** Call this once the network has accepted the {@link #credentials}. */
+    public void accepted() {
+        if (browser) {
+            ofAdministrator.settle();
+        }
+    }
 
     public Optional<Path> tokenFile() {
         return Optional.of(tokenFile).filter(file -> !file.toString().isEmpty());
@@ -137,20 +149,35 @@ public final class CredentialOptions {
         }
         // Without a terminal, the input may hold a TOTP code.
         BrowserLogin byBrowser = Invocation.console() == null ? new BrowserLogin() : BrowserLogin.alsoElsewhere();
-        return token(chosen(signers, wanted), url, tls, byBrowser, purpose, key);
+        BooleanSupplier choose =
+                purpose == Purpose.ADMINISTER ? ofAdministrator::demand : () -> purpose == Purpose.JOIN;
+        return token(chosen(signers, wanted), url, tls, byBrowser, purpose, key, choose);
     }
 
     /**
-     * Gets the token of a person from an SSO provider. May read standard input.
+     * Gets the token of a person from an SSO provider. They choose their account, because a new device keeps it for good.
+     * May read standard input.
      *
      * @param signers the providers to choose from, as the client API shows their signers
      * @param tls will carry the token
      */
     public String ssoToken(JsonNode signers, String url, SSLContext tls, Purpose purpose, PublicKey key) {
+        return ssoToken(signers, url, tls, purpose, key, () -> true);
+    }
+
+    /** @param choose whether the person chooses an account; asked once, as the browser opens */
+    String ssoToken(
+            JsonNode signers, String url, SSLContext tls, Purpose purpose, PublicKey key, BooleanSupplier choose) {
         return tokenFile()
                 .map(TokenFile::read)
                 .orElseGet(() -> token(
-                        chosen(signers, signer), url, tls, BrowserLogin.alsoElsewhere(), purpose, Optional.of(key)));
+                        chosen(signers, signer),
+                        url,
+                        tls,
+                        BrowserLogin.alsoElsewhere(),
+                        purpose,
+                        Optional.of(key),
+                        choose));
     }
 
     private String token(
@@ -159,7 +186,8 @@ public final class CredentialOptions {
             SSLContext tls,
             BrowserLogin byBrowser,
             Purpose purpose,
-            Optional<PublicKey> key) {
+            Optional<PublicKey> key,
+            BooleanSupplier choose) {
         boolean sso = from.has("sso");
         if (sso && purpose == Purpose.ADMINISTER) {
             checkBindable(url, SslContexts.anchorsOf(tls));
@@ -173,7 +201,14 @@ public final class CredentialOptions {
             provider = provider.boundTo(
                     LoginNonce.of(purpose, SslContexts.anchorsOf(tls).certificates(), key));
         }
-        return device ? DeviceLogin.token(provider) : byBrowser.token(provider);
+        if (device) {
+            return DeviceLogin.token(provider);
+        }
+        return byBrowser.token(
+                provider,
+                sso
+                        ? AccountChoice.parameters(choose.getAsBoolean(), from.path("sso"), provider.metadata())
+                        : Map.of());
     }
 
     /** A router has a certificate of the same CAs, for any host name. It must not get an administrator's token. */
@@ -207,10 +242,13 @@ public final class CredentialOptions {
             return provider;
         }
         Redemption relay = Redemption.at(
-                URI.create(ZitiIdentityFile.clientApi(ControllerUrl.base(url)) + "/sso/providers/"
-                        + URLEncoder.encode(signer.path("id").asText(), StandardCharsets.UTF_8) + "/token"),
-                new ProviderCalls(new HttpsCalls(tls, TIMEOUT, LARGEST_ANSWER)))
-.retried(Backoff.Policy.doubling(Duration.ofSeconds(1), Duration.ofSeconds(4)).with(Backoff.Jitter.SPREAD), TIMEOUT);
+                        URI.create(ZitiIdentityFile.clientApi(ControllerUrl.base(url)) + "/sso/providers/"
+                                + URLEncoder.encode(signer.path("id").asText(), StandardCharsets.UTF_8) + "/token"),
+                        new ProviderCalls(new HttpsCalls(tls, TIMEOUT, LARGEST_ANSWER)))
+                .retried(
+                        Backoff.Policy.doubling(Duration.ofSeconds(1), Duration.ofSeconds(4))
+                                .with(Backoff.Jitter.SPREAD),
+                        TIMEOUT);
         return provider.with(secret ? relay : relay.whileUnavailable(provider.redemption()));
     }
 

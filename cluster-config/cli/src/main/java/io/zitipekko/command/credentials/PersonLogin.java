@@ -146,14 +146,17 @@ public record PersonLogin(
 
     /** Logs in at the provider, and starts a new period. */
     public PersonLogin renewed(CredentialOptions how) throws IOException {
+        AccountChoice choice = AccountChoice.ofDevice(file);
         String token = how.ssoToken(
                 JsonNodeFactory.instance.arrayNode().add(signer),
                 controller.toString(),
                 tls,
                 LoginNonce.Purpose.RENEW,
-                key);
+                key,
+                choice::demand);
         PersonLogin renewed =
                 read(file, controller, tls, key, send(tls, "POST", controller, List.of(SessionToken.bearer(token))));
+        choice.settle();
         // A running tunneler then asks again, and retries a login that has failed.
         Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
         return renewed;

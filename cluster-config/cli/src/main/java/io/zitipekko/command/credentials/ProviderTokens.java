@@ -6,6 +6,7 @@ import com.nimbusds.jwt.JWTParser;
 import java.net.URI;
 import java.text.ParseException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** All tokens of one browser login at the identity provider of a signer, for an administrator who sets that signer up. */
@@ -15,7 +16,7 @@ public final class ProviderTokens {
 
     ProviderTokens(ExternalProvider provider, BrowserLogin login) {
         this.provider = provider;
-        this.answer = login.tokens(provider);
+        this.answer = login.tokens(provider, Map.of());
         if (!answer.isSuccess()) {
             throw provider.noToken(answer.reason());
         }

@@ -1,12 +1,12 @@
 package io.zitipekko.command.credentials;
 
-import java.io.InterruptedIOException;
-import java.time.Duration;
-import io.zitipekko.transport.retry.Backoff;
 import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.util.URLUtils;
+import io.zitipekko.transport.retry.Backoff;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

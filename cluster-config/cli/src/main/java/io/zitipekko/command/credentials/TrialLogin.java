@@ -8,7 +8,7 @@ import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 
 /**
- * An administrator's login that tests an SSO provider. May read standard input.
+ * An administrator's login that tests an SSO provider, with an account of their choice. May read standard input.
  *
  * @param settings the provider, as the management API shows it
  * @param device whether to use a device code, even if people may not
@@ -49,7 +49,8 @@ public record TrialLogin(JsonNode settings, boolean device) {
     private String token(ExternalProvider provider) {
         return device
                 ? DeviceLogin.token(provider)
-                : BrowserLogin.alsoElsewhere().token(provider);
+                : BrowserLogin.alsoElsewhere()
+                        .token(provider, AccountChoice.parameters(true, settings, provider.metadata()));
     }
 
     private JsonNode signer() {

@@ -1,7 +1,5 @@
 package io.zitipekko.command.credentials;
 
-import java.util.Iterator;
-import io.zitipekko.transport.retry.Backoff;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,6 +14,7 @@ import io.zitipekko.sdk.http.HttpsCalls;
 import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.identity.TestPki;
 import io.zitipekko.transport.identity.TrustAnchors;
+import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.tls.SslContexts;
 import java.io.IOException;
 import java.io.PipedInputStream;
@@ -27,6 +26,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -57,8 +57,9 @@ class ThirdPartyTokenTest {
 
     @Test
     void theBrowserBringsTheTokenThatTheNetworkTakes() throws Exception {
-        assertThat(byBrowser(state -> state).token(provider("ACCESS"))).isEqualTo(ACCESS_TOKEN);
-        assertThat(byBrowser(state -> state).token(provider("ID"))).isEqualTo(ID_TOKEN);
+        assertThat(byBrowser(state -> state).token(provider("ACCESS"), Map.of()))
+                .isEqualTo(ACCESS_TOKEN);
+        assertThat(byBrowser(state -> state).token(provider("ID"), Map.of())).isEqualTo(ID_TOKEN);
 
         assertThat(idp.logins.tokenRequests.get(0)).contains("code=secret-code", "code_verifier=");
     }
@@ -84,7 +85,7 @@ class ThirdPartyTokenTest {
                 new PipedInputStream(keyboard));
         ExternalProvider provider = provider("ID");
 
-        assertThat(login.token(provider.with(provider.redemption().withSecret("shh"))))
+        assertThat(login.token(provider.with(provider.redemption().withSecret("shh")), Map.of()))
                 .isEqualTo(ID_TOKEN);
         assertThat(idp.logins.tokenRequests).last().asString().contains("code=pasted%21", "client_secret=shh");
     }
@@ -104,10 +105,24 @@ class ThirdPartyTokenTest {
             throw new CommandFailure(page.getQuery());
         });
 
-        assertThatThrownBy(() -> login.token(provider("ACCESS"))).hasMessageContaining("audience=ziti");
-        assertThatThrownBy(() -> login.token(provider("ID")))
+        assertThatThrownBy(() -> login.token(provider("ACCESS"), Map.of())).hasMessageContaining("audience=ziti");
+        assertThatThrownBy(() -> login.token(provider("ID"), Map.of()))
                 .hasMessageContaining("client_id=cli")
                 .hasMessageNotContaining("audience=");
+    }
+
+    @Test
+    void aChoiceOfAccountIsAskedForAsTheProviderSupports() {
+        ObjectNode sso = JsonNodeFactory.instance.objectNode().put("loginHint", "a@example.com");
+        ProviderAnswer plain = provider("ID").metadata();
+        idp.further = Map.of("prompt_values_supported", List.of("login", "select_account"));
+        Map<String, String> select = Map.of("prompt", "select_account");
+
+        assertThat(AccountChoice.parameters(true, sso, plain)).isEqualTo(Map.of("prompt", "login"));
+        assertThat(AccountChoice.parameters(true, sso, provider("ID").metadata()))
+                .isEqualTo(select);
+        assertThat(AccountChoice.parameters(true, sso.put("accountPrompt", "select_account"), plain))
+                .isEqualTo(select);
     }
 
     @Test
@@ -123,7 +138,7 @@ class ThirdPartyTokenTest {
             throw new CommandFailure(page.getQuery());
         });
 
-        assertThatThrownBy(() -> login.token(provider("ID"))).hasMessageContaining("nonce=ziti1.trial...");
+        assertThatThrownBy(() -> login.token(provider("ID"), Map.of())).hasMessageContaining("nonce=ziti1.trial...");
     }
 
     @Test
@@ -142,10 +157,10 @@ class ThirdPartyTokenTest {
     @Test
     void aCodeOfAnotherIssuerIsNotPassedOn() {
         assertThatThrownBy(() -> byBrowser(state -> state + "&iss=" + idp.issuer("company"))
-                        .token(provider("ID")))
+                        .token(provider("ID"), Map.of()))
                 .hasMessageContaining("not this network's provider");
         assertThat(idp.logins.tokenRequests).isEmpty();
-        assertThat(byBrowser(state -> state + "&iss=" + idp.issuer()).token(provider("ID")))
+        assertThat(byBrowser(state -> state + "&iss=" + idp.issuer()).token(provider("ID"), Map.of()))
                 .isEqualTo(ID_TOKEN);
     }
 
@@ -158,9 +173,9 @@ class ThirdPartyTokenTest {
             return provider.with(relay.whileUnavailable(provider.redemption()));
         };
 
-        assertThat(byBrowser(state -> state).token(relayed.apply("temporarily_unavailable")))
+        assertThat(byBrowser(state -> state).token(relayed.apply("temporarily_unavailable"), Map.of()))
                 .isEqualTo(ID_TOKEN);
-        assertThatThrownBy(() -> byBrowser(state -> state).token(relayed.apply("access_denied")))
+        assertThatThrownBy(() -> byBrowser(state -> state).token(relayed.apply("access_denied"), Map.of()))
                 .hasMessageContaining("access_denied");
     }
 
@@ -178,7 +193,7 @@ class ThirdPartyTokenTest {
 
     @Test
     void theAnswerToAnotherLogInIsRefused() {
-        assertThatThrownBy(() -> byBrowser(state -> "another").token(provider("ACCESS")))
+        assertThatThrownBy(() -> byBrowser(state -> "another").token(provider("ACCESS"), Map.of()))
                 .isInstanceOf(CommandFailure.class)
                 .hasMessageContaining("a different login");
         assertThat(idp.logins.tokenRequests).isEmpty();
@@ -235,7 +250,7 @@ class ThirdPartyTokenTest {
     void aFailureWithoutAReasonIsExplainedByItsStatus() {
         idp.logins.failing.set(1);
 
-        assertThatThrownBy(() -> byBrowser(state -> state).token(provider("ACCESS")))
+        assertThatThrownBy(() -> byBrowser(state -> state).token(provider("ACCESS"), Map.of()))
                 .hasMessageContaining("status 502");
     }
 
@@ -243,13 +258,13 @@ class ThirdPartyTokenTest {
     void anAccessTokenThatNobodyCanReadIsExplained() {
         answerWith("opaque");
 
-        assertThatThrownBy(() -> byBrowser(state -> state).token(provider("ACCESS")))
+        assertThatThrownBy(() -> byBrowser(state -> state).token(provider("ACCESS"), Map.of()))
                 .hasMessageContaining("--target-token ID");
     }
 
     @Test
     void aTokenForAnotherAudienceIsExplained() {
-        assertThatThrownBy(() -> byBrowser(state -> state).token(provider("ACCESS", "other")))
+        assertThatThrownBy(() -> byBrowser(state -> state).token(provider("ACCESS", "other"), Map.of()))
                 .hasMessageContaining("access token is for ziti (expected: for other)")
                 .hasMessageContaining("--target-token ID --audience cli");
     }

@@ -306,9 +306,9 @@ final class DashboardIT {
         logIn("admin", PASSWORD);
         browser.awaitText("Routers online");
         String first = token();
-        assertThat(browser.run("return location.href + document.cookie + localStorage.length")
+        assertThat(browser.run("return location.href + document.cookie + Object.values(localStorage).join('')")
                         .asText())
-                .endsWith("/dashboard/0");
+                .endsWith("/dashboard/");
         browser.click("#logout");
         assertThat(browser.awaitText("You are logged out")).doesNotContain("Routers");
         awaitEnd(first);

@@ -184,7 +184,7 @@ final class PortalIT {
     /** Chromium also logs each answer with an error status. */
     @AfterEach
     void theConsoleHasNoErrorOrViolation() {
-        browser.run("sessionStorage.clear()");
+        browser.run("sessionStorage.clear(); localStorage.clear()");
         browser.open("about:blank");
         assertThat(browser.console())
                 .allMatch(line -> line.matches(".*/(dashboard|portal)/data/.* status of 40[0134] .*"));
@@ -299,10 +299,10 @@ final class PortalIT {
         browser.sees("Status Denied By lena");
         assertThat(model.view().get(Grants.TYPE, new GrantId("bob"))).isEmpty();
         assertThat(forced("GET", "/dashboard/data/services")).startsWith("401");
-        assertThat(browser.run("return document.cookie + Object.entries(localStorage)")
+        assertThat(browser.run("return document.cookie + Object.entries(localStorage).sort()")
                         .asText())
                 .as("no token outlasts the tab")
-                .isEqualTo("ziti-pekko-person,lena");
+                .isEqualTo("ziti-pekko-accounts,{},ziti-pekko-person,lena");
         assertThat(browser.run("return fetch('.').then(answer => answer.headers.get('content-security-policy'))")
                         .asText())
                 .contains("frame-ancestors 'none'");
@@ -468,6 +468,59 @@ final class PortalIT {
                 claims.subject("lena").claim("groups", List.of("staff")).claim("nonce", "other");
         pressLogIn();
         browser.sees("belongs to another login");
+    }
+
+    private Map<String, String> lastAuthorization() {
+        return provider.logins.authorizations.get(provider.logins.authorizations.size() - 1);
+    }
+
+    @Test
+    void thePersonChoosesAnAccountAfterARefusalOrALogoutAndIsOtherwiseNamed() {
+        logIn(dashboard, "ida", "nobody");
+        browser.sees("not in the administrators' group");
+        provider.logins.user = claims -> claims.subject("ina")
+                .claim("email", "ina@example.com")
+                .claim("email_verified", true)
+                .claim("groups", List.of("admins"));
+        pressLogIn();
+        browser.sees("Log out");
+        assertThat(lastAuthorization()).containsEntry("prompt", "login");
+
+        browser.click("#logout");
+        browser.open(portal);
+        pressLogIn();
+        browser.sees("Log out");
+        assertThat(lastAuthorization()).containsEntry("prompt", "login");
+
+        browser.run("sessionStorage.clear(); dispatchEvent(new Event('hashchange'))");
+        pressLogIn();
+        browser.sees("Log out");
+        assertThat(lastAuthorization())
+                .containsEntry("login_hint", "ina@example.com")
+                .doesNotContainKey("prompt");
+
+        browser.click("#logout");
+        pressLogIn();
+        browser.sees("Log out");
+        assertThat(lastAuthorization()).containsEntry("prompt", "login").doesNotContainKey("login_hint");
+        assertThat(browser.console()).allMatch(line -> line.contains("status of 401"));
+    }
+
+    @Test
+    void aBusyControllerIsAskedAgain() {
+        browser.open(portal);
+        browser.sees("Log in with company");
+
+        JsonNode asked = browser.run(
+                """
+                sessionStorage.setItem('ziti-pekko-sso', JSON.stringify({provider: 'p', state: 's', verifier: 'v'}));
+                history.replaceState(null, '', '?state=s&code=c');
+                const statuses = [429, 400];
+                window.fetch = async () => Response.json({error_description: statuses[0]}, {status: statuses.shift()});
+                return import('/dashboard/sso.js').then(sso => sso.finish()).catch(error => error.message)
+                """);
+
+        assertThat(asked.asText()).isEqualTo("The login failed: 400");
     }
 
     @Test

@@ -48,7 +48,18 @@ final class SsoIT {
     @Test
     @Tag("smoke")
     void aPersonJoinsWithTheBrowserAndReachesOnlyWhatTheirGroupMay() throws IOException {
-        Path browser = Files.writeString(folder.resolve("browser"), "#!/bin/sh\nexec curl -fsSL \"$1\"\n");
+        Path browser = Files.writeString(
+                folder.resolve("browser"),
+                """
+                #!/bin/sh
+                echo "$1" >"$0.page"
+                page=$1
+                # The provider refuses the browser's own account, if there is one.
+                [ ! -e "$0.wrong" ] || case $1 in *prompt=*) ;; *)
+                  page="http://localhost:20314/auth/callback?error=access_denied&$(echo "$1" | grep -o 'state=[^&]*')"
+                esac
+                exec curl -fsSL "$page"
+                """);
         assertThat(browser.toFile().setExecutable(true)).isTrue();
         List<String> command = new ArrayList<>(List.of(
                 "env",
@@ -81,6 +92,7 @@ final class SsoIT {
 
             LineCommands.run(shell, "up " + url + " --enroll-only --home " + folder.resolve("laptop"));
 
+            assertThat(folder.resolve("browser.page")).content().contains("prompt=login");
             String bob = " -i "
                     + new UpFolder(folder.resolve("laptop")).identityFiles().get(0);
             await().pollInSameThread().untilAsserted(() -> LineCommands.run(shell, "ping db" + bob));
@@ -90,6 +102,8 @@ final class SsoIT {
                     .containsPattern("connection +ok +bob@example.com .* db "));
             anApproverIsWarnedBeforehand(shell, bob);
             shell.send("& up --home " + folder.resolve("laptop")).awaitLine("Connected as");
+            assertThat(asked(shell, "up --home " + folder.resolve("laptop"))).contains("login_hint=bob%40example.com");
+            aRefusedAccountCanBeChanged(shell, "up --home " + folder.resolve("laptop"));
             Instant before = loginEnd(shell);
             LineCommands.run(shell, "sso update company --login-period 1d");
             assertThat(loginEnd(shell)).isEqualTo(before.minus(Duration.ofDays(6)));
@@ -104,7 +118,10 @@ final class SsoIT {
                         .doesNotContain("may have expired", "lasts until"));
             }
 
-            LineCommands.run(shell, "login localhost:8443 --yes --browser");
+            String login = "login localhost:8443 --yes --browser";
+            aRefusedAccountCanBeChanged(shell, login);
+            LineCommands.run(shell, "edge logout");
+            assertThat(asked(shell, login)).contains("prompt=login");
             assertThat(LineCommands.run(shell, "api GET people")).contains("bob@example.com");
             String token = LineCommands.run(shell, "login token").replaceFirst("(?s).*?(eyJ\\S+).*", "$1");
             LineCommands.run(shell, "login localhost:8443 --yes --token " + token);
@@ -127,6 +144,23 @@ final class SsoIT {
         assertThat(LineCommands.run(shell, "approve " + id)).containsSubsequence(warning, "Approved");
         assertThat(LineCommands.run(shell, "grant bob books --extend 1h")).containsSubsequence(warning, "Granted");
         LineCommands.run(shell, "grant bob books --end");
+    }
+
+    private void aRefusedAccountCanBeChanged(Running shell, String command) throws IOException {
+        Path wrong = Files.createFile(folder.resolve("browser.wrong"));
+        assertThat(LineCommands.attempt(shell, command).output()).contains("access_denied");
+
+        assertThat(asked(shell, command)).contains("prompt=login").doesNotContain("login_hint");
+
+        Files.delete(wrong);
+        assertThat(asked(shell, command)).doesNotContain("prompt=");
+    }
+
+    /** The page that the command opens. */
+    private String asked(Running shell, String command) throws IOException {
+        Files.delete(folder.resolve("browser.page"));
+        LineCommands.run(shell, command);
+        return Files.readString(folder.resolve("browser.page"));
     }
 
     private static Instant loginEnd(Running shell) {

@@ -86,6 +86,11 @@ public record SsoProvider(
         return !appsForbidden;
     }
 
+    /** The OIDC prompt that lets a person choose an account. Many providers refuse {@code select_account}, and Google has no other. */
+    public String accountPrompt() {
+        return preset == Preset.GOOGLE || preset == Preset.ENTRA ? "select_account" : "login";
+    }
+
     public ExternalJwtSignerId signerId() {
         return new ExternalJwtSignerId(id.value());
     }

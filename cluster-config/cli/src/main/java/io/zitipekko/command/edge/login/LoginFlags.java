@@ -157,7 +157,9 @@ public final class LoginFlags {
         Credentials credentials = proof.credentials(
                         !keys.isEmpty(), url, keys.tls(trusted, ControllerCheck.of(trusted)))
                 .orElseGet(() -> new Credentials.Certificate(keys.load(trusted)));
-        return logIn(site, credentials);
+        Session session = logIn(site, credentials);
+        proof.accepted();
+        return session;
     }
 
     /** The controller at {@code host}; if that is blank, the one of the identity file or of the saved login. */

@@ -2,6 +2,7 @@ package io.zitipekko.command.edge.login;
 
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
+import io.zitipekko.command.credentials.AccountChoice;
 import java.nio.file.Files;
 import picocli.CommandLine.Command;
 
@@ -14,6 +15,7 @@ public final class LogoutCommand implements Runnable {
         if (Files.notExists(saved.file())) {
             throw new CommandFailure("root has no saved login, and needs none on the server's machine");
         }
+        AccountChoice.ofAdministrator().demand();
         saved.end();
         Invocation.out().println("logged out of " + saved.url());
     }
