@@ -1,6 +1,7 @@
 package io.zitipekko.api.fabric;
 
 import io.zitipekko.actors.controller.history.exchange.HistoryHandover;
+import io.zitipekko.actors.model.Proposal;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -15,7 +16,7 @@ public interface ClusterMembership {
     /** Goes on with the handover of a member's history for some seconds. Repeat it until that is done, before a removal. */
     CompletionStage<HistoryHandover.Progress> handOver(String id);
 
-    CompletionStage<Void> remove(String id);
+    CompletionStage<Void> remove(String id, Proposal.Author author);
 
     /** @param id the next leader; empty for the member that follows best */
     CompletionStage<Void> transferLeadership(Optional<String> id);

@@ -91,7 +91,7 @@ final class ClusterRoutes {
         Fields<?> body = Fields.create(request.jsonObject());
         String id = body.requiredText("id", nothing -> "");
         if (body.bool("withoutHistory", nothing -> false, false)) {
-            return done(members.remove(id));
+            return done(members.remove(id, request.author()));
         }
         return done(members.handOver(id).thenCompose(progress -> {
             if (!progress.done()) {
@@ -101,7 +101,7 @@ final class ClusterRoutes {
                         "Controller '" + id + "' is not removed yet, because it is handing over its history ("
                                 + progress.records() + " records so far): repeat the request");
             }
-            return members.remove(id);
+            return members.remove(id, request.author());
         }));
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.actors.controller.history.exchange.HistoryHandover;
 import io.zitipekko.actors.model.ModelException;
+import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.api.management.ManagementWorld;
 import java.util.List;
 import java.util.Optional;
@@ -80,7 +81,7 @@ class ConnectedPeersTest {
         }
 
         @Override
-        public CompletionStage<Void> remove(String id) {
+        public CompletionStage<Void> remove(String id, Proposal.Author author) {
             throw new UnsupportedOperationException();
         }
 

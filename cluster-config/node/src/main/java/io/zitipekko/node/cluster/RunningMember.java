@@ -8,6 +8,7 @@ import io.zitipekko.actors.controller.cluster.ClusterMember;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.history.exchange.HistoryHandover;
 import io.zitipekko.actors.model.ModelException;
+import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.Controller;
 import io.zitipekko.actors.model.id.ControllerId;
 import io.zitipekko.actors.model.type.Controllers;
@@ -174,8 +175,8 @@ public final class RunningMember implements ClusterMembership, MemberCalls {
     }
 
     @Override
-    public CompletionStage<Void> remove(String id) {
-        return cluster.remove(id);
+    public CompletionStage<Void> remove(String id, Proposal.Author author) {
+        return cluster.remove(id, author);
     }
 
     @Override
@@ -187,11 +188,15 @@ public final class RunningMember implements ClusterMembership, MemberCalls {
     private CompletionStage<JsonNode> answerController(MemberCall call) {
         return call instanceof MemberCall.Add add
                 ? add(add.address(), add.voter(), false).thenApply(done -> CallLine.object())
-                : answer(call);
+                : answer(call, Proposal.Author.CONTROLLER);
     }
 
     @Override
     public CompletionStage<JsonNode> answer(MemberCall call) {
+        return answer(call, Proposal.Author.commandLine("agent cluster"));
+    }
+
+    private CompletionStage<JsonNode> answer(MemberCall call, Proposal.Author author) {
         if (call instanceof MemberCall.Meet) {
             return CompletableFuture.completedFuture(self.json());
         }
@@ -228,7 +233,7 @@ public final class RunningMember implements ClusterMembership, MemberCalls {
             // A controller that removes itself knows no members afterwards.
             long votes = votesWithout(remove.id());
             return (remove.withoutHistory() ? CompletableFuture.completedStage(null) : wholeHandover(remove.id()))
-                    .thenCompose(done -> remove(remove.id()))
+                    .thenCompose(done -> remove(remove.id(), author))
                     .thenApply(done -> withNote(votes));
         } else if (call instanceof MemberCall.TransferLeadership transfer) {
             work = transferLeadership(transfer.wanted());

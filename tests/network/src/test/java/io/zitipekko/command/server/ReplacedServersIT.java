@@ -114,6 +114,10 @@ final class ReplacedServersIT {
                 .containsOnlyOnce("incident-412");
         IntStream.rangeClosed(1, 3)
                 .forEach(n -> assertThat(history.out()).containsOnlyOnce("created identity 'after-" + n));
+        assertThat(history.out().lines().filter(line -> line.contains("removed controller '")))
+                .as("under their administrator")
+                .hasSize(3)
+                .allMatch(line -> line.contains("-admin,") && line.endsWith(",127.0.0.1"));
         assertThat(history.err())
                 .containsOnlyOnce("the controller was removed")
                 .contains("Gap in the history of controller '" + id(2));

@@ -1,6 +1,7 @@
 package io.zitipekko.actors.controller.cluster;
 
 import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.transport.tls.stage.NegotiatedTls;
 import java.time.Instant;
 import java.util.List;
@@ -105,7 +106,7 @@ public interface ControllerCluster {
     CompletionStage<Void> add(String nodeId, String address, boolean voter);
 
     /** Removes a controller from the log. The others refuse its certificate from then on. */
-    CompletionStage<Void> remove(String nodeId);
+    CompletionStage<Void> remove(String nodeId, Proposal.Author author);
 
     /** Makes another controller the leader: the given one, or the one that follows best. */
     CompletionStage<Void> transferLeadership(Optional<String> nodeId);

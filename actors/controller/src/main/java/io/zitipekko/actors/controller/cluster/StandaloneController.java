@@ -2,6 +2,7 @@ package io.zitipekko.actors.controller.cluster;
 
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelException;
+import io.zitipekko.actors.model.Proposal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +51,7 @@ record StandaloneController(String self) implements ControllerCluster {
     }
 
     @Override
-    public CompletionStage<Void> remove(String nodeId) {
+    public CompletionStage<Void> remove(String nodeId, Proposal.Author author) {
         return refused();
     }
 

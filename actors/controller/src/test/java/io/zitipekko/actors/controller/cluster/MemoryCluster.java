@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.Proposal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -209,7 +210,7 @@ public final class MemoryCluster implements AutoCloseable {
         }
 
         @Override
-        public CompletionStage<Void> remove(String nodeId) {
+        public CompletionStage<Void> remove(String nodeId, Proposal.Author author) {
             return CompletableFuture.failedFuture(new UnsupportedOperationException());
         }
 

@@ -3,6 +3,7 @@ package io.zitipekko.actors.controller.cluster;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.Proposal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -144,7 +145,7 @@ public final class TestCluster {
         }
 
         @Override
-        public CompletionStage<Void> remove(String nodeId) {
+        public CompletionStage<Void> remove(String nodeId, Proposal.Author author) {
             return refused();
         }
 

@@ -4,6 +4,7 @@ import io.zitipekko.actors.controller.cluster.ClusterMember;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.ControllerMessage;
 import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.Proposal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +55,7 @@ public record FixedMembers(String self, String leading, List<String> ids) implem
     }
 
     @Override
-    public CompletionStage<Void> remove(String nodeId) {
+    public CompletionStage<Void> remove(String nodeId, Proposal.Author author) {
         throw new UnsupportedOperationException();
     }
 

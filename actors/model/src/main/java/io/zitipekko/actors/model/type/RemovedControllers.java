@@ -22,6 +22,11 @@ public final class RemovedControllers {
 
     /** Refuses a controller from now on. Its keys and addresses are no longer those of the network. */
     public static List<Change> removal(ControllerId id, Entities entities, Instant now) {
+        return removal(id, entities, now, false);
+    }
+
+    /** @param again whether it changes something even if the controller is refused already, so that its author is recorded */
+    public static List<Change> removal(ControllerId id, Entities entities, Instant now, boolean again) {
         List<Change> changes = new ArrayList<>();
         entities.get(Controllers.TYPE, id).ifPresent(controller -> {
             changes.add(new Change.Delete(Controllers.TYPE, id));
@@ -33,7 +38,7 @@ public final class RemovedControllers {
         if (before == null) {
             changes.add(
                     new Change.Put<>(TYPE, new RemovedController(id, Entity.Meta.created(now, Map.of()), false), null));
-        } else if (before.beingAdded()) {
+        } else if (before.beingAdded() || again) {
             changes.add(new Change.Put<>(
                     TYPE, new RemovedController(id, before.meta().touched(now), false), before));
         }

@@ -16,6 +16,7 @@ import io.zitipekko.actors.controller.raft.RaftSettings.Member;
 import io.zitipekko.actors.controller.raft.folder.NetworkMarker;
 import io.zitipekko.actors.controller.raft.ratis.SoleMember;
 import io.zitipekko.actors.model.ModelException;
+import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.type.Services;
 import java.io.IOException;
 import java.net.Socket;
@@ -163,7 +164,7 @@ class HighAvailabilityIT {
         String leader = Awaitility.await().until(this::leader, node -> !node.isEmpty());
         ReplicatedModel removed = controllers.model(leader);
 
-        await(removed.cluster().remove(leader).toCompletableFuture());
+        await(removed.cluster().remove(leader, Proposal.Author.CONTROLLER).toCompletableFuture());
 
         assertThat(removed.failure().toCompletableFuture())
                 .succeedsWithin(Duration.ofSeconds(25))
@@ -179,10 +180,12 @@ class HighAvailabilityIT {
         controllers.startFirst("n1");
         var cluster = controllers.model("n1").cluster();
 
-        assertThatThrownBy(() -> await(cluster.remove("n1").toCompletableFuture()))
+        assertThatThrownBy(() ->
+                        await(cluster.remove("n1", Proposal.Author.CONTROLLER).toCompletableFuture()))
                 .hasRootCauseInstanceOf(ModelException.class)
                 .hasMessageContaining("last voting member");
-        assertThatThrownBy(() -> await(cluster.remove("n7").toCompletableFuture()))
+        assertThatThrownBy(() ->
+                        await(cluster.remove("n7", Proposal.Author.CONTROLLER).toCompletableFuture()))
                 .hasMessageContaining("not a member");
         assertThatThrownBy(() -> await(cluster.add("n1", "127.0.0.1:1", false).toCompletableFuture()))
                 .hasMessageContaining("already a voting member");
@@ -371,7 +374,11 @@ class HighAvailabilityIT {
         write("n1", "one");
         controllers.stop("n3");
 
-        await(controllers.model("n1").cluster().remove("n3").toCompletableFuture());
+        await(controllers
+                .model("n1")
+                .cluster()
+                .remove("n3", Proposal.Author.CONTROLLER)
+                .toCompletableFuture());
 
         assertThatThrownBy(() -> controllers.restart("n3")).hasMessageContaining("was removed");
     }
@@ -380,7 +387,11 @@ class HighAvailabilityIT {
     void aRemovedControllerThatStillRunsIsNotReachedAgain() {
         controllers.startCluster("n1", "n2", "n3");
         write("n1", "one");
-        await(controllers.model("n1").cluster().remove("n3").toCompletableFuture());
+        await(controllers
+                .model("n1")
+                .cluster()
+                .remove("n3", Proposal.Author.CONTROLLER)
+                .toCompletableFuture());
         List<String> reached = new CopyOnWriteArrayList<>();
 
         controllers.model("n1").cluster().onReachable(reached::add);
@@ -395,7 +406,7 @@ class HighAvailabilityIT {
         controllers.startCluster("n1", "n2", "n3");
         write("n1", "one");
         ControllerCluster first = controllers.model("n1").cluster();
-        await(first.remove("n3").toCompletableFuture());
+        await(first.remove("n3", Proposal.Author.CONTROLLER).toCompletableFuture());
         String address = controllers.address("n3");
         controllers.stop("n3");
         Files.move(controllers.dataDir("n3"), folder.resolve("former"));
@@ -418,7 +429,7 @@ class HighAvailabilityIT {
         ControllerCluster first = controllers.model("n1").cluster();
         await(first.transferLeadership(Optional.of("n3")).toCompletableFuture());
 
-        await(first.remove("n3").toCompletableFuture());
+        await(first.remove("n3", Proposal.Author.CONTROLLER).toCompletableFuture());
 
         assertThat(first.members()).extracting(ClusterMember::id).containsExactly("n1", "n2");
     }
@@ -430,7 +441,7 @@ class HighAvailabilityIT {
         await(first.transferLeadership(Optional.of("n3")).toCompletableFuture());
         controllers.kill("n3");
 
-        await(first.remove("n3").toCompletableFuture());
+        await(first.remove("n3", Proposal.Author.CONTROLLER).toCompletableFuture());
 
         assertThat(first.members()).extracting(ClusterMember::id).containsExactly("n1", "n2");
     }
@@ -441,7 +452,7 @@ class HighAvailabilityIT {
         controllers.startFirst("n1");
         List.of("n2", "n3", "n4").forEach(node -> controllers.add(node, "n1", true));
         ControllerCluster first = controllers.model("n1").cluster();
-        await(first.remove("n2").toCompletableFuture());
+        await(first.remove("n2", Proposal.Author.CONTROLLER).toCompletableFuture());
         write("n3", "one");
         controllers.stop("n2");
         controllers.stop("n3");
@@ -466,7 +477,7 @@ class HighAvailabilityIT {
         CompletableFuture<ReplicatedModel> waiting = CompletableFuture.supplyAsync(() -> controllers.restart("n3"));
         Awaitility.await().until(() -> listens(address));
 
-        await(first.remove("n3").toCompletableFuture());
+        await(first.remove("n3", Proposal.Author.CONTROLLER).toCompletableFuture());
         await(first.admit("n3").toCompletableFuture());
         CompletableFuture<Void> added = first.add("n3", address, true).toCompletableFuture();
         // A second command at the same time waits for the first.
@@ -481,7 +492,11 @@ class HighAvailabilityIT {
     @Test
     void aControllerKnowsAtItsStartWhoWasRemoved() {
         controllers.startCluster("n1", "n2", "n3");
-        await(controllers.model("n1").cluster().remove("n3").toCompletableFuture());
+        await(controllers
+                .model("n1")
+                .cluster()
+                .remove("n3", Proposal.Author.CONTROLLER)
+                .toCompletableFuture());
         Awaitility.await()
                 .until(() -> !RemovedMembers.refusedIn(controllers.model("n2").view())
                         .isEmpty());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.zitipekko.actors.controller.cluster.ClusterMember;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
+import io.zitipekko.actors.model.Proposal;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,7 @@ class RemovedControllersIT {
     Path folder;
 
     private static void remove(ControllerCluster at, String node) {
-        TestControllers.await(at.remove(node).toCompletableFuture());
+        TestControllers.await(at.remove(node, Proposal.Author.CONTROLLER).toCompletableFuture());
     }
 
     /** The next leader refuses its certificate before it answers. */

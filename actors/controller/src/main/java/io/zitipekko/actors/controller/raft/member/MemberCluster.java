@@ -12,6 +12,7 @@ import io.zitipekko.actors.controller.raft.artery.SilentControllers;
 import io.zitipekko.actors.controller.raft.entry.LogChecksums;
 import io.zitipekko.actors.controller.raft.entry.Replica;
 import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.transport.tls.stage.NegotiatedTls;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -239,8 +240,8 @@ public final class MemberCluster implements ControllerCluster, MemberStates, Aut
     }
 
     @Override
-    public CompletionStage<Void> remove(String nodeId) {
-        return membership.remove(nodeId);
+    public CompletionStage<Void> remove(String nodeId, Proposal.Author author) {
+        return membership.remove(nodeId, author);
     }
 
     @Override

@@ -104,8 +104,12 @@ final class Membership {
         ADMIT
     }
 
-    /** A wanted change, which is safe to repeat. The node id is empty when any member may lead. */
-    private record Change(Kind kind, String nodeId, String address, boolean voter) {}
+    /** A wanted change, which is safe to repeat. The node id is empty when any member may lead. Only a removal has an author, unless release 0.4.0 asks. */
+    private record Change(Kind kind, String nodeId, String address, boolean voter, Proposal.@Nullable Author author) {
+        Change(Kind kind, String nodeId, String address, boolean voter) {
+            this(kind, nodeId, address, voter, null);
+        }
+    }
 
     /** An addition that has not ended yet. */
     private record Addition(boolean voter, CompletableFuture<Void> done) {}
@@ -176,28 +180,35 @@ final class Membership {
     }
 
     private CompletionStage<Void> admitHere(String nodeId) {
-        return write(RemovedControllers.readmission(new ControllerId(nodeId), model.view(), Instant.now()));
+        return write(
+                RemovedControllers.readmission(new ControllerId(nodeId), model.view(), Instant.now()),
+                Proposal.Author.CONTROLLER);
     }
 
-    private CompletionStage<Void> refuseFromNow(String nodeId) {
-        return write(RemovedControllers.removal(new ControllerId(nodeId), model.view(), Instant.now()));
+    private CompletionStage<Void> refuseFromNow(String nodeId, Proposal.Author author) {
+        return write(
+                RemovedControllers.removal(
+                        new ControllerId(nodeId),
+                        model.view(),
+                        Instant.now(),
+                        !author.equals(Proposal.Author.CONTROLLER)),
+                author);
     }
 
-    private CompletionStage<Void> write(List<io.zitipekko.actors.model.Change> changes) {
+    private CompletionStage<Void> write(List<io.zitipekko.actors.model.Change> changes, Proposal.Author author) {
         return changes.isEmpty()
                 ? CompletableFuture.completedFuture(null)
-                : model.propose(new Proposal(changes, Proposal.Author.CONTROLLER))
-                        .thenApply(done -> null);
+                : model.propose(new Proposal(changes, author)).thenApply(done -> null);
     }
 
     CompletionStage<Void> add(String nodeId, String address, boolean voter) {
         return atLeader(new Change(Kind.ADD, nodeId, address, voter));
     }
 
-    CompletionStage<Void> remove(String nodeId) {
+    CompletionStage<Void> remove(String nodeId, Proposal.Author author) {
         boolean wasMember = member(nodeId).isPresent();
         return withoutLeadership(nodeId)
-                .thenCompose(done -> atLeader(new Change(Kind.REMOVE, nodeId, "", false)))
+                .thenCompose(done -> atLeader(new Change(Kind.REMOVE, nodeId, "", false, author)))
                 // A leader may have removed it, and ended before it responded.
                 .exceptionallyCompose(fault -> wasMember && ModelException.is(fault, ModelException.Kind.NOT_FOUND)
                         ? CompletableFuture.completedFuture(null)
@@ -403,7 +414,7 @@ final class Membership {
                 return;
             }
             if (member(nodeId).isEmpty() && former.lists(nodeId)) {
-                logged(nodeId, refuseFromNow(nodeId));
+                logged(nodeId, refuseFromNow(nodeId, Proposal.Author.CONTROLLER));
             }
             addition.done().completeExceptionally(Cause.of(failure));
         });
@@ -506,7 +517,8 @@ final class Membership {
         }
         // Soon after a start, this controller may not have heard the others yet.
         return until(() -> !present.get().voter() || haveQuorumWithout(nodeId), () -> noQuorumWithout(nodeId), ELECTION)
-                .thenCompose(safe -> takeOut(nodeId));
+                .thenCompose(safe ->
+                        takeOut(nodeId, Objects.requireNonNullElse(change.author(), Proposal.Author.CONTROLLER)));
     }
 
     private boolean haveQuorumWithout(String nodeId) {
@@ -529,14 +541,18 @@ final class Membership {
                         + " first start or remove the unreachable " + String.join(", ", awayBesides(nodeId)));
     }
 
-    private CompletionStage<Void> takeOut(String nodeId) {
+    private CompletionStage<Void> takeOut(String nodeId, Proposal.Author author) {
         // Afterwards it is no member, and nothing is known of it.
         boolean reachable = cluster.reachable(nodeId);
         return replace(nodeId, Stream.empty())
                 .thenCompose(done -> reachable ? dismiss(nodeId) : CompletableFuture.completedFuture(null))
                 .thenCompose(told -> {
                     LOG.info("controller '{}' was removed", nodeId);
-                    return logged(nodeId, refuseFromNow(nodeId));
+                    // The leader may notice the missing member first, and then writes without the author.
+                    return logged(
+                            nodeId,
+                            refuseFromNow(nodeId, author)
+                                    .exceptionallyCompose(conflict -> refuseFromNow(nodeId, author)));
                 });
     }
 

@@ -10,6 +10,7 @@ import io.zitipekko.actors.controller.raft.RaftSettings.Member;
 import io.zitipekko.actors.controller.raft.ReplicatedLog;
 import io.zitipekko.actors.controller.raft.artery.ArteryPeers;
 import io.zitipekko.actors.model.ModelException;
+import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -79,7 +80,7 @@ class MembershipTest {
 
     @Test
     void aLeaderThatExitsBeforeItHandsOverIsRemovedByTheNextOne() throws InterruptedException {
-        CompletionStage<Void> removal = membership.remove("n3");
+        CompletionStage<Void> removal = membership.remove("n3", Proposal.Author.CONTROLLER);
         next("TRANSFER");
 
         leaderExits();
@@ -114,7 +115,7 @@ class MembershipTest {
 
     @Test
     void aRemovalThatTheFormerLeaderHasAppliedSucceeds() throws InterruptedException {
-        CompletionStage<Void> removal = membership.remove("n2");
+        CompletionStage<Void> removal = membership.remove("n2", Proposal.Author.CONTROLLER);
 
         respond(next("REMOVE"), ModelException.Kind.NO_LEADER);
         respond(next("REMOVE"), ModelException.Kind.CONFLICT);
@@ -125,7 +126,7 @@ class MembershipTest {
 
     @Test
     void aControllerThatWasNoMemberIsNotFoundAlsoByTheNextLeader() throws InterruptedException {
-        CompletionStage<Void> removal = membership.remove("typo");
+        CompletionStage<Void> removal = membership.remove("typo", Proposal.Author.CONTROLLER);
 
         respond(next("REMOVE"), ModelException.Kind.NO_LEADER);
         respond(next("REMOVE"), ModelException.Kind.NOT_FOUND);
