@@ -60,6 +60,9 @@ record Entrance(String name, WebDomain domain, String portal, Sites sites, Brows
         }
         Optional<String> cookie = request.cookie(BrowserCookie.APP);
         BrowserSession session = cookie.flatMap(this::session).orElse(null);
+        if (session != null) {
+            site.ifPresent(known -> sessions.used(session, known.app(), from));
+        }
         if (session != null
                 && site.isPresent()
                 && WebAccess.admits(view, site.get().app(), session.device())) {

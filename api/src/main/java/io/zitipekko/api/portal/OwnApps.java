@@ -84,6 +84,7 @@ final class OwnApps {
                 ? null
                 : new WebApps(view, domain).named(name).orElse(null);
         if (session != null && app != null && nonce.isPresent()) {
+            browsers.used(session, app, request.peer().remoteAddress());
             if (WebAccess.admits(view, app, session.device())) {
                 String ticket = browsers.ticket(session, domain.orElseThrow().host(name), nonce.get());
                 return redirect(domain.orElseThrow().origin(name) + "/.ziti/login?ticket=" + ticket + "&path=" + path);
@@ -146,13 +147,20 @@ final class OwnApps {
                 .orElseGet(() -> CompletableFuture.completedStage(Done.done()));
     }
 
-    /** Returns the {@code Set-Cookie}. */
+    /** Returns the {@code Set-Cookie}. The portal's bearer token only says whose logout it is. */
     CompletionStage<String> logOut(RequestContext request) {
         LoginBrowser.checkOwnSite(request);
         String deleted = BrowserCookie.PORTAL.set("", Duration.ZERO, false);
         return session(request)
                 .map(session -> browsers.end(session, request.source()).thenApply(ended -> deleted))
-                .orElseGet(() -> CompletableFuture.completedStage(deleted));
+                .orElseGet(() -> {
+                    request.bearers().stream()
+                            .findFirst()
+                            .flatMap(context.sessions().portal()::find)
+                            .ifPresent(left -> browsers.leftPortal(
+                                    left.person().id(), request.peer().remoteAddress()));
+                    return CompletableFuture.completedStage(deleted);
+                });
     }
 
     private Optional<WebApp> named(Visit visit) {

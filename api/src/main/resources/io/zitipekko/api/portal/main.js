@@ -60,8 +60,10 @@ function logIn(why, unasked = false) {
 function logOut() {
   localStorage.setItem(PERSON, '');
   sso.chooseNext();
+  // The token tells the history who has logged out.
+  const sent = send('POST', 'logout', {});
   forget();
-  send('POST', 'logout', {}).then(() => {
+  sent.then(() => {
     history.replaceState(null, '', location.pathname);
     logIn(note('You are logged out.'));
   }, (error) => offerLogout(problem(`You are still logged in to web apps. ${describe(error)}`)));

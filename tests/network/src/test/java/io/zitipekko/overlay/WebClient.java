@@ -33,6 +33,7 @@ final class WebClient {
 
     private final SSLContext tls;
     private final int port;
+    private InetAddress source = InetAddress.getLoopbackAddress();
 
     /** @param url from which it came */
     record Response(URI url, int status, String head, String body) {
@@ -51,6 +52,12 @@ final class WebClient {
     WebClient(SSLContext tls, int port) {
         this.tls = tls;
         this.port = port;
+    }
+
+    /** Connects from another address of the loopback interface from now on. */
+    WebClient from(String address) throws IOException {
+        source = InetAddress.getByName(address);
+        return this;
     }
 
     Connection connect(String url) throws IOException {
@@ -93,7 +100,8 @@ final class WebClient {
 
         private Connection(URI url) throws IOException {
             socket = (SSLSocket) tls.getSocketFactory()
-                    .createSocket(new Socket(InetAddress.getLoopbackAddress(), port), url.getHost(), port, true);
+                    .createSocket(
+                            new Socket(InetAddress.getLoopbackAddress(), port, source, 0), url.getHost(), port, true);
             SSLParameters parameters = socket.getSSLParameters();
             parameters.setApplicationProtocols(new String[] {"h2", "http/1.1"});
             parameters.setEndpointIdentificationAlgorithm("HTTPS");

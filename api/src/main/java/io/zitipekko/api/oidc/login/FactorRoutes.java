@@ -68,7 +68,7 @@ public final class FactorRoutes {
         if (ResponseFormat.by(request) == ResponseFormat.JSON && factors.enrolling(begun, identity)) {
             throw enrolled();
         }
-        return factors.enroll(begun, identity).handle((enrollment, failure) -> {
+        return factors.enroll(begun, identity, request.source()).handle((enrollment, failure) -> {
             if (failure == null) {
                 return ResponseFormat.by(request) == ResponseFormat.PAGE
                         ? page(enrollment)
@@ -94,7 +94,7 @@ public final class FactorRoutes {
         if (waiting == null) {
             return CompletableFuture.completedFuture(notEnrolled());
         }
-        return factors.verify(begun, identity, code(body))
+        return factors.verify(begun, identity, code(body), request.source())
                 .thenApply(right -> right
                         ? context.next(request, issuer, body.id())
                         : again(request, body.id(), page(waiting), wrongCode()));
@@ -107,7 +107,7 @@ public final class FactorRoutes {
         if (factors.enrolled(identity).isEmpty()) {
             return CompletableFuture.completedFuture(notEnrolled());
         }
-        return factors.remove(identity, code(body)).thenApply(right -> {
+        return factors.remove(identity, code(body), request.source()).thenApply(right -> {
             if (!right) {
                 throw wrongCode();
             }

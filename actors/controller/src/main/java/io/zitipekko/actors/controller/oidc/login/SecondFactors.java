@@ -99,8 +99,8 @@ public final class SecondFactors {
      * only one. Fails with a {@link ModelException} of kind {@code NOT_UNIQUE} if the identity has a verified
      * enrollment.
      */
-    public CompletionStage<Enrollment> enroll(AuthorizationRequest request, Identity identity) {
-        Proposal.Author author = author(identity);
+    public CompletionStage<Enrollment> enroll(AuthorizationRequest request, Identity identity, Proposal.Source source) {
+        Proposal.Author author = author(identity).by(source);
         boolean abandoned = enrolled(identity).filter(mfa -> !mfa.verified()).isPresent();
         CompletionStage<Boolean> free =
                 abandoned ? passwords.remove(identity.id(), "", author) : CompletableFuture.completedFuture(true);
@@ -121,16 +121,17 @@ public final class SecondFactors {
      * Verifies an enrollment with its first code. The code is also the second factor of this log-in. Returns false if
      * the code is wrong.
      */
-    public CompletionStage<Boolean> verify(AuthorizationRequest request, Identity identity, String code) {
+    public CompletionStage<Boolean> verify(
+            AuthorizationRequest request, Identity identity, String code, Proposal.Source source) {
         return passwords
-                .verify(identity.id(), code, author(identity))
+                .verify(identity.id(), code, author(identity).by(source))
                 .thenApply(right -> right && given(request, identity.id()));
     }
 
     /** Deletes the enrollment. This needs a code if the enrollment is verified. Returns false if the code is wrong. */
-    public CompletionStage<Boolean> remove(Identity identity, String code) {
+    public CompletionStage<Boolean> remove(Identity identity, String code, Proposal.Source source) {
         return passwords
-                .removeDuringLogin(identity.id(), code, author(identity))
+                .removeDuringLogin(identity.id(), code, author(identity).by(source))
                 .exceptionallyCompose(failure -> ModelException.is(failure, Kind.NOT_FOUND)
                         ? CompletableFuture.completedFuture(false)
                         : CompletableFuture.failedFuture(failure));

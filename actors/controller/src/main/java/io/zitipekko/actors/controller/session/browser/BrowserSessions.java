@@ -3,6 +3,7 @@ package io.zitipekko.actors.controller.session.browser;
 import com.nimbusds.jwt.JWTClaimsSet;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
+import io.zitipekko.actors.controller.event.access.BrowserEvent;
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
 import io.zitipekko.actors.controller.session.token.TokenRevocations;
 import io.zitipekko.actors.controller.work.RateLimit;
@@ -11,6 +12,8 @@ import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.PersonId;
+import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.actors.model.type.web.WebApp;
@@ -25,9 +28,12 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.Date;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Signs and reads the tokens of {@link BrowserSession}s. Nothing but a logout is stored, so every controller accepts them,
@@ -48,6 +54,14 @@ public final class BrowserSessions {
     private static final String APP = "browser-app";
     /** A page that polls would otherwise fill the event outputs. */
     private static final int REFUSALS_AT_ONCE = 20;
+
+    /** Beyond this, the use that was seen longest ago may be recorded again. */
+    private static final int KNOWN_USES = 20_000;
+
+    private record Use(ApiSessionId session, ServiceId app, String address) {}
+
+    /** Guarded by itself. The one that was seen longest ago is first. */
+    private final Map<Use, Boolean> uses = new LinkedHashMap<>(16, 0.75f, true);
 
     private final Model model;
     private final SignedTokens tokens;
@@ -97,7 +111,38 @@ public final class BrowserSessions {
         Proposal.Author author = Devices.owner(model.view(), session.device())
                 .map(person -> new Proposal.Author("person", person.id().value(), person.name(), source))
                 .orElse(Proposal.Author.CONTROLLER);
-        return revocations.end(session.id(), session.device(), author);
+        return revocations
+                .end(session.id(), session.device(), author)
+                .thenRun(() -> report("logout", session, null, source.remoteAddress()));
+    }
+
+    /** Records a logout from the portal by a browser that has opened no app. */
+    public void leftPortal(PersonId person, String from) {
+        events.publish(new BrowserEvent(clock.instant(), "logout", person, null, null, null, from));
+    }
+
+    /**
+     * Records the first use for this app from each address, because a stolen cookie leaves no other trace.
+     *
+     * @param from with a port
+     */
+    public void used(BrowserSession session, WebApp app, String from) {
+        Use use = new Use(session.id(), app.service().id(), from.substring(0, from.lastIndexOf(':') + 1));
+        synchronized (uses) {
+            if (uses.put(use, true) != null) {
+                return;
+            }
+            if (uses.size() > KNOWN_USES) {
+                uses.remove(uses.keySet().iterator().next());
+            }
+        }
+        report("used", session, use.app(), from);
+    }
+
+    private void report(String what, BrowserSession session, @Nullable ServiceId app, String from) {
+        Devices.owner(model.view(), session.device())
+                .ifPresent(person -> events.publish(new BrowserEvent(
+                        clock.instant(), what, person.id(), session.device(), session.id(), app, from)));
     }
 
     /** Empty unless the session stands. */
