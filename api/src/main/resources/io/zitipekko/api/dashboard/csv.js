@@ -49,6 +49,8 @@ const COLUMNS = {
   PERSON_ID: (row) => row.person?.id,
   DEVICE_ID: (row) => row.device?.id,
   SERVICE_ID: (row) => row.service?.id,
+  ACTION_ID: (row) => row.actionId,
+  ADDRESS: (row) => row.address,
 };
 
 export const HEAD = `${Object.keys(COLUMNS).join(',')}\n`;

@@ -1,4 +1,5 @@
 // The history, whole or of a service, person or identity. The types are those of HistoryJson.java.
+import { byAction } from './actions.js';
 import { describe, get, hasStatus, MANAGEMENT } from './api.js';
 import { lines, named } from './cells.js';
 import { HEAD, line } from './csv.js';
@@ -9,12 +10,14 @@ import { body, head, refreshNow, scrollable } from './table.js';
 /** @typedef {import('./dom.js').Child} Child */
 /** @typedef {{id: string, name: string} | null} Named */
 /** @typedef {{type: string, id: string, name: string, reason: string}} Permit */
-/** @typedef {{at: string, kind: string, result: string, person: Named, device: Named, service: Named, host: Named, allowedBy: Permit[], durationMillis: number | null, bytesSent: number | null, bytesReceived: number | null, verified: boolean, connectionId: string, count: number, detail: string}} Row */
+/** @typedef {{at: string, kind: string, result: string, person: Named, device: Named, service: Named, host: Named, allowedBy: Permit[], durationMillis: number | null, bytesSent: number | null, bytesReceived: number | null, verified: boolean, connectionId: string, count: number, detail: string, actionId: string, address: string, summary: string, said?: string[], records?: number}} Row */
 /** @typedef {{from: string, to: string, cause: string, text: string, lost: number | null, device: Named}} Gap */
 /** @typedef {{id: string, problem: string, oldest: string | null, gaps: Gap[]}} Coverage */
 /** @typedef {import('./table.js').Column<Row>} Column */
 
 const MOST_SAVED = 100_000;
+/** An action with more records continues on the next page. */
+const MOST_OF_ACTION = 500;
 /** Each query reads the disks of all controllers, so it does not run at each poll. */
 const FRESH_MILLIS = 10_000;
 
@@ -41,12 +44,22 @@ function event(row) {
 /** @type {(row: Row) => Child} */
 function details(row) {
   const permits = row.allowedBy.map((permit) => (permit.type === 'grant' ? `Grant: ${permit.reason}` : `Policy ${permit.name}`));
-  const [first, ...others] = [...permits, row.detail].filter(Boolean).map((text) => named(text));
+  if (row.said) return lines(el('div', {}, ...row.said.map((text) => el('div', {}, named(text, 'long')))), `${count(row.records ?? 0)} records`);
+  const [first, ...others] = [...permits, row.detail].filter(Boolean).map((text) => named(text, 'long'));
   return first ? lines(first, ...others) : muted('–');
 }
 
+/**
+ * Below its person, a device's name need not begin with theirs.
+ * @type {(row: Row) => Child}
+ */
+function who({ person, device, address: from }) {
+  const own = person && device?.name.startsWith(`${person.name}-`) ? { ...device, name: device.name.slice(person.name.length + 1) } : device;
+  return lines(name(person ?? device), person && own ? name(own) : '', from ? `from ${from}` : '');
+}
+
 /** @type {Column} */
-const WHO = ['Who', (row) => (row.person ? lines(name(row.person), row.device ? name(row.device) : '') : name(row.device))];
+const WHO = ['Who', who];
 
 /** @type {Column} */
 const SERVICE = ['Service', (row) => name(row.service)];
@@ -60,6 +73,21 @@ function notes({ id, problem, oldest, gaps }, alone) {
     ...gaps.map((gap) => ['Gap in the history', ...where(), ' from ', time(gap.from, true), ' to ', time(gap.to, true),
       ...(gap.device ? [', for ', name(gap.device)] : []), `: ${gap.text}.`]),
   ];
+}
+
+/**
+ * A page that ends with a whole action. The cursor only moves by whole answers, so it counts that action's records first.
+ * @type {(of: Record<string, string>, limit: number, cursor?: string) => Promise<{records: Row[], next: string | null, controllers: Coverage[]}>}
+ */
+async function read(of, limit, cursor) {
+  /** @type {(most: number, from?: string) => ReturnType<typeof read>} */
+  const ask = (most, from) => get(`${MANAGEMENT}/history`, { ...of, limit: `${most}`, ...(from && { cursor: from }) });
+  const page = await ask(limit, cursor);
+  const last = page.records[page.records.length - 1]?.actionId;
+  if (!last || !page.next || (await ask(1, page.next)).records[0]?.actionId !== last) return page;
+  const rest = (await ask(MOST_OF_ACTION, page.next)).records.map(({ actionId }) => actionId).lastIndexOf(last) + 1;
+  const end = await ask(Math.max(1, rest), page.next);
+  return { ...end, records: [...page.records, ...end.records] };
 }
 
 /**
@@ -155,7 +183,15 @@ export function historyOf(of, whole = false) {
     saving = true;
     save(of, progress).catch((error) => update(progress, el('span', { class: 'error' }, `Nothing was saved. ${describe(error)}`))).finally(() => (saving = false));
   });
-  const element = el('section', { class: 'card' }, el('div', { class: 'bar' }, el('h2', {}, 'History'), ...(whole ? [progress, csv] : [])), rows, nothing,
+  /** @type {Row[]} */
+  let records = [];
+  const expand = button('Show each record', () => {
+    expand.ariaPressed = `${expand.ariaPressed !== 'true'}`;
+    show();
+  });
+  expand.ariaPressed = 'false';
+  const show = () => update(shown, ...body(columns, expand.ariaPressed === 'true' ? records : byAction(records)));
+  const element = el('section', { class: 'card' }, el('div', { class: 'bar' }, el('h2', {}, 'History'), ...(whole ? [progress, expand, csv] : [expand])), rows, nothing,
     el('div', { class: 'bar foot' }, coverage, newer, older));
 
   /** @param {string[]} to */
@@ -168,11 +204,11 @@ export function historyOf(of, whole = false) {
 
   /** @param {string[]} asked */
   async function load(asked) {
-    /** @type {{records: Row[], next: string | null, controllers: Coverage[]}} */
-    const page = await get(`${MANAGEMENT}/history`, { ...of, limit: whole ? '50' : '10', ...(asked.length > 0 && { cursor: asked[asked.length - 1] }) });
+    const page = await read(of, whole ? 50 : 10, asked[asked.length - 1]);
     if (asked !== cursors) return;
     next = page.next;
-    update(shown, ...body(columns, page.records));
+    records = page.records;
+    show();
     update(nothing, next ? 'Only later parts of older connections.' : 'No records.');
     update(coverage, ...page.controllers.flatMap((each) => notes(each, page.controllers.length === 1)).map((note) => el('div', {}, ...note)));
     rows.hidden = page.records.length === 0;

@@ -33,6 +33,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -389,6 +391,50 @@ final class GatewayIT {
         assertThat(net.view().findAll(Revocations.TYPE, Revocations.BY_IDENTITY, net.device("jon")))
                 .anyMatch(logout -> logout.expiresAt()
                         .isAfter(Instant.now().plus(BrowserSession.LIFETIME).minus(Duration.ofMinutes(10))));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void theHistoryHasEachAddressOfASessionOnceAndEachLogout() throws IOException {
+        WebClient uma = net.visitor("wiki", "uma");
+        WebClient thief = net.browser().from("127.0.0.2");
+        for (int i = 0; i < 3; i++) {
+            assertThat(uma.get(wiki + "/").status()).isEqualTo(200);
+            assertThat(thief.get(wiki + "/", uma.cookieHeader(wiki)).status()).isEqualTo(200);
+        }
+        net.data(uma, "POST", "logout", "{}", "Accept: */*");
+        net.data(net.browser(), "POST", "logout", "{}", net.portalSession("uma", "staff"));
+
+        assertThat(net.cli
+                        .run("history", "--person", "uma@example.com", "--kind", "login")
+                        .lines())
+                .filteredOn(line -> line.contains("browser session") || line.contains("logout"))
+                .satisfiesExactly(
+                        line -> assertThat(line).endsWith("logout of the portal from 127.0.0.1"),
+                        line -> assertThat(line).matches(".* logout of browser session \\S{8} from 127.0.0.1"),
+                        line -> assertThat(line)
+                                .matches(".* ok +uma.* wiki +browser session \\S{8} used from 127.0.0.2"),
+                        line -> assertThat(line)
+                                .matches(".* ok +uma.* wiki +browser session \\S{8} used from 127.0.0.1"));
+    }
+
+    @Test
+    void anExposeIsOneRowOfTheHistoryThatSaysWhoGotWhat() throws IOException {
+        net.expose("plans", "--allow", "group:board");
+        net.portalSession("vic", "board");
+
+        assertThat(net.cli
+                        .run("history", "--service", "plans", "--kind", "change")
+                        .lines()
+                        .skip(1))
+                .satisfiesExactly(
+                        joined ->
+                                assertThat(joined).contains("created person 'vic@example.com'", "may now dial 'plans'"),
+                        expose -> assertThat(expose)
+                                .contains("created service 'plans'; ", "lets '#group:board' dial '@plans'", " records)")
+                                .endsWith(", from 127.0.0.1")
+                                .doesNotContain("created config"));
+        assertThat(net.cli.run("history", "--service", "plans", "--expand")).contains("created config 'plans.host'");
     }
 
     @Test

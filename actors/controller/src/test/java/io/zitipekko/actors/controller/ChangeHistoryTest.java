@@ -56,6 +56,7 @@ import io.zitipekko.actors.model.type.access.RequestPolicies;
 import io.zitipekko.actors.model.type.people.DeviceInvitations;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
+import io.zitipekko.actors.model.type.people.RevokedAccounts;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.trust.OwnEnds;
 import io.zitipekko.actors.model.type.trust.StrictModes;
@@ -329,6 +330,18 @@ class ChangeHistoryTest {
         assertThat(records(query()).toString())
                 .contains("'https://…idp.test/a?…'")
                 .doesNotContain("s3cret");
+    }
+
+    @Test
+    void theEndOfADeletedPersonsRevocationIsInTheirHistory() {
+        commit(ROOT, put(SsoProviders.TYPE, SampleProviders.named("company")));
+        commit(ROOT, replace(People.TYPE, ALICE, ALICE.withRevokedAt(THEN)));
+        commit(ROOT, delete(People.TYPE, "alice"));
+        commit(ROOT, delete(RevokedAccounts.TYPE, "alice"));
+
+        assertThat(details(query().person(OF_ALICE)).get(0))
+                .startsWith("deleted revoked account 'alice'; issuer: 'https://")
+                .endsWith("; subject: 'sub-alice'");
     }
 
     private static ServicePolicy dialing(String name, String exposed, String... who) {

@@ -49,7 +49,9 @@ final class Cells {
             plain("CONNECTION_ID", "connectionId"),
             id("PERSON_ID", "person"),
             id("DEVICE_ID", "device"),
-            id("SERVICE_ID", "service"));
+            id("SERVICE_ID", "service"),
+            plain("ACTION_ID", "actionId"),
+            plain("ADDRESS", "address"));
 
     private Cells() {}
 
@@ -90,12 +92,16 @@ final class Cells {
     }
 
     private static String detail(JsonNode record) {
+        String detail = record.path("detail").asText();
+        String address = record.path("address").asText();
         return Stream.of(
                         permits(record, "policy", policy -> "policy " + name(policy)),
                         permits(record, "grant", grant -> "grant " + grant(grant)),
                         record.path("host").isObject() ? "host " + name(record.path("host")) : "",
                         verified(record).equals("yes") ? "verified" : "",
-                        record.path("detail").asText())
+                        detail,
+                        // Not anywhere in the detail, because a name could then hide the real address.
+                        address.isEmpty() || detail.endsWith(" from " + address) ? "" : "from " + address)
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(", "));
     }

@@ -43,9 +43,12 @@ public final class HistoryCommand implements Callable<Integer> {
     @Option(
             names = "--limit",
             paramLabel = "N",
-            description = "Print at most N records (default: " + ROWS_OF_A_TABLE + " in a table, otherwise all).")
+            description = "Print at most N rows (default: " + ROWS_OF_A_TABLE + " in a table, otherwise all).")
     @Nullable
     Long limit;
+
+    @Option(names = "--expand", description = "Give each record of an action its own row in the table.")
+    boolean expand;
 
     @Option(
             names = {"-i", "--identity"},
@@ -85,25 +88,30 @@ public final class HistoryCommand implements Callable<Integer> {
         boolean forProgram = json.isRequested() || table.isCsv();
         HistoryOutput output = json.isRequested()
                 ? new HistoryOutput.Json(Invocation.out())
-                : table.isCsv() ? new HistoryOutput.Csv(Invocation.out()) : new HistoryOutput.Text(Invocation.out());
+                : table.isCsv()
+                        ? new HistoryOutput.Csv(Invocation.out())
+                        : new HistoryOutput.Text(Invocation.out(), expand);
         Coverage coverage = new Coverage();
         Set<JsonNode> namesakes = new LinkedHashSet<>();
         long left = limit != null ? limit : forProgram ? Long.MAX_VALUE : ROWS_OF_A_TABLE;
         String cursor = "";
         boolean more;
+        // Whether the action of the last row may have older records.
+        boolean open = false;
         do {
-            JsonNode page = pages.apply("limit=" + Math.min(left, PAGE) + cursor);
+            JsonNode page = pages.apply("limit=" + (open ? PAGE : Math.min(left, PAGE)) + cursor);
             coverage.add(page.path("controllers"));
             page.path("namesakes").forEach(namesakes::add);
             more = page.path("next").isTextual();
             cursor = "&cursor=" + HistoryFilter.encoded(page.path("next").asText());
             for (JsonNode record : page.path("records")) {
-                if (left-- > 0) {
+                if (output.joins(record) || left-- > 0) {
                     output.add(record);
                 }
+                open = output.joins(record);
             }
             // An error means that the reader, such as 'head', has gone.
-        } while (more && left > 0 && !Invocation.out().checkError());
+        } while (more && (left > 0 || open) && !Invocation.out().checkError());
         more |= left < 0;
         output.end(coverage, more);
         if (Invocation.out().checkError()) {

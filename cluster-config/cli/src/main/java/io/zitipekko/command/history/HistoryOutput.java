@@ -7,11 +7,18 @@ import io.zitipekko.command.TerminalText;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Prints any number of records in constant memory. Prints nothing before the first call, in case the query fails. */
 sealed interface HistoryOutput {
     void add(JsonNode record);
+
+    /** Whether the record would only add to a row that exists, so that no limit counts it. */
+    default boolean joins(JsonNode record) {
+        return false;
+    }
 
     /** @param more whether the limit has cut off older records */
     void end(Coverage coverage, boolean more);
@@ -21,20 +28,45 @@ sealed interface HistoryOutput {
         private static final int ROWS = 1000;
 
         private final PrintStream out;
-        private final List<JsonNode> rows = new ArrayList<>();
+        private final boolean expands;
+        private final List<ActionRow> rows = new ArrayList<>();
+        private final Map<String, ActionRow> byAction = new HashMap<>();
 
-        Text(PrintStream out) {
+        /** @param expands whether each record of an action gets its own row */
+        Text(PrintStream out, boolean expands) {
             this.out = out;
+            this.expands = expands;
+        }
+
+        @Override
+        public boolean joins(JsonNode record) {
+            return byAction.containsKey(record.path("actionId").asText());
         }
 
         @Override
         public void add(JsonNode record) {
-            if (rows.size() == ROWS) {
-                Table.of(Cells.TABLE, rows).print(out);
-                out.println();
-                rows.clear();
+            String action = record.path("actionId").asText();
+            ActionRow known = byAction.get(action);
+            if (known != null) {
+                known.add(record);
+                return;
             }
-            rows.add(record);
+            if (rows.size() == ROWS) {
+                print();
+                out.println();
+            }
+            ActionRow row = new ActionRow(record);
+            rows.add(row);
+            if (!expands && !action.isEmpty()) {
+                byAction.put(action, row);
+            }
+        }
+
+        private void print() {
+            Table.of(Cells.TABLE, rows.stream().map(ActionRow::asRecord).toList())
+                    .print(out);
+            rows.clear();
+            byAction.clear();
         }
 
         @Override
@@ -42,7 +74,7 @@ sealed interface HistoryOutput {
             if (rows.isEmpty()) {
                 out.println(coverage.isComplete() ? "No records match." : "No records were received.");
             } else {
-                Table.of(Cells.TABLE, rows).print(out);
+                print();
             }
         }
     }

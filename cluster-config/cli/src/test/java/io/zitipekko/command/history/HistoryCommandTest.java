@@ -12,6 +12,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -54,6 +55,26 @@ final class HistoryCommandTest {
         page("limit=2&cursor=9", 3, "8", "");
 
         assertThat(run(0)).hasLineCount(1 + 100);
+    }
+
+    @Test
+    void anActionIsOneRowOfATableAlsoAcrossPagesButEachOfItsRecordsIsInCsv() {
+        page("limit=1", 1, "9", "");
+        page("limit=500&cursor=9", 12, "8", "");
+        int number = 0;
+        for (String page : List.of("limit=1", "limit=500&cursor=9")) {
+            for (JsonNode record : pages.get(page).path("records")) {
+                ((ObjectNode) record)
+                        .put("actionId", ++number < 13 ? "a1" : "a2")
+                        .put("address", "192.0.2.7")
+                        .put("summary", number == 2 ? "" : "s" + number);
+            }
+        }
+
+        assertThat(run(0, "--limit", "1"))
+                .hasLineCount(2)
+                .contains("s9; s8; s7; s6; s5; s4; s3; s1; and 3 more (12 records), from 192.0.2.7");
+        assertThat(run(0, "--limit", "1", "--csv")).hasLineCount(2).contains(",a1,'192.0.2.7");
     }
 
     @Test

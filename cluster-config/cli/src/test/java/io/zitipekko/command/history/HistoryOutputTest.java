@@ -49,7 +49,7 @@ final class HistoryOutputTest {
 
     @Test
     void aTableHasOneLineForARecordAndNothingThatATerminalActsOn() throws IOException {
-        assertThat(printed(new HistoryOutput.Text(out), 1))
+        assertThat(printed(new HistoryOutput.Text(out, false), 1))
                 .hasLineCount(2)
                 .containsPattern("@Jörg +s +1m1s +1.5 kB +grant g \\(\",=1\\+1\\\\nnext\\), verified, ")
                 .doesNotContainPattern("[\\p{Cc}\\p{Cf}&&[^\\n]]");
@@ -57,7 +57,8 @@ final class HistoryOutputTest {
 
     @Test
     void aTablesTimeHasItsZoneSoThatAnyMachineReadsItBack() throws IOException {
-        String row = printed(new HistoryOutput.Text(out), 1).lines().toList().get(1);
+        String row =
+                printed(new HistoryOutput.Text(out, false), 1).lines().toList().get(1);
 
         assertThat(HistoryFilter.time("--since", row.substring(0, row.indexOf("  ")), CLOCK))
                 .isEqualTo("2026-12-24T10:00:00Z");
@@ -66,9 +67,11 @@ final class HistoryOutputTest {
     @Test
     void csvHasOneHeadAndRunsNoFormula() throws IOException {
         String row = "2026-12-24T10:00:00.123Z,connection,ok,1,'=cmd|' /c calc'!A0,'@Jörg,s,,,\"g (\"\",=1+1\nnext)\","
-                + "61500,1500,,yes,\\u001b[2J\\r\\u009b\\u202e,c,p,d,s\n";
+                + "61500,1500,,yes,\\u001b[2J\\r\\u009b\\u202e,c,p,d,s,,\n";
 
-        assertThat(printed(new HistoryOutput.Csv(out), 2)).startsWith("TIME,").endsWith("SERVICE_ID\n" + row + row);
+        assertThat(printed(new HistoryOutput.Csv(out), 2))
+                .startsWith("TIME,")
+                .endsWith("SERVICE_ID,ACTION_ID,ADDRESS\n" + row + row);
     }
 
     @ParameterizedTest
@@ -82,7 +85,7 @@ final class HistoryOutputTest {
 
     @Test
     void aLongTableIsPrintedBeforeItsEnd() throws IOException {
-        HistoryOutput output = new HistoryOutput.Text(out);
+        HistoryOutput output = new HistoryOutput.Text(out, false);
         JsonNode record = record();
         for (int i = 0; i < 1001; i++) {
             output.add(record);
@@ -96,7 +99,7 @@ final class HistoryOutputTest {
         Coverage coverage = new Coverage();
         coverage.add(JSON.readTree("[{\"id\": \"a\", \"problem\": \"it is unreachable\"}]"));
 
-        new HistoryOutput.Text(out).end(coverage, false);
+        new HistoryOutput.Text(out, false).end(coverage, false);
 
         assertThat(bytes.toString(StandardCharsets.UTF_8)).isEqualToIgnoringNewLines("No records were received.");
     }

@@ -299,6 +299,8 @@ final class AdministrationIT {
         press("Apply", "port 81");
         open("history?service=wiki", "created service 'wiki'", "updated service policy 'wiki.dial'");
         assertThat(browser.sees("updated config 'wiki.host'")).doesNotContain("created config");
+        browser.sees("policy 'wiki.dial' lets ", " records");
+        press("Show each record", "created config 'wiki.host'");
         open("unexpose?service=wiki", "db1 may no longer dial wiki", "ziti-pekko unexpose wiki");
         press("Remove", "It is deleted");
         assertThat(api.find("services", "wiki")).isEmpty();

@@ -360,6 +360,6 @@ final class DashboardIT {
         sees("created service");
 
         browser.run("location.hash = '#/person?name=erin'");
-        sees("Person erin", "History Time Event Device", "new device");
+        sees("Person erin", "History Time Event Device", "invited a device of 'erin'");
     }
 }

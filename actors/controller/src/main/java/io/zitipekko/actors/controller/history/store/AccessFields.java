@@ -79,6 +79,7 @@ final class AccessFields {
             RetiredKey: subject | pem;
             RetiredRouter: name | expiresAt;
             Revocation: type issuedBefore | expiresAt identityId;
+            RevokedAccount: name issuer subject | email revokedAt;
             RouterExclusion: name | routerId settled;
             ScimToken: | secretHash;
             Service: name encryptionRequired roleAttributes configs | terminatorStrategy maxIdleTimeMillis fabricOnly;

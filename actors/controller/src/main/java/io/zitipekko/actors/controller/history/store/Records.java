@@ -57,6 +57,7 @@ import io.zitipekko.actors.model.type.people.DeviceInvitations;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
+import io.zitipekko.actors.model.type.people.RevokedAccounts;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.transport.text.DayDuration;
 import java.time.Duration;
@@ -323,10 +324,12 @@ final class Records {
         AccessValues values = new AccessValues(before, view);
         Effects effects = new Effects(values, change);
         String headline = Changes.describe(change, subject.name());
-        String detail = headline + (headline.startsWith("new certificate") ? "" : values.of(change)) + effects.gains();
+        String changed = headline.startsWith("new certificate") ? "" : values.of(change);
+        String detail = headline + changed + effects.gains();
         Optional<Service> exposed = exposedBy(change);
+        boolean isRenamedPart = exposed.isPresent() && !(entity instanceof Service) && changed.matches("; name: [^;]*");
         String summary = effects.sentences();
-        if (summary.isEmpty() && !isImplied(change, exposed)) {
+        if (summary.isEmpty() && !isImplied(change, exposed) && !isRenamedPart) {
             summary = entity instanceof Service
                             && exposed.isPresent()
                             && !change.eventType().equals("updated")
@@ -472,7 +475,10 @@ final class Records {
     }
 
     private Named person(PersonId id) {
-        return get(People.TYPE, id).map(Records::named).orElse(Named.NONE);
+        return get(People.TYPE, id)
+                .map(Records::named)
+                .or(() -> get(RevokedAccounts.TYPE, id).map(deleted -> new Named(id.value(), deleted.name())))
+                .orElse(Named.NONE);
     }
 
     private <E extends Entity> Optional<E> get(EntityType<E> type, EntityId id) {
