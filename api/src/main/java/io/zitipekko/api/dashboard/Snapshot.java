@@ -172,6 +172,7 @@ final class Snapshot {
         Map<String, String> routerProblems = note("router", health.routers());
         note("certificate", health.certificates());
         note("webhook", health.webhooks());
+        note("provider", health.providers());
         serviceProblems = note("service", health.services());
         Set<String> joinedControllers = fabric.inActorCluster(FleetNode.Type.CONTROLLER);
         controllers = sorted(cluster.members(), ClusterMember::id).stream()

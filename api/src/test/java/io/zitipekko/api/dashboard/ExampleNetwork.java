@@ -178,7 +178,8 @@ final class ExampleNetwork {
 
     Snapshot snapshot(Health.Problem... ofRouters) {
         Health.Section fine = new Health.Section(0, 0, List.of());
-        Health health = new Health(fine, new Health.Section(0, ofRouters.length, List.of(ofRouters)), fine, fine, fine);
+        Health health =
+                new Health(fine, new Health.Section(0, ofRouters.length, List.of(ofRouters)), fine, fine, fine, fine);
         return new Snapshot(
                 model.view(), fabric, ControllerCluster.alone("c"), health, traffic, UNMEASURED, Optional.empty());
     }

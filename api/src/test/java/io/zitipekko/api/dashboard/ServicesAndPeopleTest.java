@@ -145,7 +145,7 @@ final class ServicesAndPeopleTest {
         network.person("bob", "sales", "laptop");
         Contacts contacts = new Contacts(network.model, Instant.EPOCH);
         contacts.on(new SdkEvent(NOW.minusSeconds(9), "sdk-offline", new IdentityId("alice-laptop-id")));
-        contacts.on(new SdkEvent(NOW.minusSeconds(5), "sdk-offline", new IdentityId("alice-phone-id")));
+        contacts.on(new SdkEvent(NOW, "sdk-offline", new IdentityId("alice-phone-id"), NOW.minusSeconds(5)));
         PeopleTables tables = new PeopleTables(network.snapshot(), contacts, NOW);
 
         assertThat(tables.people(Optional.empty(), ALL).rows())

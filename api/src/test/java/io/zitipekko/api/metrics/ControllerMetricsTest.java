@@ -39,7 +39,8 @@ import org.junit.jupiter.api.Test;
 
 /** Each measurement that wakes somebody at night tells of a fault. */
 class ControllerMetricsTest {
-    private static final Health HEALTH = new Health(section(0), section(1), section(2), section(3), section(4));
+    private static final Health HEALTH =
+            new Health(section(0), section(1), section(2), section(3), section(4), section(5));
 
     private static Health.Section section(int unhealthy) {
         return new Health.Section(9, unhealthy, List.of());
@@ -105,7 +106,8 @@ class ControllerMetricsTest {
                         "ziti_unhealthy{kind=\"routers\",source_id=\"ctrl-1\"} 1",
                         "ziti_unhealthy{kind=\"services\",source_id=\"ctrl-1\"} 2",
                         "ziti_unhealthy{kind=\"certificates\",source_id=\"ctrl-1\"} 3",
-                        "ziti_unhealthy{kind=\"webhooks\",source_id=\"ctrl-1\"} 4");
+                        "ziti_unhealthy{kind=\"webhooks\",source_id=\"ctrl-1\"} 4",
+                        "ziti_unhealthy{kind=\"providers\",source_id=\"ctrl-1\"} 5");
     }
 
     @Test

@@ -106,6 +106,7 @@ final class OidcWorld implements AutoCloseable {
     private final DocumentCheck documents = new DocumentCheck();
     private final ActorTestKit kit = ActorTestKit.create("oidc-api", CONFIG.resolve());
     private final PasswordHashing passwords;
+    final SessionServices sessions;
     private final SharedTlsListener listener;
 
     OidcWorld() {
@@ -137,7 +138,7 @@ final class OidcWorld implements AutoCloseable {
                 KeyFetch.by(KeyFetchSettings.DEFAULT),
                 Duration.ofHours(24));
         ControllerCluster cluster = ControllerCluster.alone("test");
-        SessionServices sessions = SessionServices.start(kit.system(), timed, cluster, settings, events, clock);
+        sessions = SessionServices.start(kit.system(), timed, cluster, settings, events, clock);
         LeaderWork.start(kit.system(), timed, cluster, sessions, settings.longestToken(), clock);
         passwords = sessions.passwords();
         OidcServices oidc =

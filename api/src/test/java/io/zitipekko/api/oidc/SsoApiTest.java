@@ -7,11 +7,16 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.event.access.AuthenticationEvent;
+import io.zitipekko.actors.controller.session.DialAuthorizer;
+import io.zitipekko.actors.controller.session.DialDecision;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.people.Devices;
@@ -308,6 +313,31 @@ final class SsoApiTest {
                 "POST", MANAGEMENT + "/identities/host/revoke", "{}", "zt-session", adminToken, "content-type", JSON);
 
         assertTold(host, "IDENTITY_DISABLED", "identity 'name of host' is disabled");
+    }
+
+    @Test
+    void theRefusedDialOfAnExpiredLoginNamesItsDevice() {
+        LoginClient device = device(claims("company", "named"));
+        world.ahead = WEEK.minusMinutes(1);
+        String token = device.tokensByCertificate().path("access_token").asText();
+        IdentityId id = Devices.of(
+                        world.model.view(), person("named@example.com").id())
+                .get(0)
+                .id();
+        DialAuthorizer dials = world.sessions.dialAuthorizer();
+        RouterId router = new RouterId("r1");
+        world.ahead = WEEK;
+
+        assertThat(List.of(
+                        dials.decide(token, id, new ServiceId("db"), router),
+                        dials.decide(token, "", PolicyType.DIAL, router),
+                        dials.decideBind(token, new ServiceId("db"), router)))
+                .map(decision -> ((DialDecision.Denied) decision).parties().identity())
+                .containsOnly(Optional.of(id));
+        assertThat(((DialDecision.Denied) dials.decide(token + "x", id, new ServiceId("db"), router))
+                        .parties()
+                        .identity())
+                .isEmpty();
     }
 
     @Test

@@ -195,6 +195,7 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
                     fabric,
                     sessions.identities(),
                     sessions.peers().trials(),
+                    sessions.externalTokens(),
                     events,
                     clock);
             diagnosis.watchHistory(history);

@@ -1,6 +1,8 @@
 package io.zitipekko.actors.token;
 
 import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A token was refused. The message has the reason but never the token. Has no stack trace, because it is an answer and
@@ -18,10 +20,17 @@ public final class InvalidTokenException extends Exception {
     }
 
     private final Reason reason;
+    private final @Nullable String subject;
 
     public InvalidTokenException(Reason reason, String message) {
+        this(reason, message, null);
+    }
+
+    /** @param subject whom the token names, only if its signature was verified */
+    public InvalidTokenException(Reason reason, String message, @Nullable String subject) {
         super(message, null, false, false);
         this.reason = reason;
+        this.subject = subject;
     }
 
     /** Never null. */
@@ -32,5 +41,10 @@ public final class InvalidTokenException extends Exception {
 
     public Reason reason() {
         return reason;
+    }
+
+    /** For the record of the refusal. Empty unless this network has signed the token. */
+    public Optional<String> subject() {
+        return Optional.ofNullable(subject);
     }
 }

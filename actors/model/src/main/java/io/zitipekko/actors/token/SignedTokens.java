@@ -141,7 +141,8 @@ public final class SignedTokens {
             verified.remove(VerifiedTokens.digest(token));
             throw new InvalidTokenException(
                     Reason.EXPIRED,
-                    "the token expired at " + claims.getExpirationTime().toInstant());
+                    "the token expired at " + claims.getExpirationTime().toInstant(),
+                    claims.getSubject());
         }
         // Do not check nbf. A token is valid at once, even if this clock is behind the clock of the controller that
         // signed it.

@@ -16,7 +16,7 @@ import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A machine with a host and an idle client loses its link, and nothing closes their channels. */
+/** A machine with a host, an idle client and a router loses its link, and nothing closes their channels. */
 final class SilentHostIT {
     @TempDir
     Path folder;
@@ -32,6 +32,10 @@ final class SilentHostIT {
                 .pollInterval(Duration.ofMillis(500))
                 .atMost(Duration.ofSeconds(seconds))
                 .untilAsserted(check);
+    }
+
+    private static String invite(Running admin, String whom) {
+        return LineCommands.run(admin, "invite " + whom).replaceFirst("(?s).*?(eyJ[\\w.-]+).*", "$1");
     }
 
     private static String connection(Running admin, String identity) {
@@ -51,12 +55,14 @@ final class SilentHostIT {
                     .awaitLine("is running");
             String home = " --home " + folder.resolve("up");
             for (String name : List.of("db1", "idle")) {
-                String token = LineCommands.run(admin, "invite " + name).replaceFirst("(?s).*?(eyJ[\\w.-]+).*", "$1");
-                LineCommands.run(user, "up " + token + " --enroll-only" + home);
+                LineCommands.run(user, "up " + invite(admin, name) + " --enroll-only" + home);
             }
             LineCommands.run(admin, "expose db --on db1 --to 10.0.0.1:8443 --allow idle");
             user.send("& up" + home).awaitLine("Connected as");
-            within(30, () -> {
+            user.send("& up " + invite(admin, "lan1 --router") + " --home " + folder.resolve("lan1"));
+            LineCommands.run(admin, "expose lan --on lan1 --to 10.0.0.1:8443 --allow idle");
+            within(60, () -> {
+                LineCommands.run(admin, "status");
                 LineCommands.run(admin, "explain idle db");
                 assertThat(connection(admin, "idle")).isEqualTo("online");
             });
@@ -69,19 +75,23 @@ final class SilentHostIT {
             within(15 - (int) Duration.between(cut, Instant.now()).toSeconds(), () -> {
                 assertThat(connection(admin, "db1")).isEqualTo("offline");
                 assertThat(connection(admin, "idle")).isEqualTo("offline");
+                assertThat(LineCommands.attempt(admin, "status").output())
+                        .contains("lan1 has been silent since", "lan is not hosted: router 'lan1'");
             });
             String status = LineCommands.attempt(admin, "status").output();
             assertThat(status).contains("db is not hosted: 'db1' has been silent since");
-            assertThat(Instant.parse(status.replaceFirst("(?s).*silent since (\\S+Z).*", "$1")))
+            assertThat(Instant.parse(status.replaceFirst("(?s).*'db1' has been silent since (\\S+Z).*", "$1")))
                     .isBetween(cut.minusSeconds(6), cut.plusSeconds(2));
             assertThat(LineCommands.attempt(admin, "explain idle db").output())
                     .contains("has been silent since", "running and has a network");
 
             machine.run("nft delete table ip cut");
             within(15, () -> {
-                assertThat(LineCommands.run(admin, "status")).doesNotContain("PROBLEM");
+                assertThat(LineCommands.attempt(admin, "status").output()).doesNotContain(" db ");
                 assertThat(connection(admin, "idle")).isEqualTo("online");
             });
+            // A router's channel waits for TCP's next retransmission.
+            within(60, () -> LineCommands.run(admin, "status"));
         }
     }
 }

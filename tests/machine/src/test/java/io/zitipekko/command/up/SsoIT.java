@@ -16,6 +16,7 @@ import io.zitipekko.transport.identity.pem.Pem;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -68,7 +69,7 @@ final class SsoIT {
                 "CURL_CA_BUNDLE=" + folder.resolve("ca.pem"),
                 "ZITI_CONFIG_DIR=" + folder.resolve("logins")));
         command.addAll(Jvm.of(Company.class));
-        try (Lab lab = Lab.open("curl")) {
+        try (Lab lab = Lab.open("curl", "nft")) {
             Host machine = lab.host();
             Running shell = machine.start(command);
             String issuer = shell.awaitMatch("issuer (\\S+)");
@@ -101,6 +102,13 @@ final class SsoIT {
             await().pollInSameThread().untilAsserted(() -> assertThat(LineCommands.run(shell, "history --service db"))
                     .containsPattern("connection +ok +bob@example.com .* db "));
             anApproverIsWarnedBeforehand(shell, bob);
+            assertThat(LineCommands.attempt(shell, "status").output()).containsPattern("ok +providers +1 of 1");
+            machine.run("nft 'add table inet down; add chain inet down out { type filter hook output priority 0; };"
+                    + " add rule inet down out tcp dport " + URI.create(issuer).getPort() + " reject with tcp reset'");
+            assertThat(LineCommands.attempt(shell, "status").output())
+                    .containsPattern("PROBLEM +providers +0 of 1 healthy\\s+company cannot log people in: ");
+            machine.run("nft delete table inet down");
+
             shell.send("& up --home " + folder.resolve("laptop")).awaitLine("Connected as");
             assertThat(asked(shell, "up --home " + folder.resolve("laptop"))).contains("login_hint=bob%40example.com");
             aRefusedAccountCanBeChanged(shell, "up --home " + folder.resolve("laptop"));

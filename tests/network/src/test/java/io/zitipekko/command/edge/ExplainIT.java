@@ -555,6 +555,9 @@ final class ExplainIT {
                     .containsPattern("db has a host, but its last \\d+ dials failed: .*connection refused");
             assertThat(api.get("diagnosis/refusals").findValuesAsText("service"))
                     .contains("db");
+            assertThat(api.get("diagnosis/refusals").findValuesAsText("reason"))
+                    .anyMatch(reason -> reason.endsWith("connection refused"))
+                    .noneMatch(reason -> reason.contains("ROUTER_ERR") || reason.contains("creating circuit"));
         } finally {
             serverUp = true;
         }

@@ -16,6 +16,7 @@ import io.zitipekko.actors.controller.fabric.path.Path;
 import io.zitipekko.actors.controller.history.History;
 import io.zitipekko.actors.controller.identity.IdentityStatus;
 import io.zitipekko.actors.controller.identity.LiveIdentities;
+import io.zitipekko.actors.controller.login.external.ExternalTokens;
 import io.zitipekko.actors.controller.session.TrialTokens;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.controller.status.TerminatorStatus;
@@ -100,6 +101,7 @@ public final class Diagnosis {
     private final RecentRefusals refusals;
     private final DialResults dials;
     private final ServerHealth servers;
+    private final ProviderHealth providers;
 
     /** A host that loses its right leaves no other trace, and the fix must name it. */
     private final Map<ServiceId, IdentityId> lastHosts = new ConcurrentHashMap<>();
@@ -116,6 +118,7 @@ public final class Diagnosis {
             Fabric fabric,
             LiveIdentities identities,
             TrialTokens trialTokens,
+            ExternalTokens externalTokens,
             EventBus events,
             InstantSource clock) {
         this.settings = settings;
@@ -133,6 +136,7 @@ public final class Diagnosis {
         events.subscribe(refusals::on);
         this.dials = new DialResults(clock);
         this.servers = new ServerHealth(this.fabric, dials, clock);
+        this.providers = new ProviderHealth(externalTokens::discover, clock);
         events.subscribe(CircuitEvent.class, dials::on);
         events.subscribe(SdkEvent.class, dials::on);
         events.subscribe(TerminatorEvent.class, event -> remember(event.terminator()));
@@ -182,7 +186,7 @@ public final class Diagnosis {
     }
 
     /**
-     * Like {@link #health}, after spare servers were tried, and the hosts have said what they know.
+     * Like {@link #health}, after spare servers were tried, and the hosts and the SSO providers have answered.
      *
      * @param asker whose trials are limited
      */
@@ -192,7 +196,8 @@ public final class Diagnosis {
                         .thenCompose(SpareServers::tryAll)
                         .whenComplete((done, failure) -> quota.finished())
                 : CompletableFuture.completedStage(null);
-        return tried.thenComposeAsync(done -> servers.ask(model.view(), true)).thenApplyAsync(asked -> health(limit));
+        return tried.thenComposeAsync(done -> servers.ask(model.view(), true))
+                .thenCombineAsync(providers.ask(model.view()), (hosts, sso) -> health(limit));
     }
 
     /** @param limit limit on the problems that each section lists */
@@ -200,7 +205,7 @@ public final class Diagnosis {
         return health(limit, true);
     }
 
-    /** Only the numbers of {@link #health}. Nobody opens a connection for them, not even a host to check a certificate. */
+    /** Only the numbers of {@link #health}. No host opens a connection for them, not even to check a certificate. */
     public Health counts() {
         return health(0, false);
     }
@@ -208,12 +213,14 @@ public final class Diagnosis {
     private Health health(int limit, boolean mayConnect) {
         ModelView view = model.view();
         servers.askNowAndThen(view, mayConnect);
+        providers.askNowAndThen(view);
         return new Health(
                 Health.controllers(cluster, fabric.lease(), history, otherSettings, limit),
                 Health.routers(view, fabric, limit),
                 Health.services(view, fabric, servers, web(view), limit),
                 certificates.look(view, clock.instant(), limit),
-                Health.webhooks(webhooks, limit));
+                Health.webhooks(webhooks, limit),
+                providers.section(view, limit));
     }
 
     /** Finds an entity as commands name it: {@code id:ID}, {@code name:NAME}, a name or an id. */

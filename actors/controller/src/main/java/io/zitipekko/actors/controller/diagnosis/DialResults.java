@@ -100,7 +100,7 @@ final class DialResults {
     }
 
     /** Events have only OpenZiti's name of the cause. */
-    private static String words(String cause) {
+    static String words(String cause) {
         return cause.replace("ROUTER_ERR_", "")
                 .replace("CONN_", "CONNECTION_")
                 .replace("GENERIC", "refused by its host")

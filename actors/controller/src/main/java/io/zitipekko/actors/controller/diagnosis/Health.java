@@ -29,7 +29,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** What is unhealthy in a network, as one controller sees it. */
-public record Health(Section controllers, Section routers, Section services, Section certificates, Section webhooks) {
+public record Health(
+        Section controllers,
+        Section routers,
+        Section services,
+        Section certificates,
+        Section webhooks,
+        Section providers) {
 
     /**
      * @param unhealthy the number of all problems
@@ -42,8 +48,7 @@ public record Health(Section controllers, Section routers, Section services, Sec
         }
 
         /** @param problem empty for a healthy one */
-        private static <T> Section of(
-                Collection<T> all, Function<T, String> name, Function<T, String> problem, int limit) {
+        static <T> Section of(Collection<T> all, Function<T, String> name, Function<T, String> problem, int limit) {
             return of(
                     all.size(),
                     all.stream()
@@ -64,7 +69,7 @@ public record Health(Section controllers, Section routers, Section services, Sec
             "is stale, so it refuses connections: no quorum has confirmed its state (maxStaleness)";
 
     public boolean healthy() {
-        return Stream.of(controllers, routers, services, certificates, webhooks)
+        return Stream.of(controllers, routers, services, certificates, webhooks, providers)
                 .allMatch(section -> section.unhealthy() == 0);
     }
 

@@ -59,7 +59,9 @@ public final class RecentRefusals {
                     circuit.at(),
                     circuit.tags().getOrDefault("clientId", ""),
                     addressed.substring(addressed.lastIndexOf('@') + 1),
-                    circuit.failureCause());
+                    circuit.failureText().isEmpty()
+                            ? DialResults.words(circuit.failureCause())
+                            : circuit.failureText());
         } else if (event instanceof AlertEvent alert
                 && alert.relatedEntities().containsKey("service")
                 && alert.message().contains(" refused: ")) {

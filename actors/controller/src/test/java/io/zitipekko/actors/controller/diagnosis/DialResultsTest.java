@@ -2,9 +2,11 @@ package io.zitipekko.actors.controller.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.zitipekko.actors.controller.event.access.SdkEvent;
 import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.Terminator;
+import io.zitipekko.actors.model.id.IdentityId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -40,5 +42,31 @@ final class DialResultsTest {
 
         refuse("the owner of this machine allows no such target");
         assertThat(results.last(host)).map(DialResults.Last::failures).hasValue(1L);
+    }
+
+    @Test
+    void aDialThatFailedInAnOutageSaysNothingOnceTheHostIsBack() {
+        IdentityId db1 = new IdentityId("db1");
+        Terminator t = host.get(0);
+        List<Terminator> ofDb1 = List.of(new Terminator(
+                t.id(),
+                t.meta(),
+                t.serviceId(),
+                t.routerId(),
+                "edge",
+                "hosted:t1",
+                "",
+                new byte[0],
+                0,
+                t.precedence(),
+                Map.of(),
+                db1));
+        refuse("timed out waiting for the host");
+        results.on(new SdkEvent(Instant.EPOCH, "sdk-offline", db1));
+        assertThat(results.last(ofDb1)).isPresent();
+
+        results.on(new SdkEvent(Instant.EPOCH, "sdk-offline", db1, Instant.EPOCH.minusSeconds(9)));
+        results.on(new SdkEvent(Instant.EPOCH.plusSeconds(1), "sdk-online", db1));
+        assertThat(results.last(ofDb1)).isEmpty();
     }
 }

@@ -23,6 +23,7 @@ import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.Mfas;
 import io.zitipekko.actors.model.writer.InMemoryModel;
+import io.zitipekko.transport.control.SilentIdentity;
 import io.zitipekko.transport.control.proto.edge.ConnectEvents;
 import java.time.Duration;
 import java.util.List;
@@ -115,6 +116,38 @@ class IdentityActorTest {
         controller.settle();
         assertThat(events).containsExactly("sdk-online", "sdk-offline");
         assertThat(identities.snapshots().identities()).isEmpty();
+    }
+
+    private void reportSilent(RouterId router, int seconds) {
+        ConnectEvents.IdentityConnectEvents.Builder ann = ConnectEvents.IdentityConnectEvents.newBuilder()
+                .setIdentityId("ann")
+                .setIsConnected(true);
+        identities.connectionsReported(
+                router,
+                ConnectEvents.newBuilder()
+                        .addEvents(SilentIdentity.mark(ann, Duration.ofSeconds(seconds)))
+                        .build());
+        controller.settle();
+    }
+
+    @Test
+    void anIdentityThatIsSilentAtAllItsRoutersIsOfflineButKeepsItsChannels() {
+        IdentitySnapshots snapshots = identities.snapshots();
+        report(ONE, true, "ann");
+        report(TWO, true, "ann");
+
+        reportSilent(ONE, 8);
+        assertThat(snapshots.isOnline(ANN)).isTrue();
+        assertThat(snapshots.silentSince(ANN)).isEmpty();
+
+        reportSilent(TWO, 600);
+        assertThat(snapshots.isOnline(ANN)).isFalse();
+        assertThat(snapshots.hasChannel(ANN)).isTrue();
+        assertThat(snapshots.silentSince(ANN)).isPresent().isEqualTo(snapshots.silentSince(ANN, ONE));
+
+        report(TWO, true, "ann");
+        assertThat(snapshots.isOnline(ANN)).isTrue();
+        assertThat(snapshots.silentSince(ANN, ONE)).isPresent();
     }
 
     @Test

@@ -30,6 +30,7 @@ import io.zitipekko.transport.edge.EdgeContentType;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.logging.LogSubject;
+import io.zitipekko.transport.text.RefusalText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -197,7 +198,8 @@ public final class EdgeConnection implements ChannelHandler, HostChannel, LogSub
                         owner == null ? "unauthenticated client" : described(owner),
                         channel.peer().remoteAddress(),
                         service.map(this::described).orElse("a service"),
-                        reason);
+                        // With the ids of the circuit's parts, the limit on its length would cut off the cause.
+                        RefusalText.reason(reason));
     }
 
     private String described(EdgeSession owner) {

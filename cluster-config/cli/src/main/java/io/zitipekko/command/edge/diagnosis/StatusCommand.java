@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -61,9 +62,9 @@ public final class StatusCommand implements Callable<Integer> {
         } else if (administrator) {
             List.of("controllers", "routers", "services", "certificates")
                     .forEach(kind -> print(kind, health.path(kind)));
-            if (health.path("webhooks").path("total").asInt() > 0) {
-                print("webhooks", health.path("webhooks"));
-            }
+            Stream.of("webhooks", "providers")
+                    .filter(kind -> health.path(kind).path("total").asInt() > 0)
+                    .forEach(kind -> print(kind, health.path(kind)));
             printGaps(health.path("security"));
             Invocation.out()
                     .println("Unchecked: clients, and servers that no recent dial through this controller has tried. '"

@@ -13,6 +13,7 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.Session;
+import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
@@ -55,7 +56,17 @@ public record PolicyDialAuthorizer(
     }
 
     private DialDecision judge(String apiSessionToken, String serviceSessionToken, PolicyType type, RouterId router) {
-        Optional<AuthenticatedSession> apiSession = owner(apiSessionToken);
+        Optional<AuthenticatedSession> apiSession;
+        try {
+            apiSession = TokenSessions.isSigned(apiSessionToken)
+                    ? Optional.of(tokenSessions.resolve(apiSessionToken))
+                    : apiSessions.resolve(apiSessionToken);
+        } catch (InvalidTokenException e) {
+            return denied(
+                    named(e, ""),
+                    Refusal.INVALID_API_SESSION,
+                    "the API session is unknown or expired: " + e.getMessage());
+        }
         if (apiSession.isEmpty()) {
             return denied(Parties.UNKNOWN, Refusal.INVALID_API_SESSION, "the API session is unknown or expired");
         }
@@ -104,15 +115,9 @@ public record PolicyDialAuthorizer(
                 router);
     }
 
-    private Optional<AuthenticatedSession> owner(String token) {
-        if (!TokenSessions.isSigned(token)) {
-            return apiSessions.resolve(token);
-        }
-        try {
-            return Optional.of(tokenSessions.resolve(token));
-        } catch (InvalidTokenException e) {
-            return Optional.empty();
-        }
+    /** A token that has expired or was revoked still proves whose it was. */
+    private static Parties named(InvalidTokenException refused, String service) {
+        return new Parties(refused.subject().filter(EntityId::isPossible).map(IdentityId::new), service);
     }
 
     private static SessionAccess right(AuthenticatedSession owner, SessionId session) {
@@ -201,7 +206,7 @@ public record PolicyDialAuthorizer(
 
     private static DialDecision invalid(InvalidTokenException reason, ServiceId service) {
         return denied(
-                new Parties(Optional.empty(), service.value()),
+                named(reason, service.value()),
                 Refusal.INVALID_API_SESSION,
                 "the access token is not valid: " + reason.getMessage());
     }

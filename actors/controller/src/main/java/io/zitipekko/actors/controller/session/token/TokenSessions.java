@@ -13,6 +13,7 @@ import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.policy.TokenAccess;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.actors.model.type.trust.StrictModes;
 import io.zitipekko.actors.token.InvalidTokenException;
 import io.zitipekko.actors.token.InvalidTokenException.Reason;
@@ -64,7 +65,11 @@ public final class TokenSessions {
         OidcClaims claims = tokens.verify(token, OidcClaims.Type.ACCESS);
         return judged(model.view(), claims, token, clock.instant())
                 .orElseThrow(() -> new InvalidTokenException(
-                        Reason.INVALID, "the token was revoked, or its identity is deleted or disabled"));
+                        Reason.INVALID,
+                        LoginPeriods.isOver(model.view(), claims.identityId(), clock.instant())
+                                ? "its SSO login has expired"
+                                : "the token was revoked, or its identity is deleted or disabled",
+                        claims.identityId().value()));
     }
 
     /**
