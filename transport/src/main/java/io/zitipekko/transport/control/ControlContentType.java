@@ -103,6 +103,10 @@ public final class ControlContentType {
 
     /** Our own message: a router is about to stop. The Result fails if no other router could take over. */
     public static final int DRAIN_ROUTER = 50_170;
+    /** Our own message, see {@link TerminatorDigest}. */
+    public static final int COMPARE_TERMINATORS = 50_180;
+
+    public static final int COMPARE_TERMINATORS_RESPONSE = 50_181;
 
     private ControlContentType() {}
 }

@@ -91,6 +91,12 @@ public final class ControlHeader {
     public static final int REVOKED_IDENTITY = 50_009;
     /** bool in a controller's Result: it admits a terminator by an access token alone. */
     public static final int BINDS_WITHOUT_SESSION = 50_010;
+    /** 50180: string. */
+    public static final int TERMINATOR_BINDING = 50_180;
+    /** 50181: bytes, a bitmap of the buckets whose terminators are all listed. */
+    public static final int LISTED_BUCKETS = 50_181;
+    /** 50181: bool, whether further buckets differ. */
+    public static final int MORE_BUCKETS = 50_182;
     /** 1001: string. */
     public static final int CIRCUIT_ADDRESS = 1100;
     /** 1022: uint32, mandatory. */

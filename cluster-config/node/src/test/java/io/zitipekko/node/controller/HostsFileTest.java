@@ -99,6 +99,7 @@ class HostsFileTest {
                 Precedence.DEFAULT,
                 Map.of(1, new byte[] {2}),
                 null,
+                null,
                 null);
     }
 

@@ -45,7 +45,9 @@ import io.zitipekko.actors.model.QuorumLease;
 import io.zitipekko.actors.token.SigningKeys;
 import io.zitipekko.transport.trace.Tracer;
 import java.time.InstantSource;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -96,8 +98,12 @@ public record Fabric(
         ActorCluster actorCluster =
                 new ActorCluster(id -> state.routers().get(id).ifPresent(ConnectedRouter::doubt));
         LiveIdentities connections = sessions.identities();
-        ActorRef<Circuits.Command> circuits =
-                context.spawn(Circuits.create(state, id -> state.terminators().invalidate(id, clock)), "circuits");
+        // The two actors need each other, and no route fails before both exist.
+        AtomicReference<ActorRef<Routers.Command>> laterRouters = new AtomicReference<>();
+        ActorRef<Circuits.Command> circuits = context.spawn(
+                Circuits.create(state, id -> Objects.requireNonNull(laterRouters.get())
+                        .tell(new Routers.TerminatorRefused(id))),
+                "circuits");
         ActorRef<CircuitStarter.Command> starter =
                 CircuitStarter.spawn(context, state, sessions.dialAuthorizer(), circuits);
         ActorRef<Links.Command> links = context.spawn(Links.create(state, Circuits.linkListener(circuits)), "links");
@@ -125,6 +131,7 @@ public record Fabric(
                                 new FleetRequests(actorCluster)),
                         parts),
                 "routers");
+        laterRouters.set(routers);
         context.spawn(FabricSharing.create(state, routers, parts), "sharing");
         if (lease.isLimited()) {
             context.spawn(QuorumGuard.create(state, quorum), "quorum-guard");

@@ -298,7 +298,7 @@ final class LiveFabricDirectory implements FabricDirectory {
 
     @Override
     public boolean updateSoftTerminator(TerminatorId id, @Nullable Integer cost, @Nullable Precedence precedence) {
-        return state.terminators().soft().update(id, cost, precedence);
+        return state.terminators().soft().override(id, cost, precedence);
     }
 
     @Override

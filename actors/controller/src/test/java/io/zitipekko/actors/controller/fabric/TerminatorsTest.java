@@ -31,10 +31,13 @@ import io.zitipekko.transport.channel.message.Results;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.ControlHeader;
 import io.zitipekko.transport.control.PeerData;
+import io.zitipekko.transport.control.RouteErrorCode;
+import io.zitipekko.transport.control.RouteResult;
 import io.zitipekko.transport.control.proto.CircuitRequest;
 import io.zitipekko.transport.control.proto.CreateTerminatorRequest;
 import io.zitipekko.transport.control.proto.RemoveTerminatorRequest;
 import io.zitipekko.transport.control.proto.RemoveTerminatorsRequest;
+import io.zitipekko.transport.control.proto.Route;
 import io.zitipekko.transport.control.proto.RouterTerminatorState;
 import io.zitipekko.transport.control.proto.TerminatorInvalidReason;
 import io.zitipekko.transport.control.proto.UpdateTerminatorRequest;
@@ -49,7 +52,9 @@ import io.zitipekko.transport.edge.EdgeErrorCode;
 import io.zitipekko.transport.edge.EdgeHeader;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -304,6 +309,73 @@ class TerminatorsTest {
 
         await().until(() -> network.directory().terminators().size() == 1);
         assertThat(network.directory().terminator(new TerminatorId("t1"))).isPresent();
+    }
+
+    @Test
+    void aFailedRouteDoesNotRemoveATerminatorThatItsHostHasBoundAgain() {
+        announce("t1", "", 0);
+        router.silent = true;
+        CompletableFuture<Message> dialed = CompletableFuture.supplyAsync(this::dial);
+        Route route = router.expect(ControlContentType.ROUTE, Route.parser(), any -> true);
+
+        announce("t1", "", 0);
+        router.channel()
+                .receive(RouteResult.failure(route.getCircuitId(), 0, RouteErrorCode.INVALID_TERMINATOR, "not hosted")
+                        .toMessage());
+        dialed.join();
+
+        await().during(Duration.ofMillis(300))
+                .atMost(Duration.ofSeconds(5))
+                .until(() -> network.directory().terminators().size() == 1);
+    }
+
+    @Test
+    void aFailedRouteRemovesATerminatorOnceItsRouterConfirmsThat() {
+        announce("t1", "", 0);
+        router.refuse = RouteErrorCode.INVALID_TERMINATOR;
+
+        dial();
+        deny(question(any -> true));
+
+        await().until(() -> network.directory().terminators().isEmpty());
+    }
+
+    @Test
+    void aVerdictOnAnEarlierBindLeadsToANewQuestion() {
+        announce("t1", "", 0);
+        network.clock.advance(Duration.ofSeconds(6));
+        long first = question(any -> true);
+
+        announce("t1", "", 0);
+        deny(first);
+
+        long second = question(marker -> marker != first);
+        assertThat(network.directory().terminators()).hasSize(1);
+        deny(second);
+        await().until(() -> network.directory().terminators().isEmpty());
+    }
+
+    /** Waits until the router is asked about its terminator, and returns the marker. */
+    private long question(LongPredicate marker) {
+        return router.expect(
+                        ControlContentType.VALIDATE_TERMINATORS_V2,
+                        ValidateTerminatorsV2Request.parser(),
+                        asked -> marker.test(asked.getTerminators(0).getMarker()))
+                .getTerminators(0)
+                .getMarker();
+    }
+
+    private void deny(long marker) {
+        router.tell(
+                ControlContentType.VALIDATE_TERMINATORS_V2_RESPONSE,
+                ValidateTerminatorsV2Response.newBuilder()
+                        .putStates(
+                                "t1",
+                                RouterTerminatorState.newBuilder()
+                                        .setReason(TerminatorInvalidReason.BAD_STATE)
+                                        .setMarker(marker)
+                                        .build())
+                        .build());
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.zitipekko.actors.router.tunnel;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.zitipekko.actors.router.ControllerPreference;
+import io.zitipekko.actors.router.edge.host.TerminatorReconciler;
 import io.zitipekko.actors.router.edge.host.TerminatorRemovals;
 import io.zitipekko.actors.tunneler.overlay.Rank;
 import io.zitipekko.transport.channel.Lane;
@@ -14,6 +15,7 @@ import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -23,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
@@ -62,6 +65,30 @@ final class TerminatorAnnouncer extends AbstractBehavior<TerminatorAnnouncer.Com
     private record Updated(String id, Rank rank, boolean known) implements Command {}
 
     private record Again(String id) implements Command {}
+
+    private record Reconciled(TunnelTerminators table, Clock clock, ActorRef<Command> owner)
+            implements TerminatorReconciler.Hosts {
+        @Override
+        public Map<String, Integer> ranks() {
+            return table.all().stream()
+                    .collect(Collectors.toMap(
+                            TunnelTerminator::id,
+                            t -> TunnelMessages.digestOf(t.binding().rank()),
+                            (one, same) -> same));
+        }
+
+        @Override
+        public Optional<Message> announcement(String id) {
+            return table.find(id)
+                    .filter(TunnelTerminator::established)
+                    .map(t -> TunnelMessages.create(t, t.binding().rank(), clock.millis(), false));
+        }
+
+        @Override
+        public void answered(String id, Message answer) {
+            refusal(answer).ifPresent(reason -> owner.tell(new Again(id)));
+        }
+    }
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Backoff.Policy RETRY = Backoff.Policy.doubling(Duration.ofSeconds(1), Duration.ofMinutes(1));
@@ -127,6 +154,10 @@ final class TerminatorAnnouncer extends AbstractBehavior<TerminatorAnnouncer.Com
                 Behaviors.supervise(TerminatorRemovals.create(parts.controllers()))
                         .onFailure(SupervisorStrategy.restart()),
                 "terminator-removals");
+        context.spawn(
+                TerminatorReconciler.create(
+                        parts.controllers(), "tunnel", new Reconciled(table, parts.clock(), context.getSelf())),
+                "terminator-reconciler");
     }
 
     static Behavior<Command> create(TunnelParts parts, TunnelTerminators table) {

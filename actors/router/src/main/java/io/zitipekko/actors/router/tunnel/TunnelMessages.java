@@ -6,6 +6,7 @@ import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.ControlHeader;
+import io.zitipekko.transport.control.TerminatorDigest;
 import io.zitipekko.transport.control.proto.edge.CreateTunnelTerminatorRequestV2;
 import io.zitipekko.transport.control.proto.edge.TerminatorPrecedence;
 import io.zitipekko.transport.control.proto.edge.UpdateTunnelTerminatorRequest;
@@ -61,6 +62,10 @@ final class TunnelMessages {
                         .bool(ControlHeader.TUNNEL_CHECK_PASSED, passed)
                         .build(),
                 ByteString.emptyByteString());
+    }
+
+    static int digestOf(Rank rank) {
+        return TerminatorDigest.rank(rank.cost(), wire(rank.precedence()).getNumber());
     }
 
     private static TerminatorPrecedence wire(Precedence precedence) {

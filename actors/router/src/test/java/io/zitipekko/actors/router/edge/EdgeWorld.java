@@ -55,7 +55,7 @@ final class EdgeWorld implements AutoCloseable {
             new ThreadPoolExecutor.DiscardPolicy());
 
     final TestModel model = new TestModel();
-    final TestControllers controllers = new TestControllers();
+    final TestControllers controllers;
     final CertificateAuthority ca =
             CertificateAuthority.selfSignedRoot(CertificateSubject.commonName("root"), KeyPairs.p256(), "test", DAY);
     final X509Certificate clientLeaf = leaf("client", AlternativeNames.NONE);
@@ -66,6 +66,11 @@ final class EdgeWorld implements AutoCloseable {
     final TestRouter hostRouter;
 
     EdgeWorld() {
+        this(new TestControllers());
+    }
+
+    EdgeWorld(TestControllers controllers) {
+        this.controllers = controllers;
         KeyPair routerKey = KeyPairs.p256();
         X509Certificate routerLeaf = ca.issueNode(
                 CertificateSubject.of(

@@ -356,6 +356,24 @@ final class HostingTest extends EdgeTestBase {
     }
 
     @Test
+    void anSdkThatStoodStillLearnsThatItHasLostItsListener() {
+        TestSdk host = world.host();
+        host.bind(
+                1,
+                world.bindToken(),
+                Headers.builder().bool(EdgeHeader.SUPPORTS_INSPECT, true).build());
+        host.next(1);
+
+        for (int question = 0; question < 3; question++) {
+            assertThat(host.next(1).contentType()).isEqualTo(EdgeContentType.CONN_INSPECT_REQUEST);
+            world.clock.advance(Duration.ofMinutes(4));
+            host.channel.other().failPending();
+        }
+
+        assertThat(host.next(1).contentType()).isEqualTo(EdgeContentType.STATE_CLOSED);
+    }
+
+    @Test
     void aLateAnswerAboutAnEarlierListenerLeavesTheNewOne() {
         Headers listener = Headers.builder()
                 .bytes(EdgeHeader.LISTENER_ID, new byte[] {7})

@@ -131,6 +131,9 @@ final class MemoryChannel implements Channel {
         once.run();
     }
 
+    /** The handler learns of the close only when this is complete, as on a loaded machine. */
+    volatile CompletableFuture<Void> closeNoticed = CompletableFuture.completedFuture(null);
+
     private void deliverSome() {
         synchronized (this) {
             if (delivering || handler == null) {
@@ -158,6 +161,7 @@ final class MemoryChannel implements Channel {
                 }
             }
             if (next == null) {
+                closeNoticed.join();
                 failPending();
                 handler.onClosed(reason());
                 closed.complete(Done.getInstance());
@@ -272,7 +276,8 @@ final class MemoryChannel implements Channel {
         deliverSome();
     }
 
-    private void failPending() {
+    /** Fails the requests that wait for an answer, as their time-outs would. */
+    void failPending() {
         List<CompletableFuture<Message>> failed;
         synchronized (this) {
             failed = List.copyOf(pending.values());

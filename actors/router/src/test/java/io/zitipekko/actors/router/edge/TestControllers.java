@@ -40,7 +40,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** A controller that routes every circuit from the first router to the newest terminator at the last one, over the link between them. */
-final class TestControllers implements ControllerClient {
+class TestControllers implements ControllerClient {
     static final String LINK = "link1";
 
     private final List<TestRouter> routers = new CopyOnWriteArrayList<>();

@@ -49,6 +49,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** The data plane and edge side of one router, without control connection and links. */
@@ -60,6 +61,7 @@ final class TestRouter {
     final CircuitEnds ends;
     final EdgeSide edge;
     final RouteHandler routes;
+    final ActorRef<Object> guardian;
     final ApiSessionTable apiSessions = new ApiSessionTable();
     final ConcurrentLinkedQueue<CircuitId> endedCircuits = new ConcurrentLinkedQueue<>();
     private final RouterSettings.EdgeListener listener;
@@ -125,7 +127,7 @@ final class TestRouter {
                 io.zitipekko.transport.trace.Tracer.OFF,
                 QuorumLease.UNLIMITED);
         CompletableFuture<EdgeSide> started = new CompletableFuture<>();
-        kit.spawn(Behaviors.setup(context -> {
+        this.guardian = kit.spawn(Behaviors.setup(context -> {
             started.complete(EdgeSide.start(context, parts));
             return Behaviors.empty();
         }));

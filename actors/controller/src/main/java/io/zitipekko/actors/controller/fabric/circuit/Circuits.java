@@ -125,7 +125,7 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
     /** Whether a search for cheaper paths is under way. */
     private boolean searching;
 
-    /** @param invalidate takes a terminator out of use that its router does not know */
+    /** @param invalidate hears of a terminator that its router did not have */
     public static Behavior<Command> create(CircuitContext state, Consumer<TerminatorId> invalidate) {
         Behavior<Command> behavior = Behaviors.setup(
                 context -> Behaviors.withTimers(timers -> new Circuits(context, timers, state, invalidate)));

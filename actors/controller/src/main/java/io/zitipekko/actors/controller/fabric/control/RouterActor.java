@@ -3,6 +3,7 @@ package io.zitipekko.actors.controller.fabric.control;
 import com.google.protobuf.ByteString;
 import io.zitipekko.actors.controller.fabric.control.request.ControlRequests;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
+import io.zitipekko.actors.controller.fabric.terminator.SoftTerminators.Announced;
 import io.zitipekko.actors.controller.status.RouterStatus.SyncStatus;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Proposal;
@@ -12,6 +13,7 @@ import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.actors.model.type.Terminators;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.ControlHeader;
@@ -24,9 +26,11 @@ import io.zitipekko.transport.logging.LogLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -61,6 +65,9 @@ public final class RouterActor extends AbstractBehavior<RouterActor.Command> {
     /** A terminator at this router was created. */
     public record TerminatorCreated(TerminatorId id) implements Command {}
 
+    /** The router may no longer have this soft terminator. */
+    record TerminatorDoubted(TerminatorId id) implements Command {}
+
     /** The router's answer to a validation. */
     public record TerminatorsValidated(ValidateTerminatorsV2Response response) implements Command {}
 
@@ -75,14 +82,26 @@ public final class RouterActor extends AbstractBehavior<RouterActor.Command> {
     private static final Duration HELLO_TIMEOUT = Duration.ofSeconds(30);
     private static final int VALIDATION_CHUNK = 500;
 
-    /** A terminator that the router must confirm. */
+    /** The marker of a terminator that the router has not been asked about yet. */
+    private static final long UNASKED = -1;
+    /** The marker of a configured terminator, which has no version. */
+    private static final long CONFIGURED = 1;
+
+    /**
+     * A terminator that the router must confirm.
+     *
+     * @param marker the version that the router was asked about
+     */
     private record Pending(long marker, boolean postCreate, Instant dueAt) {}
 
     private final ControlContext state;
     private final ConnectedRouter router;
     private final ControlRequests requests;
     private final Map<TerminatorId, Pending> unvalidated = new LinkedHashMap<>();
-    private long lastMarker;
+    /** Those that were asked about since the last tick, so that many failing dials cause one question. */
+    private final Set<TerminatorId> doubted = new HashSet<>();
+
+    private Instant sweepDue;
     private Instant helloDue;
 
     static Behavior<Command> create(ControlContext state, ConnectedRouter router, ControlRequests requests) {
@@ -101,6 +120,7 @@ public final class RouterActor extends AbstractBehavior<RouterActor.Command> {
         this.router = router;
         this.requests = requests;
         this.helloDue = state.now().plus(HELLO_TIMEOUT);
+        this.sweepDue = state.now().plus(ASK_AGAIN);
         timers.startTimerWithFixedDelay(new Tick(), TICK);
     }
 
@@ -109,6 +129,7 @@ public final class RouterActor extends AbstractBehavior<RouterActor.Command> {
         return newReceiveBuilder()
                 .onMessage(Received.class, this::received)
                 .onMessage(TerminatorCreated.class, this::terminatorCreated)
+                .onMessage(TerminatorDoubted.class, this::terminatorDoubted)
                 .onMessage(TerminatorsValidated.class, this::terminatorsValidated)
                 .onMessage(Tick.class, tick -> tick())
                 .onMessage(ChannelClosed.class, closed -> Behaviors.stopped())
@@ -136,7 +157,7 @@ public final class RouterActor extends AbstractBehavior<RouterActor.Command> {
                                 .build()));
         Instant now = state.now();
         for (Terminator t : state.terminators().ofRouter(router.id())) {
-            unvalidated.put(t.id(), new Pending(++lastMarker, false, now));
+            unvalidated.put(t.id(), new Pending(UNASKED, false, now));
         }
         return tick();
     }
@@ -172,12 +193,35 @@ public final class RouterActor extends AbstractBehavior<RouterActor.Command> {
                 .find(created.id())
                 .map(t -> t.meta().createdAt())
                 .orElseGet(state::now);
-        unvalidated.put(created.id(), new Pending(++lastMarker, true, since.plus(AFTER_CREATION)));
+        unvalidated.put(created.id(), new Pending(UNASKED, true, since.plus(AFTER_CREATION)));
         return this;
+    }
+
+    private Behavior<Command> terminatorDoubted(TerminatorDoubted doubt) {
+        if (doubted.add(doubt.id())) {
+            state.terminators().soft().get(doubt.id()).ifPresent(t -> ask(List.of(t), false, state.now()));
+        }
+        return this;
+    }
+
+    /** A router that does not compare its terminators would never notice that a removal was lost or overtaken. */
+    private void sweep(Instant now) {
+        sweepDue = now.plus(ASK_AGAIN);
+        if (!CapabilityLevel.DECISIONS.isReachedBy(router.status().version().revision())) {
+            for (Terminator t : state.terminators().ofRouter(router.id())) {
+                if (state.terminators().soft().get(t.id()).isPresent()) {
+                    unvalidated.putIfAbsent(t.id(), new Pending(UNASKED, false, now));
+                }
+            }
+        }
     }
 
     private Behavior<Command> tick() {
         Instant now = state.now();
+        doubted.clear();
+        if (now.isAfter(sweepDue)) {
+            sweep(now);
+        }
         if (router.status().syncStatus() == SyncStatus.HELLO_WAIT && now.isAfter(helloDue)) {
             helloDue = now.plus(HELLO_TIMEOUT);
             sendServerHello();
@@ -201,13 +245,20 @@ public final class RouterActor extends AbstractBehavior<RouterActor.Command> {
             }
         });
         gone.forEach(unvalidated::remove);
+        ask(due, postCreate, now);
+    }
+
+    private void ask(List<Terminator> due, boolean postCreate, Instant now) {
         for (int from = 0; from < due.size(); from += VALIDATION_CHUNK) {
             ValidateTerminatorsV2Request.Builder request = ValidateTerminatorsV2Request.newBuilder()
                     .setFixInvalid(true)
                     .setPostCreate(postCreate);
             for (Terminator t : due.subList(from, Math.min(due.size(), from + VALIDATION_CHUNK))) {
-                long marker = java.util.Objects.requireNonNull(unvalidated.get(t.id()))
-                        .marker();
+                long marker = state.terminators()
+                        .soft()
+                        .announced(t.id())
+                        .map(Announced::version)
+                        .orElse(CONFIGURED);
                 unvalidated.put(t.id(), new Pending(marker, postCreate, now.plus(ASK_AGAIN)));
                 request.addTerminators(io.zitipekko.transport.control.proto.Terminator.newBuilder()
                         .setId(t.id().value())
@@ -227,12 +278,14 @@ public final class RouterActor extends AbstractBehavior<RouterActor.Command> {
             }
             TerminatorId id = new TerminatorId(text);
             Pending pending = unvalidated.get(id);
-            if (pending == null || answer.getMarker() != 0 && answer.getMarker() != pending.marker()) {
+            if (pending == null
+                    || pending.marker() == UNASKED
+                    || answer.getMarker() != 0 && answer.getMarker() != pending.marker()) {
                 return;
             }
             unvalidated.remove(id);
             if (!answer.getValid()) {
-                remove(id, answer, invalid);
+                remove(id, pending.marker(), answer, invalid);
             }
         });
         if (!invalid.isEmpty()) {
@@ -253,7 +306,18 @@ public final class RouterActor extends AbstractBehavior<RouterActor.Command> {
         return this;
     }
 
-    private void remove(TerminatorId id, RouterTerminatorState answer, List<Change> invalid) {
+    private void remove(TerminatorId id, long version, RouterTerminatorState answer, List<Change> invalid) {
+        if (state.model()
+                .view()
+                .get(Terminators.TYPE, id)
+                .filter(t -> t.routerId().equals(router.id()))
+                .isPresent()) {
+            invalid.add(new Change.Delete(Terminators.TYPE, id));
+        } else if (!state.terminators().soft().removeUnlessNewer(id, version)) {
+            // Its host may have bound again after the router gave this answer.
+            unvalidated.put(id, new Pending(UNASKED, false, state.now()));
+            return;
+        }
         LogLine.info(LOG)
                 .router(router.id())
                 .log(
@@ -262,13 +326,5 @@ public final class RouterActor extends AbstractBehavior<RouterActor.Command> {
                         id,
                         answer.getReason(),
                         answer.getDetail());
-        if (!state.terminators().soft().remove(id)
-                && state.model()
-                        .view()
-                        .get(Terminators.TYPE, id)
-                        .filter(t -> t.routerId().equals(router.id()))
-                        .isPresent()) {
-            invalid.add(new Change.Delete(Terminators.TYPE, id));
-        }
     }
 }

@@ -75,6 +75,9 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
     /** The hosts of these terminators may not host any more. */
     public record HostsLost(List<Terminator> terminators) implements Command {}
 
+    /** A route has failed, because the router of this terminator did not have it. */
+    public record TerminatorRefused(TerminatorId id) implements Command {}
+
     /** A router has left this controller while others still listed it. */
     private record LookElsewhere(RouterId router) implements Command {}
 
@@ -124,6 +127,7 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
                     lost.terminators().forEach(this::tellLost);
                     return this;
                 })
+                .onMessage(TerminatorRefused.class, refused -> terminatorRefused(refused.id()))
                 .onMessage(LookElsewhere.class, look -> {
                     tellIfGone(look.router());
                     return this;
@@ -137,6 +141,17 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
         if (actor != null) {
             actor.tell(command);
         }
+        return this;
+    }
+
+    /** The host of a soft terminator may have bound again since the route failed, so its router is asked first. */
+    private Behavior<Command> terminatorRefused(TerminatorId id) {
+        Optional<Terminator> soft = state.terminators().soft().get(id);
+        if (soft.isEmpty()) {
+            state.terminators().invalidate(id, state::now);
+        }
+        soft.flatMap(terminator -> state.routers().get(terminator.routerId()))
+                .ifPresent(router -> toActor(router, new RouterActor.TerminatorDoubted(id)));
         return this;
     }
 

@@ -2,6 +2,7 @@ package io.zitipekko.actors.controller.fabric.peer;
 
 import io.zitipekko.actors.controller.fabric.circuit.AccessUpdate;
 import io.zitipekko.actors.controller.fabric.terminator.SoftTerminators.Announced;
+import io.zitipekko.actors.controller.fabric.terminator.SoftTerminators.Rank;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Precedence;
 import io.zitipekko.actors.model.entity.Terminator;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param createdAt in milliseconds, as {@code updatedAt}
  * @param host id of the hosting identity; null if there is none
  * @param right null without an SDK
+ * @param hostRank null unless an operator has changed the cost or precedence. Release 0.4.0 leaves it out
  */
 public record TerminatorUpdate(
         String id,
@@ -35,7 +37,8 @@ public record TerminatorUpdate(
         Precedence precedence,
         Map<Integer, byte[]> peerData,
         @Nullable String host,
-        @Nullable AccessUpdate right) {
+        @Nullable AccessUpdate right,
+        @Nullable Rank hostRank) {
 
     static TerminatorUpdate of(Announced announced) {
         Terminator t = announced.terminator();
@@ -54,7 +57,8 @@ public record TerminatorUpdate(
                 t.precedence(),
                 t.peerData(),
                 t.hostId() == null ? null : t.hostId().value(),
-                announced.by() == null ? null : AccessUpdate.of(announced.by()));
+                announced.by() == null ? null : AccessUpdate.of(announced.by()),
+                announced.hostRank().equals(Rank.of(t)) ? null : announced.hostRank());
     }
 
     /** @throws IllegalArgumentException if an id is impossible */
@@ -73,7 +77,11 @@ public record TerminatorUpdate(
                 precedence,
                 peerData,
                 host == null ? null : new IdentityId(host));
-        return new Announced(terminator, right == null ? null : right.toAccess(), version);
+        return new Announced(
+                terminator,
+                right == null ? null : right.toAccess(),
+                version,
+                hostRank == null ? Rank.of(terminator) : hostRank);
     }
 
     /** An estimate of its length in a message. */

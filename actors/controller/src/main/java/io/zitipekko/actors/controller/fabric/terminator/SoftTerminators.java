@@ -20,10 +20,12 @@ import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Orphans;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.Terminators;
+import io.zitipekko.transport.control.TerminatorDigest;
 import java.security.MessageDigest;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +48,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>A controller that dies takes no terminator with it, because the hosts are still connected to their routers.
  *   <li>A controller that starts, or was out of reach, gets everything from the others, and they from it. One of them may
  *       have missed a removal. So each asks the router about terminators that it did not know.
+ *   <li>Our routers compare their terminators with each controller, and repair what differs. Older ones do not, so a
+ *       terminator that a router may still have is removed only on that router's word about its present version.
  *   <li>A router that is away keeps its terminators. Dials pass over them. The router confirms them when it returns.
  *   <li>Each controller removes an SDK's terminators that have lost their right by itself, because all have the same
  *       model. A tunneler's terminators stay, but no dial uses them without the right.
@@ -87,8 +92,24 @@ public final class SoftTerminators {
      *
      * @param by the sessions of the SDK that hosts it; null without an SDK
      * @param version order of the announcements of one terminator
+     * @param hostRank what its router has said last. The terminator has another rank after an operator's change
      */
-    public record Announced(Terminator terminator, @Nullable SessionAccess by, long version) {}
+    public record Announced(Terminator terminator, @Nullable SessionAccess by, long version, Rank hostRank) {
+        public Announced(Terminator terminator, @Nullable SessionAccess by, long version) {
+            this(terminator, by, version, Rank.of(terminator));
+        }
+    }
+
+    /** The cost and precedence of a terminator. */
+    public record Rank(int cost, Precedence precedence) {
+        public static Rank of(Terminator terminator) {
+            return new Rank(terminator.cost(), terminator.precedence());
+        }
+
+        private Rank with(@Nullable Integer newCost, @Nullable Precedence newPrecedence) {
+            return new Rank(newCost == null ? cost : newCost, newPrecedence == null ? precedence : newPrecedence);
+        }
+    }
 
     /** Hears of the changes that other controllers must know. Any thread calls it; it must not block. */
     public interface Listener {
@@ -117,6 +138,9 @@ public final class SoftTerminators {
     /** The terminators that end with an identity or a session. */
     private final Map<EntityId, Set<TerminatorId>> byHost = new ConcurrentHashMap<>();
 
+    /** The highest version that was removed. A terminator that returns must outrank the news of its removal. */
+    private final AtomicLong lastRemoved = new AtomicLong();
+
     private volatile Listener listener = NOBODY;
 
     /** @param costs forgets the cost of a removed terminator */
@@ -142,6 +166,20 @@ public final class SoftTerminators {
      * @param by the sessions of the SDK that hosts it; null without an SDK
      */
     public Announcement announce(Terminator wanted, @Nullable SessionAccess by) {
+        return announce(wanted, by, Rank.of(wanted));
+    }
+
+    /** The same, but a known terminator keeps its rank, which may be a health check's result or an operator's change. */
+    public Announcement repeat(Terminator wanted, @Nullable SessionAccess by) {
+        Announced known = all.get(wanted.id());
+        if (known == null) {
+            return announce(wanted, by);
+        }
+        Rank kept = Rank.of(known.terminator());
+        return announce(wanted.withRank(kept.cost(), kept.precedence(), clock.instant()), by, known.hostRank());
+    }
+
+    private Announcement announce(Terminator wanted, @Nullable SessionAccess by, Rank hostRank) {
         if (model.view().get(Terminators.TYPE, wanted.id()).isPresent()) {
             return Announcement.ID_TAKEN;
         }
@@ -156,7 +194,7 @@ public final class SoftTerminators {
             } else if (known == null && hostedBy(wanted.hostId()) >= MAX_PER_HOST) {
                 outcome[0] = Announcement.TOO_MANY_OF_HOST;
             } else {
-                outcome[0] = put(new Announced(wanted, by, nextVersion(known)), ofService);
+                outcome[0] = put(new Announced(wanted, by, nextVersion(known), hostRank), ofService);
             }
             return ofService.isEmpty() ? null : ofService;
         });
@@ -173,7 +211,7 @@ public final class SoftTerminators {
     }
 
     private long nextVersion(@Nullable Announced known) {
-        return Math.max(clock.millis(), known == null ? 0 : known.version() + 1);
+        return Math.max(clock.millis(), (known == null ? lastRemoved.get() : known.version()) + 1);
     }
 
     /** Called while the service's entry is locked. */
@@ -372,17 +410,41 @@ public final class SoftTerminators {
         return byRouter.getOrDefault(router, Set.of());
     }
 
+    /** The router's terminators of this binding, as a {@link TerminatorDigest} takes them. */
+    public Map<String, Integer> hostRanks(RouterId router, String binding) {
+        Map<String, Integer> ranks = new HashMap<>();
+        for (TerminatorId id : ofRouter(router)) {
+            Announced known = all.get(id);
+            if (known != null && known.terminator().binding().equals(binding)) {
+                Rank rank = known.hostRank();
+                ranks.put(
+                        id.value(),
+                        TerminatorDigest.rank(rank.cost(), rank.precedence().ordinal()));
+            }
+        }
+        return ranks;
+    }
+
     /** Whether an SDK of the identity hosts a terminator. */
     public boolean hostsAnything(EntityId identity) {
         return byHost.containsKey(identity);
     }
 
     /**
-     * Changes cost or precedence. Null keeps the present value.
+     * Changes cost or precedence for its router. Null keeps the present value.
      *
      * @return false when there is no such terminator
      */
     public boolean update(TerminatorId id, @Nullable Integer cost, @Nullable Precedence precedence) {
+        return change(id, cost, precedence, true);
+    }
+
+    /** The same as {@link #update}, for an operator. The router does not learn of it. */
+    public boolean override(TerminatorId id, @Nullable Integer cost, @Nullable Precedence precedence) {
+        return change(id, cost, precedence, false);
+    }
+
+    private boolean change(TerminatorId id, @Nullable Integer cost, @Nullable Precedence precedence, boolean ofRouter) {
         Announced known = all.get(id);
         if (known == null) {
             return false;
@@ -391,13 +453,11 @@ public final class SoftTerminators {
         byService.computeIfPresent(known.terminator().serviceId(), (service, ofService) -> {
             Announced current = all.get(id);
             if (current != null) {
-                changed[0] = current.terminator()
-                        .withRank(
-                                cost == null ? current.terminator().cost() : cost,
-                                precedence == null ? current.terminator().precedence() : precedence,
-                                clock.instant());
+                Rank rank = Rank.of(current.terminator()).with(cost, precedence);
+                Rank hostRank = ofRouter ? current.hostRank().with(cost, precedence) : current.hostRank();
+                changed[0] = current.terminator().withRank(rank.cost(), rank.precedence(), clock.instant());
                 ofService.put(changed[0]);
-                all.put(id, new Announced(changed[0], current.by(), nextVersion(current)));
+                all.put(id, new Announced(changed[0], current.by(), nextVersion(current), hostRank));
             }
             return ofService;
         });
@@ -410,7 +470,12 @@ public final class SoftTerminators {
 
     /** Removes a terminator. @return false when there is no such terminator */
     public boolean remove(TerminatorId id) {
-        Optional<Announced> removed = remove(id, Long.MAX_VALUE);
+        return removeUnlessNewer(id, Long.MAX_VALUE);
+    }
+
+    /** Removes a terminator, unless it was announced or changed after this version. @return whether it was removed */
+    public boolean removeUnlessNewer(TerminatorId id, long version) {
+        Optional<Announced> removed = remove(id, version);
         removed.ifPresent(was -> {
             listener.removed(id, was.version());
             publish("deleted", was.terminator());
@@ -443,6 +508,7 @@ public final class SoftTerminators {
     /** Called while the service's entry is locked. */
     private void drop(Announced announced, ServiceTerminators ofService) {
         TerminatorId id = announced.terminator().id();
+        lastRemoved.accumulateAndGet(announced.version(), Math::max);
         ofService.remove(id);
         all.remove(id);
         byRouter.getOrDefault(announced.terminator().routerId(), ConcurrentHashMap.newKeySet())

@@ -41,13 +41,10 @@ public record TerminatorDirectory(Model model, SoftTerminators soft, DialCosts c
     }
 
     /**
-     * Removes a soft terminator, and a configured one of an SDK or tunneler. Any other configured terminator gets the
+     * Removes a configured terminator of an SDK or tunneler. Any other configured terminator gets the
      * precedence {@code FAILED}, which makes it the last choice (protocol/03 section 8.4, code 1).
      */
     public void invalidate(TerminatorId id, InstantSource clock) {
-        if (soft.remove(id)) {
-            return;
-        }
         model.view().get(Terminators.TYPE, id).ifPresent(t -> {
             Change change = "edge".equals(t.binding()) || "tunnel".equals(t.binding())
                     ? new Change.Delete(Terminators.TYPE, id)

@@ -59,6 +59,19 @@ class TerminatorDirectoryTest {
                 new IdentityId(host));
     }
 
+    /** A third controller may hear of the return before the removal. */
+    @Test
+    void aTerminatorThatReturnsOutranksItsRemovalByAControllerWhoseClockIsAhead() {
+        Terminator returning = terminator("t", "", "host");
+        long ahead = clock.millis() + 60_000;
+        soft.take(new Announced(returning, null, ahead));
+        soft.removedElsewhere(returning.id(), ahead);
+
+        soft.announce(returning, null);
+
+        assertThat(soft.announced(returning.id()).orElseThrow().version()).isGreaterThan(ahead);
+    }
+
     @Test
     @Timeout(20)
     void oneHostWithVeryManyInstancesDoesNotDelayOthers() {

@@ -13,6 +13,7 @@ import io.zitipekko.actors.router.edge.session.ServiceAccess;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.control.ControlContentType;
+import io.zitipekko.transport.control.TerminatorDigest;
 import io.zitipekko.transport.control.proto.edge.CreateTerminatorResult;
 import io.zitipekko.transport.control.proto.edge.CreateTerminatorV2Response;
 import io.zitipekko.transport.edge.EdgeErrorCode;
@@ -21,10 +22,12 @@ import io.zitipekko.transport.edge.StructuredError;
 import io.zitipekko.transport.logging.LogLine;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -94,6 +97,30 @@ public final class HostedServices extends AbstractBehavior<HostedServices.Comman
 
     private record Inspect(String id) implements Command {}
 
+    /** A controller has answered an announcement of the {@link TerminatorReconciler}. */
+    private record Reannounced(TerminatorCreations.Answer answer) implements Command {}
+
+    private record Reconciled(TerminatorTable table, ActorRef<Command> owner) implements TerminatorReconciler.Hosts {
+        @Override
+        public Map<String, Integer> ranks() {
+            return table.all().stream()
+                    .collect(Collectors.toMap(
+                            HostedTerminator::id,
+                            t -> TerminatorDigest.rank(t.cost(), t.precedence().ordinal()),
+                            (one, same) -> same));
+        }
+
+        @Override
+        public Optional<Message> announcement(String id) {
+            return table.find(id).filter(t -> table.isEstablished(id)).map(TerminatorMessages::create);
+        }
+
+        @Override
+        public void answered(String id, Message answer) {
+            owner.tell(new Reannounced(TerminatorCreations.Answer.read(id, null, answer)));
+        }
+    }
+
     private static final int MAX_PER_CONNECTION = 5_000;
     private static final int MAX_REFUSALS = 3;
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
@@ -116,6 +143,8 @@ public final class HostedServices extends AbstractBehavior<HostedServices.Comman
             EdgeErrorCode.ENCRYPTION_DATA_MISSING,
             RetryHint.START_OVER,
             "the service's encryption setting has changed");
+    private static final StructuredError NEVER_ANSWERED =
+            StructuredError.of(EdgeErrorCode.INTERNAL, RetryHint.DEFAULT, "the listener did not answer the router");
     private static final StructuredError TAKEN_OVER =
             StructuredError.of(EdgeErrorCode.INTERNAL, RetryHint.DEFAULT, "newer terminator found for listener id");
 
@@ -158,6 +187,9 @@ public final class HostedServices extends AbstractBehavior<HostedServices.Comman
                 controllers, hostings, answer -> context.pipeToSelf(answer, (created, never) -> new Created(created)));
         this.removals = context.spawn(TerminatorRemovals.create(controllers), "terminator-removals");
         context.watch(removals);
+        context.spawn(
+                TerminatorReconciler.create(controllers, "edge", new Reconciled(table, context.getSelf())),
+                "terminator-reconciler");
     }
 
     @Override
@@ -173,6 +205,7 @@ public final class HostedServices extends AbstractBehavior<HostedServices.Comman
                 .onMessage(ControllerConnected.class, this::onControllerConnected)
                 .onMessage(CreateAnswered.class, this::onCreateAnswered)
                 .onMessage(Created.class, this::onCreated)
+                .onMessage(Reannounced.class, this::onReannounced)
                 .onMessage(Retry.class, this::onRetry)
                 .onMessage(Confirm.class, this::onConfirm)
                 .onMessage(Inspect.class, this::onInspect)
@@ -283,6 +316,18 @@ public final class HostedServices extends AbstractBehavior<HostedServices.Comman
             }
         }
         creations.answered();
+        return this;
+    }
+
+    private Behavior<Command> onReannounced(Reannounced reannounced) {
+        CreateTerminatorV2Response response = reannounced.answer().response();
+        Hosting hosting = hostings.get(reannounced.answer().id());
+        if (hosting != null && response != null && response.getResult() == CreateTerminatorResult.SUCCESS) {
+            // The controller may have removed it because its SDK has no such listener.
+            inspectFirst(hosting);
+        } else {
+            creations.add(reannounced.answer().id());
+        }
         return this;
     }
 
@@ -423,7 +468,8 @@ public final class HostedServices extends AbstractBehavior<HostedServices.Comman
         LogLine.info(getContext().getLog())
                 .about(hosting.terminator)
                 .log("{}: its SDK {}", hosting.terminator, silent ? "never responded" : "has no such listener");
-        end(hosting.terminator, null, "");
+        // An SDK that wakes up later must not believe that it still hosts.
+        end(hosting.terminator, silent ? NEVER_ANSWERED : null, NEVER_ANSWERED.message());
         return this;
     }
 

@@ -4,11 +4,13 @@ import com.google.protobuf.ByteString;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.control.ControlContentType;
+import io.zitipekko.transport.control.proto.RemoveTerminatorsRequest;
 import io.zitipekko.transport.control.proto.edge.CreateTerminatorV2Request;
 import io.zitipekko.transport.control.proto.edge.TerminatorPrecedence;
 import io.zitipekko.transport.control.proto.edge.UpdateTerminatorRequest;
 import io.zitipekko.transport.edge.EdgeContentType;
 import io.zitipekko.transport.edge.EdgeHeader;
+import java.util.List;
 
 /**
  * Builds the messages of hosting: to controllers (protocol/03 section 10) and to listeners (protocol/02 section 9.2).
@@ -57,6 +59,17 @@ public final class TerminatorMessages {
                         .setUpdatePrecedence(precedence)
                         .setApiSessionToken(t.apiSessionToken())
                         .setServiceId(serviceWithoutSession(t))
+                        .build()
+                        .toByteArray());
+    }
+
+    /** 1038. */
+    static Message remove(List<String> ids) {
+        return Message.of(
+                ControlContentType.REMOVE_TERMINATORS,
+                Headers.EMPTY,
+                RemoveTerminatorsRequest.newBuilder()
+                        .addAllTerminatorIds(ids)
                         .build()
                         .toByteArray());
     }

@@ -4,10 +4,7 @@ import io.zitipekko.actors.router.ControllerClient;
 import io.zitipekko.actors.router.ControllerPreference;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
-import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.channel.message.Results;
-import io.zitipekko.transport.control.ControlContentType;
-import io.zitipekko.transport.control.proto.RemoveTerminatorsRequest;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -83,13 +80,7 @@ public final class TerminatorRemovals extends AbstractBehavior<TerminatorRemoval
         }
         asked = true;
         List<String> ids = waiting.stream().limit(BATCH).toList();
-        Message request = Message.of(
-                ControlContentType.REMOVE_TERMINATORS,
-                Headers.EMPTY,
-                RemoveTerminatorsRequest.newBuilder()
-                        .addAllTerminatorIds(ids)
-                        .build()
-                        .toByteArray());
+        Message request = TerminatorMessages.remove(ids);
         getContext()
                 .pipeToSelf(
                         controllers.request(ControllerPreference.LEADER, Lane.DEFAULT, request, TIMEOUT),

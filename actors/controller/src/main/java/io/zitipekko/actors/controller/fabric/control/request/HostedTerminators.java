@@ -30,6 +30,7 @@ import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.ControlHeader;
 import io.zitipekko.transport.control.EdgeError;
 import io.zitipekko.transport.control.PeerData;
+import io.zitipekko.transport.control.TerminatorDigest;
 import io.zitipekko.transport.control.proto.edge.CreateTerminatorResult;
 import io.zitipekko.transport.control.proto.edge.CreateTerminatorV2Request;
 import io.zitipekko.transport.control.proto.edge.CreateTerminatorV2Response;
@@ -56,7 +57,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Handles terminators of SDKs and embedded tunnelers at a router (protocol/03 section 10): 20216, 20209, 20211, 20413,
- * 20408, 20410. They are soft: the {@link SoftTerminators} keeps them, the log does not, and a router announces
+ * 20408, 20410, 50180. They are soft: the {@link SoftTerminators} keeps them, the log does not, and a router announces
  * them again when it reconnects.
  */
 public record HostedTerminators(ControlContext state, DialAuthorizer authorizer, ActorRef<Routers.Command> routers)
@@ -93,7 +94,13 @@ public record HostedTerminators(ControlContext state, DialAuthorizer authorizer,
                 .on(ControlContentType.EDGE_REMOVE_TERMINATOR_REQUEST, this::remove)
                 .on(ControlContentType.CREATE_TUNNEL_TERMINATOR_V2_REQUEST, this::createTunnel)
                 .on(ControlContentType.UPDATE_TUNNEL_TERMINATOR_REQUEST, this::updateTunnel)
-                .on(ControlContentType.REMOVE_TUNNEL_TERMINATOR_REQUEST, this::removeTunnel);
+                .on(ControlContentType.REMOVE_TUNNEL_TERMINATOR_REQUEST, this::removeTunnel)
+                .on(ControlContentType.COMPARE_TERMINATORS, this::compare);
+    }
+
+    private void compare(ConnectedRouter router, Message message) {
+        SoftTerminators soft = state.terminators().soft();
+        router.reply(message, TerminatorDigest.answer(message, binding -> soft.hostRanks(router.id(), binding)));
     }
 
     private void create(ConnectedRouter router, Message message) throws InvalidProtocolBufferException {
@@ -191,8 +198,7 @@ public record HostedTerminators(ControlContext state, DialAuthorizer authorizer,
      * @param repeated whether the router says that it repeats an announcement
      */
     private @Nullable Refusal announce(
-            ConnectedRouter router, Terminator announced, @Nullable SessionAccess by, boolean repeated) {
-        Terminator terminator = repeated || repeats(router) ? withKnownRank(announced) : announced;
+            ConnectedRouter router, Terminator terminator, @Nullable SessionAccess by, boolean repeated) {
         int details = details(terminator);
         if (details > MAX_DETAILS) {
             return new Refusal(
@@ -200,7 +206,8 @@ public record HostedTerminators(ControlContext state, DialAuthorizer authorizer,
                     "instance id, secret and peer data of " + details + " bytes (expected: at most " + MAX_DETAILS
                             + ")");
         }
-        return switch (state.terminators().soft().announce(terminator, by)) {
+        SoftTerminators soft = state.terminators().soft();
+        return switch (repeated || repeats(router) ? soft.repeat(terminator, by) : soft.announce(terminator, by)) {
             case CREATED -> {
                 routers.tell(new Routers.ToRouter(router, new RouterActor.TerminatorCreated(terminator.id())));
                 yield null;
@@ -236,15 +243,6 @@ public record HostedTerminators(ControlContext state, DialAuthorizer authorizer,
     private boolean repeats(ConnectedRouter router) {
         RouterStatus status = router.status();
         return !status.isOurs() && !status.connectedAt().plus(ANNOUNCES_WITHIN).isAfter(state.now());
-    }
-
-    /** A repeated cost and precedence would undo the result of a health check, or an operator's change. */
-    private Terminator withKnownRank(Terminator announced) {
-        return state.terminators()
-                .soft()
-                .get(announced.id())
-                .map(known -> announced.withRank(known.cost(), known.precedence(), state.now()))
-                .orElse(announced);
     }
 
     /** The size of instance id, secret and peer data. */
