@@ -373,6 +373,15 @@ public final class EdgeChannels {
         return edge;
     }
 
+    /** A service is hosted nowhere, so the lost routers for hosting are tried for as long as the outage lasts. */
+    public void keepRecovering() {
+        paths.forEach((key, path) -> {
+            if (key.use() == Use.HOSTING) {
+                path.keepRecovering(System.nanoTime());
+            }
+        });
+    }
+
     /** Whether the context is closed. All operations then fail. */
     public boolean isClosed() {
         return closed;

@@ -169,6 +169,13 @@ final class RouterPath {
         return !isUsed();
     }
 
+    /** Restarts the time for which a lost router is tried. One that has refused the session is not tried again. */
+    synchronized void keepRecovering(long now) {
+        if (now - recoverUntil < 0) {
+            recoverUntil = now + RECOVERY_NANOS;
+        }
+    }
+
     synchronized void close() {
         retired = true;
         cancelAttempts();

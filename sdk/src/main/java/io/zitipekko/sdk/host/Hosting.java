@@ -534,6 +534,7 @@ final class Hosting implements LiveBinding {
             retryScheduled = true;
         }
         if (alone) {
+            channels.keepRecovering();
             retrying.log(
                     LogLine.warn(LOG).serviceName(service)::log,
                     "service '" + service + "' is not hosted, retrying: " + Explanation.of(failure));
