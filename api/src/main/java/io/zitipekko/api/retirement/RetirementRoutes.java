@@ -126,7 +126,7 @@ public final class RetirementRoutes {
         return value.booleanValue();
     }
 
-    private static X509Certificate certificate(String pem) {
+    static X509Certificate certificate(String pem) {
         if (pem.length() > LONGEST_CERTIFICATE) {
             throw ApiErrors.couldNotValidate(
                     "certificate", "expected at most " + LONGEST_CERTIFICATE + " characters", null);

@@ -301,6 +301,24 @@ final class GatewayIT {
     }
 
     @Test
+    void oneCommandReplacesTheAssertionKeysButNoCertificateFromFiles() throws Exception {
+        net.expose("rekeyed", "--allow", "group:staff");
+        String app = net.origin("rekeyed");
+        WebClient kim = net.visitor("rekeyed", "kim");
+        var stolen = verifier(app);
+
+        net.cli.run("pki", "replace", "assertion-keys");
+
+        await().atMost(MiniOverlay.PATIENCE).until(() -> kim.get(app + "/").status() == 200);
+        SignedJWT assertion = SignedJWT.parse(
+                WebServer.field(kim.get(app + "/").body(), "Ziti-Assertion").orElseThrow());
+        assertThat(assertion.verify(stolen)).isFalse();
+        assertThat(assertion.verify(verifier(app))).isTrue();
+        assertThat(net.cli.refusal("pki", "replace", "tls-keys")).contains("replace public.cert and public.key");
+        assertThat(net.cli.refusal("pki", "replace", "all")).contains("expected acme-account");
+    }
+
+    @Test
     void peopleShareNoConnectionToAnApp() throws IOException {
         String fay = net.visitor("wiki", "fay").cookieHeader(wiki);
         String gus = net.visitor("wiki", "gus").cookieHeader(wiki);

@@ -21,7 +21,14 @@ import picocli.CommandLine.Option;
 
 /** {@code pki create root|intermediate|server|client|node} and its siblings: the certificates of a network. */
 @Command(name = "pki", description = "Create, renew, rotate and retire CAs and certificates.")
-@Subcommands({PkiCommand.Create.class, RenewCommand.class, RotateCommand.class, RetireCommand.class})
+@Subcommands({
+    PkiCommand.Create.class,
+    RenewCommand.class,
+    RotateCommand.class,
+    RetireCommand.class,
+    ReplaceCommand.class,
+    RevokePublicCommand.class
+})
 public final class PkiCommand {
     @WithoutLogin
     @Command(name = "create", description = "Create a CA, a certificate, a key or a CSR.")

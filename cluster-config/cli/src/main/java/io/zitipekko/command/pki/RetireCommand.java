@@ -107,7 +107,7 @@ public final class RetireCommand implements Callable<Integer> {
         return new CommandFailure("this controller cannot retire keys (expected: ziti-pekko 0.3.0 or newer)");
     }
 
-    private static X509Certificate certificate(Path file) {
+    static X509Certificate certificate(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(LARGEST_FILE);
             boolean der = bytes.length > 1 && bytes[0] == 0x30 && bytes[1] < 0;

@@ -34,6 +34,8 @@ import io.zitipekko.api.oidc.OidcContext;
 import io.zitipekko.api.oidc.RedirectRules;
 import io.zitipekko.api.page.PageRoutes;
 import io.zitipekko.api.portal.PortalRoutes;
+import io.zitipekko.api.retirement.AcmeKeys;
+import io.zitipekko.api.retirement.ReplacementRoutes;
 import io.zitipekko.api.retirement.RetirementRoutes;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.SettingsDigests;
@@ -282,7 +284,7 @@ public final class ControllerNode {
                 new StoreSnapshots(file.dataDir(), () -> context.model().view().index(), context.clock());
         Optional<PublicSite> site = file.settings()
                 .publicName()
-                .map(name -> new PublicSite(name, file.dataDir(), context.cluster(), context.clock()));
+                .map(name -> new PublicSite(name, file.dataDir(), context.cluster(), context.model(), context.clock()));
         CompletionStage<Optional<GatewayNode>> started = site.isEmpty()
                 ? CompletableFuture.completedStage(Optional.empty())
                 : CompletableFuture.supplyAsync(
@@ -292,7 +294,8 @@ public final class ControllerNode {
                         controller.system(),
                         file,
                         control,
-                        web -> http(file, web, controller, member, metrics, snapshots),
+                        web -> http(
+                                file, web, controller, member, metrics, snapshots, site.flatMap(PublicSite::acmeKeys)),
                         web -> site.orElseThrow().protocols(web),
                         address -> ConnectionRefusals.at(address, context.events(), context.clock()))
                 .handle((listeners, failure) -> {
@@ -431,7 +434,8 @@ public final class ControllerNode {
             ControllerSystem controller,
             Optional<RunningMember> member,
             Optional<ControllerMetrics> metrics,
-            StoreSnapshots snapshots) {
+            StoreSnapshots snapshots,
+            Optional<AcmeKeys> acmeKeys) {
         ControllerContext c = controller.running().context();
         var settings = file.settings();
         ApiContext api = new ApiContext(
@@ -464,6 +468,7 @@ public final class ControllerNode {
                 DiagnosisRoutes.routes(web.bindings(), controller.running().diagnosis(), client));
         others.addAll(HistoryRoutes.routes(web.bindings(), controller.running().history(), client));
         others.addAll(RetirementRoutes.routes(web.bindings(), api, settings));
+        others.addAll(ReplacementRoutes.routes(web.bindings(), api, acmeKeys));
         if (servesPortal(web)) {
             others.add(PortalRoutes.routes(client));
         }

@@ -22,6 +22,7 @@ import io.zitipekko.actors.model.type.access.JobIdentities;
 import io.zitipekko.actors.model.type.trust.RetiredRouters;
 import io.zitipekko.actors.model.type.trust.RouterExclusions;
 import io.zitipekko.actors.model.type.trust.SpentTokens;
+import io.zitipekko.actors.model.type.web.KeyReplacements;
 import io.zitipekko.actors.model.type.web.WebKeys;
 import io.zitipekko.node.openziti.ModelImport;
 import java.lang.reflect.RecordComponent;
@@ -56,6 +57,7 @@ public final class StoreComparison {
             RemovedControllers.TYPE,
             HistoryLosses.TYPE,
             WebKeys.TYPE,
+            KeyReplacements.TYPE,
             RetiredRouters.TYPE);
 
     private static final Set<String> FIELDS_OF_PROGRAMS =

@@ -27,6 +27,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,6 +51,7 @@ final class AcmeCertificate implements PublicCertificate {
     private final String host;
     private final PublicName.Acme settings;
     private final Issuer issuer;
+    private final LongSupplier generation;
     private final Clock clock;
     /** Has the key and the chain, so that both change at once. */
     private final Path certificateFile;
@@ -57,24 +59,37 @@ final class AcmeCertificate implements PublicCertificate {
     private final Path backoffFile;
     private final Backoff backoff = new Backoff(RETRIES);
     private Instant next;
+    /** The generation at the last look; negative before the first. */
+    private long lookedIn = -1;
+
     private volatile Optional<Identity> current = Optional.empty();
     private volatile String pem = "";
     private volatile Optional<String> failure = Optional.empty();
 
-    AcmeCertificate(String host, PublicName.Acme settings, Path folder, Issuer issuer, Clock clock) {
-        this(host, settings, folder, "backoff.json", issuer, clock);
+    AcmeCertificate(
+            String host, PublicName.Acme settings, Path folder, Issuer issuer, LongSupplier generation, Clock clock) {
+        this(host, settings, folder, "backoff.json", issuer, generation, clock);
     }
 
-    /** @param backoffName each name in the folder needs its own */
+    /**
+     * @param backoffName each name in the folder needs its own
+     * @param generation of the keys that may be used
+     */
     AcmeCertificate(
-            String host, PublicName.Acme settings, Path folder, String backoffName, Issuer issuer, Clock clock) {
+            String host,
+            PublicName.Acme settings,
+            Path folder,
+            String backoffName,
+            Issuer issuer,
+            LongSupplier generation,
+            Clock clock) {
+        this.generation = generation;
         this.host = host;
         this.settings = settings;
         this.issuer = issuer;
         this.clock = clock;
         this.next = clock.instant();
-        // A certificate of a staging server must not outlast the move to the real one.
-        this.certificateFile = folder.resolve(UUID.nameUUIDFromBytes(name().getBytes(StandardCharsets.UTF_8)) + ".pem");
+        this.certificateFile = file(folder, host, settings);
         this.backoffFile = folder.resolve(backoffName);
         try {
             if (Files.exists(certificateFile)) {
@@ -90,24 +105,44 @@ final class AcmeCertificate implements PublicCertificate {
 
     /** The same for certificates that can stand in for each other. */
     String name() {
+        return name(host, settings);
+    }
+
+    private static String name(String host, PublicName.Acme settings) {
         return host + " " + settings.directory();
     }
 
-    /** The key and the chain; empty if there is none. */
+    /** A certificate of a staging server must not outlast the move to the real one. */
+    static Path file(Path folder, String host, PublicName.Acme settings) {
+        return folder.resolve(UUID.nameUUIDFromBytes(name(host, settings).getBytes(StandardCharsets.UTF_8)) + ".pem");
+    }
+
+    /** The key and the chain for other controllers; empty if there is none that they may use. */
     String pem() {
-        return pem;
+        return isReplaced() ? "" : pem;
+    }
+
+    long generation() {
+        return generation.getAsLong();
+    }
+
+    /** Whether an administrator has replaced its key. It is served until its successor is there, because no other would do. */
+    boolean isReplaced() {
+        return !pem.isEmpty() && KeyFile.generation(pem) < generation();
     }
 
     private Identity load(String text) {
         return FileCertificate.load(host, "pem:" + text, "pem:" + text);
     }
 
-    /** Takes another controller's certificate if it is newer. */
+    /** Takes another controller's certificate if it is newer, and of the present generation. */
     void adopt(String text) throws IOException {
         X509Certificate offered = Pem.certificates(text).get(0);
         Comparator<X509Certificate> age =
                 Comparator.comparing(X509Certificate::getNotBefore).thenComparing(X509Certificate::getSerialNumber);
-        if (leaf().filter(own -> age.compare(own, offered) >= 0).isEmpty()) {
+        if (KeyFile.generation(text) == generation()
+                && (isReplaced()
+                        || leaf().filter(own -> age.compare(own, offered) >= 0).isEmpty())) {
             use(text);
         }
     }
@@ -155,8 +190,10 @@ final class AcmeCertificate implements PublicCertificate {
     @Override
     public Duration look() throws InterruptedException {
         Instant now = clock.instant();
+        boolean replacedNow = lookedIn >= 0 && lookedIn != generation() && pem().isEmpty();
+        lookedIn = generation();
         // Nothing waits that long, unless the clock was ahead.
-        if (!now.isBefore(next) || next.isAfter(now.plus(LONGEST_RATE_LIMIT))) {
+        if (replacedNow || !now.isBefore(next) || next.isAfter(now.plus(LONGEST_RATE_LIMIT))) {
             attempt(now);
         }
         return Duration.between(clock.instant(), next);
@@ -164,12 +201,13 @@ final class AcmeCertificate implements PublicCertificate {
 
     private void attempt(Instant now) throws InterruptedException {
         Optional<X509Certificate> leaf = leaf();
+        boolean usable = leaf.isPresent() && !isReplaced();
         Duration delay = backoff.next();
         Instant retry = now.plus(delay);
         try {
             Optional<Issuer.Window> window = Optional.empty();
             try {
-                window = leaf.isPresent() ? issuer.window(leaf.get()) : window;
+                window = usable ? issuer.window(leaf.get()) : window;
             } catch (IOException e) {
                 // A CA may forget a certificate, or issue while its renewal information is down.
                 Instant due = due(leaf.orElseThrow(), window);
@@ -178,7 +216,7 @@ final class AcmeCertificate implements PublicCertificate {
                     throw e;
                 }
             }
-            if (leaf.isPresent() && now.isBefore(due(leaf.get(), window))) {
+            if (usable && now.isBefore(due(leaf.get(), window))) {
                 Instant ask = window.flatMap(Issuer.Window::askAgain).orElse(now.plus(ASK_EVERY));
                 ask = earlier(later(ask, now.plus(ASK_AT_MOST_EVERY)), now.plus(ASK_EVERY));
                 succeed(earlier(ask, due(leaf.get(), window)));
@@ -188,7 +226,7 @@ final class AcmeCertificate implements PublicCertificate {
             saveBackoff("the last order was interrupted", retry);
             KeyPair keys = KeyPairs.p256();
             List<X509Certificate> chain = issuer.issue(keys, leaf);
-            use(Pem.write(keys.getPrivate()) + Pem.write(chain));
+            use(KeyFile.text(Pem.write(keys.getPrivate()) + Pem.write(chain), generation()));
         } catch (IOException | RuntimeException e) {
             if (e instanceof Issuer.RateLimited limited) {
                 retry = later(retry, earlier(limited.until, now.plus(LONGEST_RATE_LIMIT)));
@@ -205,6 +243,7 @@ final class AcmeCertificate implements PublicCertificate {
 
     private void use(String text) throws IOException {
         Identity issued = load(text);
+        lookedIn = generation();
         WholeFile.replace(certificateFile, text);
         current = Optional.of(issued);
         pem = text;

@@ -4,14 +4,12 @@ import io.zitipekko.actors.controller.settings.PublicName;
 import io.zitipekko.api.query.Window;
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.pem.Pem;
-import io.zitipekko.transport.identity.pem.WholeFile;
 import io.zitipekko.transport.pki.KeyPairs;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
 import io.zitipekko.transport.tls.SystemRoots;
 import java.io.IOException;
 import java.net.http.HttpClient;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.cert.X509Certificate;
@@ -37,6 +35,7 @@ import org.shredzone.acme4j.exception.AcmeLazyLoadingException;
 import org.shredzone.acme4j.exception.AcmeNetworkException;
 import org.shredzone.acme4j.exception.AcmeRateLimitedException;
 import org.shredzone.acme4j.exception.AcmeServerException;
+import org.shredzone.acme4j.exception.AcmeUnauthorizedException;
 import org.shredzone.acme4j.provider.GenericAcmeProvider;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +48,9 @@ final class AcmeIssuer implements Issuer {
 
     private static final int MAX_PEM = 1 << 20;
 
+    /** {@link KeyStock} makes it. */
+    static final String ACCOUNT_KEY = "account.key";
+
     private final String host;
     private final PublicName.Acme settings;
     private final Path accountKey;
@@ -58,14 +60,14 @@ final class AcmeIssuer implements Issuer {
     AcmeIssuer(String host, PublicName.Acme settings, Path folder, Consumer<String> challenge) {
         this.host = host;
         this.settings = settings;
-        this.accountKey = folder.resolve("account.key");
+        this.accountKey = folder.resolve(ACCOUNT_KEY);
         this.challenge = challenge;
     }
 
     @Override
     public Optional<Window> window(X509Certificate certificate) throws IOException, InterruptedException {
         try {
-            Session session = session();
+            Session session = session(settings);
             if (session.resourceUrlOptional(Resource.RENEWAL_INFO).isEmpty()) {
                 return Optional.empty();
             }
@@ -98,8 +100,8 @@ final class AcmeIssuer implements Issuer {
         }
     }
 
-    private Session session() throws IOException {
-        HttpClient http = new AcmeHttp(SystemRoots.tls(trust()));
+    static Session session(PublicName.Acme settings) throws IOException {
+        HttpClient http = new AcmeHttp(SystemRoots.tls(trust(settings)));
         Session session = new Session(settings.directory(), new GenericAcmeProvider() {
             @Override
             public HttpClient createHttpClient(NetworkSettings unused) {
@@ -110,7 +112,7 @@ final class AcmeIssuer implements Issuer {
         return session;
     }
 
-    private X509TrustManager trust() throws IOException {
+    private static X509TrustManager trust(PublicName.Acme settings) throws IOException {
         if (settings.ca().isEmpty()) {
             return SystemRoots.trust();
         }
@@ -124,10 +126,7 @@ final class AcmeIssuer implements Issuer {
 
     private KeyPair accountKeys() throws IOException {
         try {
-            if (Files.notExists(accountKey)) {
-                WholeFile.replace(accountKey, Pem.write(KeyPairs.p256().getPrivate()));
-            }
-            return KeyPairs.of(Pem.privateKey(SavedText.readAscii(accountKey, MAX_PEM)));
+            return KeyFile.keys(KeyFile.read(accountKey));
         } catch (IOException | InvalidIdentityException e) {
             throw new IOException("cannot use " + accountKey + ": " + Explanation.of(e), e);
         }
@@ -135,7 +134,7 @@ final class AcmeIssuer implements Issuer {
 
     /** The CA answers with the account of this key if there is one. */
     private Login logIn() throws IOException, AcmeException {
-        Session session = session();
+        Session session = session(settings);
         LOG.info(
                 "ordering a certificate for {} at {}{}",
                 host,
@@ -146,7 +145,11 @@ final class AcmeIssuer implements Issuer {
                         .orElse(""));
         AccountBuilder account = new AccountBuilder().agreeToTermsOfService().useKeyPair(accountKeys());
         settings.email().ifPresent(account::addEmail);
-        return account.createLogin(session);
+        try {
+            return account.createLogin(session);
+        } catch (AcmeUnauthorizedException e) {
+            throw new IOException("it refuses the account, so run 'pki replace acme-account': " + e.getMessage(), e);
+        }
     }
 
     private Order order(Login login, Optional<X509Certificate> replaced) throws AcmeException {
@@ -190,7 +193,7 @@ final class AcmeIssuer implements Issuer {
         }
     }
 
-    private static IOException failure(Exception thrown) throws InterruptedException {
+    static IOException failure(Exception thrown) throws InterruptedException {
         Throwable failure =
                 thrown instanceof AcmeLazyLoadingException && thrown.getCause() != null ? thrown.getCause() : thrown;
         if (failure.getCause() instanceof InterruptedException stopped) {

@@ -2,10 +2,17 @@ package io.zitipekko.node.publicname;
 
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.settings.PublicName;
+import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.type.Controllers;
+import io.zitipekko.actors.model.type.web.KeyReplacements;
+import io.zitipekko.actors.model.type.web.KeyReplacements.Keys;
+import io.zitipekko.api.retirement.AcmeKeys;
 import io.zitipekko.transport.retry.LogOnce;
+import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.listener.ClientAuth;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;
 import io.zitipekko.transport.tls.listener.TlsVersions;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
@@ -50,11 +57,20 @@ public final class PublicSite implements AutoCloseable {
     /** By host. Empty with a certificate from files, which must cover the apps too. */
     private final Map<String, SharedCertificate> apps = new ConcurrentHashMap<>();
 
+    private final Model model;
+    private final Model.Subscription subscription;
+
+    /** Empty with a certificate from files. */
+    private final Optional<KeyStock> stock;
+
+    private final Optional<SharedAccounts> accounts;
+    private volatile Optional<String> unusableStock = Optional.empty();
     private volatile Set<String> appHosts = Set.of();
     private volatile Optional<String> notListening = Optional.empty();
 
     /** Reads the certificate that it has, if any. Blocks. */
-    public PublicSite(PublicName name, Path dataDir, ControllerCluster cluster, Clock clock) {
+    public PublicSite(PublicName name, Path dataDir, ControllerCluster cluster, Model model, Clock clock) {
+        this.model = model;
         this.name = name;
         this.clock = clock;
         String host = name.address().host();
@@ -64,11 +80,44 @@ public final class PublicSite implements AutoCloseable {
                         other.equals(host) || name.gateway().domain().app(other).isPresent(),
                 cluster);
         this.inbox = new SharedCertificate.Inbox(cluster);
-        this.certificate = name.source() instanceof PublicName.Acme acme
-                ? new SharedCertificate(
-                        new AcmeCertificate(host, acme, folder, issuer(host, acme), clock), inbox, clock, news::release)
-                : new FileCertificate(host, (PublicName.Files) name.source());
+        if (name.source() instanceof PublicName.Acme acme) {
+            KeyStock keys = new KeyStock(folder, acme, new AcmeRevoker(acme), clock);
+            this.stock = Optional.of(keys);
+            this.accounts = Optional.of(new SharedAccounts(acme, keys, cluster, news::release));
+            this.certificate = new SharedCertificate(
+                    new AcmeCertificate(host, acme, folder, issuer(host, acme), keys::generation, clock),
+                    inbox,
+                    clock,
+                    news::release);
+        } else {
+            this.stock = Optional.empty();
+            this.accounts = Optional.empty();
+            this.certificate = new FileCertificate(host, (PublicName.Files) name.source());
+        }
+        this.subscription = model.subscribe(commit -> {
+            if (commit.gap()
+                    || commit.changeSet().changes().stream()
+                            .anyMatch(change ->
+                                    change.type() == KeyReplacements.TYPE || change.type() == Controllers.TYPE)) {
+                news.release();
+            }
+        });
         upkeep.setDaemon(true);
+    }
+
+    /** Empty with a certificate from files. */
+    public Optional<AcmeKeys> acmeKeys() {
+        return stock.map(keys -> new AcmeKeys() {
+            @Override
+            public List<String> pending() {
+                return accounts.orElseThrow().pending(KeyReplacements.generation(model.view(), Keys.TLS_KEYS));
+            }
+
+            @Override
+            public void revoke(X509Certificate other) throws IOException, InterruptedException {
+                keys.revoke(other);
+            }
+        });
     }
 
     private Issuer issuer(String host, PublicName.Acme acme) {
@@ -140,7 +189,11 @@ public final class PublicSite implements AutoCloseable {
                         : issuer(host, acme);
                 String backoff = "backoff-" + host.substring(0, host.indexOf('.')) + ".json";
                 return new SharedCertificate(
-                        new AcmeCertificate(host, acme, folder, backoff, issuer, clock), inbox, clock, news::release);
+                        new AcmeCertificate(
+                                host, acme, folder, backoff, issuer, stock.orElseThrow()::generation, clock),
+                        inbox,
+                        clock,
+                        news::release);
             });
         }
     }
@@ -157,20 +210,16 @@ public final class PublicSite implements AutoCloseable {
         LogOnce warning = LogOnce.daily(clock);
         try {
             while (true) {
-                Duration pause = certificate.look();
+                Duration pause = LONGEST_SLEEP;
+                if (followReplacements()) {
+                    Optional<Duration> retry = stock.isPresent() ? stock.get().look() : Optional.empty();
+                    pause = AcmeCertificate.min(lookAtCertificates(), retry.orElse(pause));
+                    tellOthers(unfinished());
+                }
                 problem()
                         .ifPresentOrElse(
                                 text -> warning.log(LOG::warn, "the public name " + name.url() + " " + text),
                                 warning::clear);
-                followApps();
-                for (Map.Entry<String, SharedCertificate> app : apps.entrySet()) {
-                    Optional<String> before = app.getValue().failure();
-                    pause = AcmeCertificate.min(pause, app.getValue().look());
-                    app.getValue()
-                            .failure()
-                            .filter(now -> before.isEmpty())
-                            .ifPresent(text -> LOG.warn("the web app {}: {}", app.getKey(), text));
-                }
                 long millis =
                         Math.max(1, AcmeCertificate.min(pause, LONGEST_SLEEP).toMillis());
                 if (news.tryAcquire(millis, TimeUnit.MILLISECONDS)) {
@@ -182,9 +231,65 @@ public final class PublicSite implements AutoCloseable {
         }
     }
 
+    /** False if the keys cannot be kept. Nothing is ordered then, because the account may be a replaced one. */
+    private boolean followReplacements() {
+        if (stock.isEmpty()) {
+            return true;
+        }
+        KeyStock keys = stock.get();
+        String account = keys.account();
+        try {
+            keys.follow(model.view());
+            unusableStock = Optional.empty();
+        } catch (IOException e) {
+            unusableStock = Optional.of("cannot keep its keys in " + folder + ": " + Explanation.of(e));
+            tellOthers(unusableStock);
+            return false;
+        }
+        // The others need an account's key before its first order.
+        if (!keys.account().equals(account)) {
+            tellOthers(Optional.of("it has only just begun"));
+        }
+        return true;
+    }
+
+    private void tellOthers(Optional<String> pending) {
+        accounts.ifPresent(shared -> shared.look(model.view(), pending.orElse("")));
+    }
+
+    private Duration lookAtCertificates() throws InterruptedException {
+        Duration pause = certificate.look();
+        followApps();
+        for (Map.Entry<String, SharedCertificate> app : apps.entrySet()) {
+            Optional<String> before = app.getValue().failure();
+            pause = AcmeCertificate.min(pause, app.getValue().look());
+            app.getValue()
+                    .failure()
+                    .filter(now -> before.isEmpty())
+                    .ifPresent(text -> LOG.warn("the web app {}: {}", app.getKey(), text));
+        }
+        return pause;
+    }
+
+    /** What remains of a replacement at this controller. */
+    private Optional<String> unfinished() {
+        return stock.flatMap(KeyStock::failure)
+                .or(() -> Stream.concat(Stream.of(name.address().host()), apps.keySet().stream())
+                        .flatMap(host -> replaced(host).map(text -> host + " " + text).stream())
+                        .findFirst());
+    }
+
+    private Optional<String> replaced(String host) {
+        return certificateOf(host)
+                .filter(own -> own instanceof SharedCertificate shared && shared.isReplaced())
+                .map(own -> "still has its replaced key"
+                        + own.failure().map(text -> ": " + text).orElse(""));
+    }
+
     /** What is wrong, as the rest of a sentence about the name. */
     public Optional<String> problem() {
-        return problem(name.address().host());
+        return unusableStock.or(() -> problem(name.address().host())).or(() -> stock.flatMap(KeyStock::failure)
+                .map(text -> "is not safe yet, because " + text));
     }
 
     /** The same for the public name or that of a web app. */
@@ -195,6 +300,9 @@ public final class PublicSite implements AutoCloseable {
         if (name.source() instanceof PublicName.Files && certificate.current().isPresent() && !covers(host)) {
             return Optional.of("is not in the certificate of public.cert: get one that also has *."
                     + name.gateway().domain().name());
+        }
+        if (replaced(host).isPresent()) {
+            return replaced(host);
         }
         Optional<X509Certificate> leaf = certificateOf(host)
                 .flatMap(PublicCertificate::current)
@@ -212,6 +320,7 @@ public final class PublicSite implements AutoCloseable {
 
     @Override
     public void close() {
+        subscription.close();
         upkeep.interrupt();
     }
 }

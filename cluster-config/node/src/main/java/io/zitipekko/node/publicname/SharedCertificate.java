@@ -12,6 +12,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -48,6 +49,7 @@ final class SharedCertificate implements PublicCertificate {
     private volatile @Nullable State told;
 
     private volatile Instant askedAt;
+    private long generation;
 
     private Model.@Nullable Subscription reachable;
 
@@ -109,7 +111,11 @@ final class SharedCertificate implements PublicCertificate {
         if (told == null) {
             told = state(false);
             reachable = cluster.onReachable(this::ask);
+        } else if (generation != own.generation()) {
+            // Another controller may have been quicker, and its offer was refused then.
+            List.copyOf(states.keySet()).forEach(this::ask);
         }
+        generation = own.generation();
         boolean knowsAll = cluster.members().stream()
                         .allMatch(one -> one.id().equals(cluster.self()) || states.containsKey(one.id()))
                 || Duration.between(askedAt, clock.instant()).abs().compareTo(REPLIES_WITHIN) > 0;
@@ -142,6 +148,10 @@ final class SharedCertificate implements PublicCertificate {
                 .map(ClusterMember::id)
                 .filter(id -> states.containsKey(id) && id.compareTo(cluster.self()) < 0)
                 .min(Comparator.naturalOrder());
+    }
+
+    boolean isReplaced() {
+        return own.isReplaced();
     }
 
     @Override

@@ -7,10 +7,17 @@ import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.MemoryCluster;
 import io.zitipekko.actors.controller.settings.GatewaySettings;
 import io.zitipekko.actors.controller.settings.PublicName;
+import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.type.Controllers;
+import io.zitipekko.actors.model.type.web.KeyReplacements;
+import io.zitipekko.actors.model.type.web.KeyReplacements.Keys;
 import io.zitipekko.actors.model.type.web.WebDomain;
+import io.zitipekko.actors.model.writer.InMemoryModel;
 import io.zitipekko.api.query.Window;
 import io.zitipekko.overlay.TestClock;
 import io.zitipekko.transport.address.HostPort;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.TestPki;
 import io.zitipekko.transport.identity.pem.Pem;
@@ -30,9 +37,12 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.pekko.stream.javadsl.Flow;
@@ -57,6 +67,37 @@ final class PublicCertificateTest {
     private Optional<IOException> orderFails = Optional.empty();
     private Optional<IOException> windowFails = Optional.empty();
     private String issuedFor = HOST;
+    /** Of the keys, as far as each member knows. */
+    private final Map<String, Long> generations = new ConcurrentHashMap<>();
+
+    /** What the CA was asked to end. */
+    private final List<Object> ended = new ArrayList<>();
+
+    private final InMemoryModel model = InMemoryModel.create();
+
+    private final Revoker revoker = new Revoker() {
+        @Override
+        public void revoke(X509Certificate certificate, KeyPair keys) throws IOException {
+            end(certificate);
+        }
+
+        @Override
+        public boolean revokeAs(KeyPair account, X509Certificate certificate) {
+            return false;
+        }
+
+        @Override
+        public void close(KeyPair account) throws IOException {
+            end(account.getPublic());
+        }
+
+        private void end(Object what) throws IOException {
+            if (orderFails.isPresent()) {
+                throw orderFails.get();
+            }
+            ended.add(what);
+        }
+    };
 
     private final Issuer issuer = new Issuer() {
         @Override
@@ -89,7 +130,7 @@ final class PublicCertificateTest {
     }
 
     private AcmeCertificate started(PublicName.Acme settings) {
-        return new AcmeCertificate(HOST, settings, folder, issuer, clock);
+        return new AcmeCertificate(HOST, settings, folder, issuer, () -> 0, clock);
     }
 
     private void runUntil(Duration end, AcmeCertificate certificate) throws InterruptedException {
@@ -100,7 +141,8 @@ final class PublicCertificateTest {
 
     private SharedCertificate member(MemoryCluster cluster, String id) {
         return new SharedCertificate(
-                new AcmeCertificate(HOST, STAGING, folder.resolve(id), issuer, clock),
+                new AcmeCertificate(
+                        HOST, STAGING, folder.resolve(id), issuer, () -> generations.getOrDefault(id, 0L), clock),
                 new SharedCertificate.Inbox(cluster.join(id)),
                 clock,
                 () -> {});
@@ -137,6 +179,109 @@ final class PublicCertificateTest {
 
             assertThat(orders).hasSize(2);
             assertThat(served(c)).isEqualTo(served(b));
+        }
+    }
+
+    @Test
+    void noMemberHandsAReplacedKeyBackAndOneThatLearnsLateOrdersNothing() throws InterruptedException {
+        try (MemoryCluster cluster = new MemoryCluster()) {
+            SharedCertificate b = member(cluster, "b");
+            SharedCertificate late = member(cluster, "late");
+            lookUntil(() -> late.current().isPresent(), b, late);
+            List<X509Certificate> stolen = served(b);
+
+            generations.putAll(Map.of("a", 1L, "b", 1L));
+            orderFails = Optional.of(new IOException("down"));
+            SharedCertificate a = member(cluster, "a");
+            lookUntil(() -> a.failure().isPresent() && orders.size() > 1, a, b, late);
+            assertThat(a.current()).isEmpty();
+            assertThat(served(b)).as("until there is another").isEqualTo(stolen);
+
+            orderFails = Optional.empty();
+            clock.advance(Duration.ofMinutes(5));
+            lookUntil(() -> !b.isReplaced(), a, b, late);
+            orders.clear();
+            generations.put("late", 1L);
+            lookUntil(() -> !late.isReplaced(), a, b, late);
+
+            assertThat(served(late)).isEqualTo(served(a)).isEqualTo(served(b));
+            assertThat(served(late).get(0).getPublicKey())
+                    .isNotEqualTo(stolen.get(0).getPublicKey());
+            assertThat(orders).isEmpty();
+        }
+    }
+
+    private void replace(Keys keys) {
+        model.propose(new Proposal(KeyReplacements.replace(model.view(), keys, start), Proposal.Author.CONTROLLER))
+                .toCompletableFuture()
+                .join();
+    }
+
+    private KeyStock stock(Path in) throws IOException, InterruptedException {
+        KeyStock stock = new KeyStock(in, STAGING, revoker, clock);
+        stock.follow(model.view());
+        stock.look();
+        return stock;
+    }
+
+    @Test
+    void aReplacedKeyIsRevokedAlsoIfTheCaWasDownUntilAfterARestart() throws IOException, InterruptedException {
+        KeyStock stock = stock(folder);
+        String account = stock.account();
+        AcmeCertificate certificate = new AcmeCertificate(HOST, STAGING, folder, issuer, stock::generation, clock);
+        certificate.look();
+        started(acme("https://other.invalid/dir")).look();
+        X509Certificate stolen = served(certificate).get(0);
+
+        replace(Keys.TLS_KEYS);
+        stock.follow(model.view());
+        certificate.look();
+        orderFails = Optional.of(new IOException("down"));
+        assertThat(stock.look()).isPresent();
+        assertThat(stock.failure().orElseThrow()).contains("not revoked yet: down");
+        assertThat(served(certificate).get(0).getPublicKey()).isNotEqualTo(stolen.getPublicKey());
+
+        orderFails = Optional.empty();
+        assertThat(stock(folder).failure()).isEmpty();
+        assertThat(stock(folder).account()).isEqualTo(account);
+        assertThat(ended).containsExactly(stolen);
+
+        KeyStock behind = new KeyStock(folder, STAGING, revoker, clock);
+        behind.follow(InMemoryModel.create().view());
+        assertThat(behind.generation()).isEqualTo(1);
+    }
+
+    @Test
+    void aSurvivorDeactivatesTheAccountOfAStolenMemberAndWaitsForOneThatIsBehind() throws Exception {
+        try (MemoryCluster cluster = new MemoryCluster()) {
+            Map<String, KeyStock> stocks = new HashMap<>();
+            Map<String, SharedAccounts> members = new HashMap<>();
+            for (String id : List.of("a", "stolen")) {
+                model.propose(Samples.proposal(Samples.put(
+                        Controllers.TYPE, Samples.controller(id).withVersion(CapabilityLevel.CURRENT.appendTo("v")))));
+                stocks.put(id, stock(folder.resolve(id)));
+                members.put(id, new SharedAccounts(STAGING, stocks.get(id), cluster.join(id), () -> {}));
+            }
+            await().pollInSameThread().until(() -> {
+                members.values().forEach(member -> member.look(model.view(), ""));
+                return KeyFile.in(folder.resolve("a/accounts"), ".key").size() == 2;
+            });
+            assertThat(members.get("a").pending(0)).isEmpty();
+            cluster.end("stolen");
+
+            replace(Keys.ACME_ACCOUNT);
+            KeyStock restarted = stock(folder.resolve("a"));
+
+            assertThat(ended)
+                    .containsExactlyInAnyOrderElementsOf(stocks.values().stream()
+                            .map(old -> KeyFile.keys(old.account()).getPublic())
+                            .toList())
+                    .doesNotContain(KeyFile.keys(restarted.account()).getPublic());
+            assertThat(restarted.generation()).isEqualTo(1);
+            assertThat(members.get("a").pending(1))
+                    .containsExactly(
+                            "controller 'a' has not confirmed",
+                            "controller 'stolen' is unreachable, and follows when it returns");
         }
     }
 
@@ -179,7 +324,8 @@ final class PublicCertificateTest {
         for (int name = 0; name < NewNames.IN_A_WEEK; name++) {
             new NewNames(issuer, file, clock).issue(KeyPairs.p256(), Optional.empty());
         }
-        AcmeCertificate further = new AcmeCertificate(HOST, STAGING, folder, new NewNames(issuer, file, clock), clock);
+        AcmeCertificate further =
+                new AcmeCertificate(HOST, STAGING, folder, new NewNames(issuer, file, clock), () -> 0, clock);
 
         runUntil(Duration.ofDays(6), further);
         new NewNames(issuer, file, clock).issue(KeyPairs.p256(), Optional.of(PKI.root.certificate()));
@@ -345,6 +491,7 @@ final class PublicCertificateTest {
                 new PublicName(address, address, files(), GatewaySettings.of(new WebDomain(HOST, 443, Set.of(HOST)))),
                 folder,
                 ControllerCluster.alone("ctrl1"),
+                InMemoryModel.create(),
                 clock);
         Identity own = PKI.node("controller");
 

@@ -32,4 +32,22 @@ public final class PublicMessages {
 
     @WireName("Public$Ready")
     public record Ready(long number) implements ControllerMessage {}
+
+    /**
+     * Needs the capability level {@code DECISIONS}.
+     *
+     * @param key of the sender's account at this ACME directory; empty if it has none yet
+     * @param generation of the TLS keys that the sender uses
+     * @param pending what the sender still has to do for that generation; empty if it is done
+     * @param asks whether the sender wants the receiver's in return
+     */
+    @WireName("Public$Account")
+    public record Account(String directory, String key, long generation, String pending, boolean asks)
+            implements ControllerMessage {
+
+        @Override
+        public String toString() {
+            return "Account[" + directory + "]";
+        }
+    }
 }

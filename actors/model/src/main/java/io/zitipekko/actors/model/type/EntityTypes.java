@@ -21,6 +21,7 @@ import io.zitipekko.actors.model.type.trust.RetiredRouters;
 import io.zitipekko.actors.model.type.trust.RouterExclusions;
 import io.zitipekko.actors.model.type.trust.SpentTokens;
 import io.zitipekko.actors.model.type.trust.StrictModes;
+import io.zitipekko.actors.model.type.web.KeyReplacements;
 import io.zitipekko.actors.model.type.web.WebKeys;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,6 +48,7 @@ public final class EntityTypes {
             Devices.TYPE,
             Services.TYPE,
             WebKeys.TYPE,
+            KeyReplacements.TYPE,
             Grants.TYPE,
             RequestPolicies.TYPE,
             AccessRequests.TYPE,

@@ -31,8 +31,8 @@ public final class RemovedControllers {
         entities.get(Controllers.TYPE, id).ifPresent(controller -> {
             changes.add(new Change.Delete(Controllers.TYPE, id));
             HistoryLosses.ofRemoved(controller, entities, now).ifPresent(changes::add);
-            // It knows them, so the gateways make new ones.
-            entities.all(WebKeys.TYPE).forEach(key -> changes.add(new Change.Delete(WebKeys.TYPE, key.id())));
+            // It knows them.
+            changes.addAll(WebKeys.removal(entities));
         });
         RemovedController before = entities.get(TYPE, id).orElse(null);
         if (before == null) {

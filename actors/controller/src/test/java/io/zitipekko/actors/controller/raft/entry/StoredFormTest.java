@@ -23,6 +23,7 @@ import io.zitipekko.actors.model.entity.Group;
 import io.zitipekko.actors.model.entity.HistoryLoss;
 import io.zitipekko.actors.model.entity.JobIdentity;
 import io.zitipekko.actors.model.entity.JoinRule;
+import io.zitipekko.actors.model.entity.KeyReplacement;
 import io.zitipekko.actors.model.entity.NameRecord;
 import io.zitipekko.actors.model.entity.OwnEnd;
 import io.zitipekko.actors.model.entity.PolicyType;
@@ -42,6 +43,7 @@ import io.zitipekko.actors.model.id.ExternalJwtSignerId;
 import io.zitipekko.actors.model.id.GroupId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.JoinRuleId;
+import io.zitipekko.actors.model.id.KeyReplacementId;
 import io.zitipekko.actors.model.id.NameRecordId;
 import io.zitipekko.actors.model.id.OwnEndId;
 import io.zitipekko.actors.model.id.PersonId;
@@ -86,6 +88,7 @@ import io.zitipekko.actors.model.type.trust.RetiredRouters;
 import io.zitipekko.actors.model.type.trust.RouterExclusions;
 import io.zitipekko.actors.model.type.trust.SpentTokens;
 import io.zitipekko.actors.model.type.trust.StrictModes;
+import io.zitipekko.actors.model.type.web.KeyReplacements;
 import io.zitipekko.actors.model.type.web.WebKeys;
 import io.zitipekko.actors.model.writer.BuiltIns;
 import java.io.IOException;
@@ -195,6 +198,9 @@ class StoredFormTest {
                                 HistoryLosses.TYPE,
                                 new HistoryLoss(new ControllerId("1-c9"), Samples.META, "c9", Instant.EPOCH)),
                         put(WebKeys.TYPE, new WebKey(new ServiceId("s1"), Samples.META, "a key")),
+                        put(
+                                KeyReplacements.TYPE,
+                                new KeyReplacement(new KeyReplacementId("tls-keys"), Samples.META, "tls-keys", 2)),
                         put(Fleets.TYPE, fleet("f1")),
                         put(SsoProviders.TYPE, SampleProviders.named("company")),
                         put(ScimTokens.TYPE, new ScimToken(new SsoProviderId("company"), Samples.META, "sha256:x")),
@@ -287,6 +293,7 @@ class StoredFormTest {
                         "removed-controllers",
                         "history-losses",
                         "web-keys",
+                        "key-replacements",
                         "strict-modes",
                         "spent-tokens",
                         "former-names",

@@ -1,5 +1,7 @@
 package io.zitipekko.actors.model.type.web;
 
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.Reference;
 import io.zitipekko.actors.model.entity.WebKey;
@@ -19,4 +21,11 @@ public final class WebKeys {
             .build();
 
     private WebKeys() {}
+
+    /** Deletes all keys, so that the gateways make new ones. */
+    public static List<Change> removal(Entities entities) {
+        return entities.all(TYPE).stream()
+                .<Change>map(key -> new Change.Delete(TYPE, key.id()))
+                .toList();
+    }
 }

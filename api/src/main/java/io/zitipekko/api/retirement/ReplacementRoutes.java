@@ -1,0 +1,100 @@
+package io.zitipekko.api.retirement;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.actors.model.type.web.KeyReplacements;
+import io.zitipekko.actors.model.type.web.KeyReplacements.Keys;
+import io.zitipekko.api.http.ApiContext;
+import io.zitipekko.api.http.ApiHandler;
+import io.zitipekko.api.http.ApiRoutes;
+import io.zitipekko.api.http.Json;
+import io.zitipekko.api.http.RequestContext;
+import io.zitipekko.api.http.answer.ApiErrors;
+import io.zitipekko.api.http.answer.ApiResponse;
+import io.zitipekko.api.http.caller.Access;
+import io.zitipekko.api.management.ManagementApi;
+import java.io.IOException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+
+/** Replaces the keys of the public name and the web apps after a theft. OpenZiti has no such routes. */
+public final class ReplacementRoutes {
+    /** The CA is asked with each account in turn. */
+    private static final Duration EXTRA_TIME = Duration.ofMinutes(2);
+
+    private final ApiContext api;
+    private final Optional<AcmeKeys> acme;
+
+    private ReplacementRoutes(ApiContext api, Optional<AcmeKeys> acme) {
+        this.api = api;
+        this.acme = acme;
+    }
+
+    /** @param acme empty for a controller that orders no certificates */
+    public static List<ApiRoutes> routes(Set<String> bindings, ApiContext api, Optional<AcmeKeys> acme) {
+        ReplacementRoutes handlers = new ReplacementRoutes(api, acme);
+        return bindings.contains("edge-management")
+                ? List.of(ApiRoutes.under(ManagementApi.BASE)
+                        .get("key-replacements", Access.ADMIN, ApiHandler.direct(request -> handlers.progress()))
+                        .post("key-replacements", Access.ADMIN, handlers::replace)
+                        .post("public-revocations", Access.ADMIN, ApiHandler.slow(EXTRA_TIME, handlers::revoke))
+                        .build())
+                : List.of();
+    }
+
+    private ApiResponse progress() {
+        ObjectNode out = Json.object();
+        ArrayNode pending = out.putArray("pending");
+        acme.ifPresent(keys -> keys.pending().forEach(pending::add));
+        return ApiResponse.ok(out);
+    }
+
+    private CompletionStage<ApiResponse> replace(RequestContext request) {
+        String text = request.jsonObject().path("keys").asText();
+        Keys keys = Keys.of(text)
+                .orElseThrow(() ->
+                        ApiErrors.couldNotValidate("keys", "expected acme-account, tls-keys or assertion-keys", text));
+        if (keys != Keys.ASSERTION_KEYS) {
+            requireAcme("keys");
+        }
+        return api.model()
+                .propose(new Proposal(
+                        KeyReplacements.replace(api.model().view(), keys, request.now()), request.author()))
+                .thenApply(commit -> progress());
+    }
+
+    private AcmeKeys requireAcme(String field) {
+        return acme.orElseThrow(() -> ApiErrors.couldNotValidate(
+                field,
+                "this controller gets no certificates by ACME: if it has public.cert, revoke that at its CA, and replace"
+                        + " public.cert and public.key on each server",
+                null));
+    }
+
+    private CompletionStage<ApiResponse> revoke(RequestContext request) {
+        AcmeKeys keys = requireAcme("certificate");
+        X509Certificate certificate = RetirementRoutes.certificate(
+                request.jsonObject().path("certificate").asText(""));
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        keys.revoke(certificate);
+                        return ApiResponse.ok(Json.object());
+                    } catch (IOException e) {
+                        throw ApiErrors.couldNotValidate(
+                                "certificate", "the CA has not revoked it: " + e.getMessage(), null);
+                    } catch (InterruptedException e) {
+                        Thread.currentThread().interrupt();
+                        throw ApiErrors.timeout();
+                    }
+                },
+                api.system().dispatchers().lookup(DispatcherSelector.blocking()));
+    }
+}
