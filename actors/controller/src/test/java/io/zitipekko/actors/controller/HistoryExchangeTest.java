@@ -23,6 +23,7 @@ import io.zitipekko.actors.controller.history.query.Shares;
 import io.zitipekko.actors.controller.history.store.RecordedHistory;
 import io.zitipekko.actors.controller.settings.HistorySettings;
 import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.Model.Commit;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.PolicyType;
@@ -73,6 +74,7 @@ final class HistoryExchangeTest {
     private final class Member {
         final ControllerCluster place;
         final RecordedHistory own;
+        final ModelAudit audit;
         final Shares shares;
         final ClusterHistory all;
         final HistoryHandover handover;
@@ -82,7 +84,8 @@ final class HistoryExchangeTest {
             place = cluster.join(id);
             EventBus events = new EventBus();
             InstantSource time = InstantSource.offset(clock, late);
-            model.subscribe(new ModelAudit(events, time, place, "v1"));
+            audit = new ModelAudit(events, time, place, "v1");
+            model.subscribe(audit);
             own = RecordedHistory.start(
                     new HistorySettings(Optional.of(true), folder.resolve(id), MAX_AGE, HistorySettings.DEFAULT_SIZE),
                     events,
@@ -290,6 +293,51 @@ final class HistoryExchangeTest {
                 .filteredOn(record -> record.detail().contains("service"))
                 .extracting(HistoryRecord::at)
                 .containsExactly(now));
+    }
+
+    private static HistoryRecord lastRecord(Member member) {
+        return member.page().records().get(0);
+    }
+
+    private static Custody.Parcel forged(HistoryRecord real, Instant at) {
+        return Custody.Parcel.of(List.of(HistoryRecordBuilder.builder(real)
+                .position(HistoryRecord.positionOf(at))
+                .detail("created service 'harmless'")
+                .build()));
+    }
+
+    @Test
+    void aStolenMembersCopyNeitherRewritesARecordNorDatesItBeforeTheTheft() {
+        Member honest = member("a");
+        Instant theft = now;
+        done(honest.own.markCopied("stolen", HistoryRecord.positionOf(theft)));
+        now = now.plusSeconds(60);
+        create("backdoor");
+        HistoryRecord real = lastRecord(honest);
+
+        done(honest.own.take(forged(real, theft.minus(MAX_AGE))));
+        assertThat(lastRecord(honest)).isEqualTo(real);
+
+        done(honest.own.take(forged(real, theft.plusSeconds(1))));
+        assertThat(honest.details()).containsExactly(real.detail());
+    }
+
+    @Test
+    void aCopyThatWasPlantedBeforeTheChangeDoesNotHideIt() {
+        Member stolen = member("stolen");
+        // It hears of the change only after the copy.
+        List<Commit> held = new ArrayList<>();
+        model.subscribe(held::add);
+        create("backdoor");
+        Member honest = new Member("a", Duration.ZERO);
+        done(honest.own.take(forged(lastRecord(stolen), now.minusSeconds(5))));
+        cluster.end("stolen");
+
+        held.forEach(honest.audit);
+
+        assertThat(allPages(honest, HistoryQueryBuilder.builder()))
+                .extracting(HistoryRecord::detail)
+                .containsExactly(lastRecord(stolen).detail());
     }
 
     @Test

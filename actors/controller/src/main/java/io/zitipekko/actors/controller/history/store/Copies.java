@@ -22,6 +22,12 @@ record Copies(HistoryFile file) {
     private static final int GAPS_AT_ONCE = 500;
     private static final String IS_GAP = "cause = ? AND device_id = ? AND device = ? AND person_id = ? AND start = ?";
 
+    /** With the parameters of {@link #values}. */
+    private static final String SAYS_THE_SAME = "kind = ?2 AND result = ?3 AND detail = ?4"
+            + " AND ifnull((SELECT ref FROM names WHERE id = person), '') = ?6"
+            + " AND ifnull((SELECT ref FROM names WHERE id = device), '') = ?7"
+            + " AND ifnull((SELECT ref FROM names WHERE id = service), '') = ?8";
+
     interface Work<T> {
         T on(Copies copies) throws SQLException;
     }
@@ -63,22 +69,28 @@ record Copies(HistoryFile file) {
         return file.sql
                 .number(
                         "SELECT 1 FROM records WHERE position BETWEEN ?1 - " + MOVED + " AND ?1 + " + MOVED
-                                + " AND kind = ?2 AND result = ?3 AND detail = ?4 AND (connection = ?5 OR connection IS NULL)"
-                                + " AND ifnull((SELECT ref FROM names WHERE id = person), '') = ?6"
-                                + " AND ifnull((SELECT ref FROM names WHERE id = device), '') = ?7"
-                                + " AND ifnull((SELECT ref FROM names WHERE id = service), '') = ?8",
-                        record.position(),
-                        record.kind().ordinal(),
-                        record.result().ordinal(),
-                        Columns.ofDetail(record),
-                        Columns.ofCircuit(record.sharedId()),
-                        record.person().id(),
-                        record.device().id(),
-                        record.service().id())
+                                + " AND (connection = ?5 OR connection IS NULL) AND " + SAYS_THE_SAME,
+                        values(record.position(), record))
                 .isPresent();
     }
 
-    /** Whether this controller has recorded the same event. A record that came late makes way for the copy. */
+    private static Object[] values(long first, HistoryRecord record) {
+        return new Object[] {
+            first,
+            record.kind().ordinal(),
+            record.result().ordinal(),
+            Columns.ofDetail(record),
+            Columns.ofCircuit(record.sharedId()),
+            record.person().id(),
+            record.device().id(),
+            record.service().id()
+        };
+    }
+
+    /**
+     * Whether this controller has recorded the same event. A copy never changes what the record says, because its
+     * sender may be stolen. It only corrects the time of a record that came late, and not into a period that was already copied.
+     */
     private boolean hasOwn(HistoryRecord record) throws SQLException {
         if (record.eventId().isEmpty()) {
             return false;
@@ -89,10 +101,24 @@ record Copies(HistoryFile file) {
                 Columns.ofCircuit(record.eventId()),
                 record.kind().ordinal());
         if (own.isPresent() && own.getAsLong() > record.position() + LATE) {
-            file.sql.change("DELETE FROM records WHERE position = ?", own.getAsLong());
-            return false;
+            file.sql.change(
+                    "UPDATE OR IGNORE records SET position = ?1 WHERE position = ?2"
+                            + " AND ?1 > (SELECT ifnull(max(position), -1) FROM copied)",
+                    record.position(),
+                    own.getAsLong());
         }
         return own.isPresent();
+    }
+
+    /** Adds this controller's own record. An answer has only the earliest of an event, so a copy that differs must go. */
+    void addOwn(HistoryRecord record, String account) throws SQLException {
+        if (!record.eventId().isEmpty()) {
+            file.sql.change(
+                    "DELETE FROM records INDEXED BY by_connection WHERE hash = ?1 AND connection = ?5 AND NOT ("
+                            + SAYS_THE_SAME + ")",
+                    values(Columns.hashOfCircuit(record.eventId()), record));
+        }
+        file.add(record, account, "");
     }
 
     /** @return how many records were deleted */

@@ -163,14 +163,14 @@ final class Recorder {
         } else if (entry.event() instanceof EntityChangeEvent change
                 && change.entityId().isEmpty()) {
             for (HistoryRecord lifting : new Records(entry).liftings(change.author())) {
-                file.add(lifting, entry.account(), "");
+                new Copies(file).addOwn(lifting, entry.account());
             }
         } else {
             HistoryRecord record = new Records(entry).record().build();
             if (record.kind() == Kind.CONNECTION || record.kind() == Kind.LOGIN) {
                 foldWithinLimit(entry, record);
             } else {
-                file.add(record, entry.account(), "");
+                new Copies(file).addOwn(record, entry.account());
             }
         }
     }
