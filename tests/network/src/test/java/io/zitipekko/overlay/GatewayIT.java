@@ -11,6 +11,7 @@ import com.nimbusds.jwt.SignedJWT;
 import io.zitipekko.actors.controller.session.browser.BrowserSession;
 import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.type.Revocations;
+import io.zitipekko.actors.model.type.web.WebKeys;
 import io.zitipekko.overlay.WebClient.Response;
 import io.zitipekko.sdk.TunnelerView;
 import io.zitipekko.sdk.ZitiContext;
@@ -309,7 +310,13 @@ final class GatewayIT {
 
         net.cli.run("pki", "replace", "assertion-keys");
 
-        await().atMost(MiniOverlay.PATIENCE).until(() -> kim.get(app + "/").status() == 200);
+        assertThat(kim.get(app + "/", "Sec-Fetch-Mode: cors").status()).isEqualTo(401);
+        // A session's start is in whole seconds.
+        Instant replaced = Instant.now();
+        await().atMost(MiniOverlay.PATIENCE)
+                .until(() -> Instant.now().getEpochSecond() > replaced.getEpochSecond()
+                        && net.view().count(WebKeys.TYPE) > 0);
+        kim = net.visitor("rekeyed", "kim");
         SignedJWT assertion = SignedJWT.parse(
                 WebServer.field(kim.get(app + "/").body(), "Ziti-Assertion").orElseThrow());
         assertThat(assertion.verify(stolen)).isFalse();

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
             "Replace keys of the public name and the web apps at all servers, after a theft. This cannot be undone.",
             "acme-account: revoke its certificates, deactivate it, and get new certificates with a new account.",
             "tls-keys: revoke the certificates of the public name and the web apps, and get new ones with new keys.",
-            "assertion-keys: give each web app a new key for its assertions."
+            "assertion-keys: give each web app a new key for its assertions, and log all browsers out of the web apps."
         },
         footer = {"", "Exits with 1 if a server has not finished in time. It goes on by itself."})
 final class ReplaceCommand implements Callable<Integer> {
@@ -50,8 +50,9 @@ final class ReplaceCommand implements Callable<Integer> {
         }
         if ("assertion-keys".equals(keys)) {
             Invocation.out()
-                    .println("The assertion keys are deleted, and each web app gets a new one within seconds."
-                            + " Restart the apps that cache /.ziti/jwks.json, and replace saved copies of it.");
+                    .println(
+                            "The assertion keys are deleted, and each web app gets a new one within seconds."
+                                    + " Browsers must log in again. Restart the apps that cache /.ziti/jwks.json, and replace saved copies of it.");
             return 0;
         }
         long began = System.nanoTime();

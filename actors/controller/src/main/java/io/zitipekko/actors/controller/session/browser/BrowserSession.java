@@ -6,6 +6,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.policy.TokenAccess;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.people.LoginPeriods;
+import io.zitipekko.actors.model.type.web.KeyReplacements;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -20,9 +21,23 @@ import java.util.List;
 public record BrowserSession(ApiSessionId id, IdentityId device, Instant since, Instant loginAt, Instant expiresAt) {
     public static final Duration LIFETIME = Duration.ofHours(12);
 
+    /** How far another controller's clock may be ahead. */
+    private static final Duration SKEW = Duration.ofMinutes(1);
+
+    /**
+     * Whether a login could have made it. Controllers sign each other's sessions again, so a stolen one could otherwise make one
+     * that outlasts its removal and every revocation.
+     */
+    boolean isPlausible(Instant now) {
+        Instant latest = now.plus(SKEW);
+        return !since.isAfter(latest) && !loginAt.isAfter(latest) && !expiresAt.isAfter(loginAt.plus(LIFETIME));
+    }
+
     /** Once it does not, no enabling of the person or the device brings it back. */
     public boolean stands(Entities entities, Instant now) {
         return now.isBefore(expiresAt)
+                // The thief of a controller may have had an earlier one signed by another controller.
+                && since.isAfter(KeyReplacements.last(entities, KeyReplacements.Keys.ASSERTION_KEYS))
                 && LoginPeriods.end(entities, device, loginAt)
                         .filter(now::isBefore)
                         .isPresent()

@@ -27,9 +27,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.Date;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -90,8 +92,9 @@ public final class BrowserSessions {
     public CompletionStage<String> begin(
             IdentityId device, Instant loginAt, Optional<BrowserSession> before, Proposal.Source source) {
         Optional<BrowserSession> own = before.filter(old -> old.device().equals(device));
-        Instant login =
+        Instant latest =
                 own.map(BrowserSession::loginAt).filter(loginAt::isBefore).orElse(loginAt);
+        Instant login = Collections.min(List.of(latest, clock.instant()));
         Instant longest = login.plus(BrowserSession.LIFETIME);
         BrowserSession session = new BrowserSession(
                 own.map(BrowserSession::id).orElseGet(() -> new ApiSessionId(ids.next())),
@@ -215,11 +218,12 @@ public final class BrowserSessions {
             JWTClaimsSet claims = tokens.verify(token);
             return type.equals(claims.getClaim("z_t")) && place.equals(claims.getClaim("z_at"))
                     ? Optional.of(new BrowserSession(
-                            new ApiSessionId(claims.getStringClaim("sid")),
-                            new IdentityId(claims.getSubject()),
-                            claims.getIssueTime().toInstant(),
-                            Instant.ofEpochSecond(claims.getLongClaim("auth_time")),
-                            Instant.ofEpochSecond(claims.getLongClaim("z_end"))))
+                                    new ApiSessionId(claims.getStringClaim("sid")),
+                                    new IdentityId(claims.getSubject()),
+                                    claims.getIssueTime().toInstant(),
+                                    Instant.ofEpochSecond(claims.getLongClaim("auth_time")),
+                                    Instant.ofEpochSecond(claims.getLongClaim("z_end"))))
+                            .filter(session -> session.isPlausible(clock.instant()))
                     : Optional.empty();
         } catch (InvalidTokenException | ParseException forgedOrExpired) {
             return Optional.empty();

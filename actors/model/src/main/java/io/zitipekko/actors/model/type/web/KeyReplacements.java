@@ -67,4 +67,11 @@ public final class KeyReplacements {
         }
         return changes;
     }
+
+    /** {@link Instant#MIN} until the first replacement. */
+    public static Instant last(Entities entities, Keys keys) {
+        return entities.get(TYPE, new KeyReplacementId(keys.text()))
+                .map(last -> last.meta().updatedAt())
+                .orElse(Instant.MIN);
+    }
 }
