@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
+import io.zitipekko.actors.controller.event.access.BrowserEvent;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.SampleProviders;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.WebWorld;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.web.KeyReplacements;
@@ -23,6 +25,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -181,6 +184,36 @@ final class BrowserSessionsTest {
         assertThat(refusals).hasSize(21);
         assertThat(refusals.get(0).toString()).contains("posture checks fail", "192.0.2.1");
         assertThat(refusals.get(1).toString()).contains("no policy grants it");
+    }
+
+    @Test
+    void theFirstUseFromEachAddressAndEachLogoutAreRecorded() {
+        List<BrowserEvent> seen = new ArrayList<>();
+        events.subscribe(BrowserEvent.class, seen::add);
+        WebApp wiki = world.app("wiki", "");
+        BrowserSession session = session();
+
+        Stream.of("192.0.2.1:1", "192.0.2.1:2", "192.0.2.2:1").forEach(from -> sessions.used(session, wiki, from));
+        assertThat(seen).hasSize(2);
+        sessions.end(session, SOURCE).toCompletableFuture().join();
+        sessions.leftPortal(new PersonId("alice"), "192.0.2.1:3");
+
+        assertThat(seen.subList(2, seen.size())).hasSize(2).allMatch(event -> event.toString()
+                .contains("logout"));
+    }
+
+    @Test
+    void onlyTwentyThousandUsesAreRemembered() {
+        WebApp wiki = world.app("wiki", "");
+        BrowserSession session = session();
+        IntStream.rangeClosed(0, 20_000).forEach(host -> sessions.used(session, wiki, "host" + host + ":1"));
+        List<BrowserEvent> seen = new ArrayList<>();
+        events.subscribe(BrowserEvent.class, seen::add);
+
+        sessions.used(session, wiki, "host1:1");
+        assertThat(seen).isEmpty();
+        sessions.used(session, wiki, "host0:1");
+        assertThat(seen).hasSize(1);
     }
 
     @Test

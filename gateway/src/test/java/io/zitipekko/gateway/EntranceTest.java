@@ -1,0 +1,176 @@
+package io.zitipekko.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.zitipekko.actors.controller.event.EventBus;
+import io.zitipekko.actors.controller.event.access.AccessRefused;
+import io.zitipekko.actors.controller.event.access.BrowserEvent;
+import io.zitipekko.actors.controller.session.browser.BrowserSession;
+import io.zitipekko.actors.controller.session.browser.BrowserSessions;
+import io.zitipekko.actors.model.SampleProviders;
+import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.WebWorld;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.Semantic;
+import io.zitipekko.actors.model.id.ConfigId;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.type.Configs;
+import io.zitipekko.actors.model.type.ServicePolicies;
+import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.type.web.WebDomain;
+import io.zitipekko.actors.tunneler.proxy.BadMessageException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+final class EntranceTest {
+    private static final String PORTAL = "https://example.com";
+    private static final String HOST = "wiki.example.com";
+    private static final String PAGE = "Sec-Fetch-Mode: navigate";
+    private static final String SCRIPT = "Sec-Fetch-Mode: cors";
+    private static final String FRIEND = "Sec-Fetch-Site: cross-site|Origin: https://friend.example";
+    private static final String NONCE = "n".repeat(32);
+
+    private final WebWorld world = new WebWorld(SampleProviders.named("company"));
+    private final EventBus events = new EventBus();
+    private final BrowserSessions sessions = new BrowserSessions(world.model, world.tokens, events, world.clock);
+    private final WebDomain domain = new WebDomain("example.com", 443, Set.of());
+    private final Sites sites = new Sites(world.model, domain, PORTAL, world.clock);
+    private final Entrance entrance = new Entrance("wiki", domain, PORTAL, sites, sessions);
+    private final BrowserSession alice = logIn(world.browser("alice", "staff"));
+
+    private BrowserSession logIn(IdentityId device) {
+        return sessions.ofPortal(sessions.begin(device, world.now, Optional.empty(), WebWorld.SOURCE)
+                        .toCompletableFuture()
+                        .join())
+                .orElseThrow();
+    }
+
+    private String ticket(BrowserSession session) {
+        return sessions.ticket(session, HOST, BrowserSessions.hash(NONCE));
+    }
+
+    private String cookie(BrowserSession session) {
+        return "Cookie: __Host-ziti-app="
+                + sessions.redeem(ticket(session), HOST, NONCE).orElseThrow();
+    }
+
+    private Entrance.Decision decide(String line, String... headers) throws BadMessageException {
+        return entrance.decide(
+                BrowserRequestTest.request(line + " HTTP/1.1|Host: " + HOST + "|" + String.join("|", headers)),
+                world.model.view(),
+                "192.0.2.1");
+    }
+
+    /** As the browser gets it; "admitted" for a request that reaches the app. */
+    private String answer(String line, String... headers) throws BadMessageException {
+        return decide(line, headers) instanceof Entrance.Answered answered
+                ? answered.answer().bytes("GET").utf8String()
+                : "admitted";
+    }
+
+    @Test
+    void onlyASessionOfSomebodyWhoMayOpenTheAppGetsIn() throws BadMessageException {
+        List<AccessRefused> refusals = new ArrayList<>();
+        events.subscribe(AccessRefused.class, refusals::add);
+        List<BrowserEvent> uses = new ArrayList<>();
+        events.subscribe(BrowserEvent.class, uses::add);
+        assertThat(answer("GET /", SCRIPT, cookie(alice))).as("no such app").contains("403 Forbidden");
+        world.app("wiki", "");
+        BrowserSession bob = logIn(world.browser("bob"));
+
+        assertThat(answer("GET /", SCRIPT, cookie(alice))).isEqualTo("admitted");
+        assertThat(answer("GET /", SCRIPT)).contains("401 Unauthorized", "open https://" + HOST);
+        assertThat(answer("GET /", SCRIPT, cookie(bob))).contains("403 Forbidden", "not open to you");
+        assertThat(answer("GET /", PAGE, cookie(bob))).contains("302 Found");
+        assertThat(refusals).hasSize(1);
+        assertThat(uses).as("one of each person").hasSize(2);
+    }
+
+    @Test
+    void aPageOfAnotherOriginNeedsAnInvitationUnlessItOnlyLinks() throws BadMessageException {
+        world.app("wiki", "\"https://friend.example\"");
+        String stranger = FRIEND.replace("friend", "stranger");
+        String preflight = "Access-Control-Request-Method: PUT";
+
+        assertThat(answer("POST /", FRIEND, cookie(alice))).isEqualTo("admitted");
+        assertThat(answer("GET /", stranger, PAGE, cookie(alice))).isEqualTo("admitted");
+        assertThat(answer("POST /", stranger, cookie(alice))).contains("403", "a page of https://stranger.example");
+        assertThat(answer("POST /", "Sec-Fetch-Site: same-site|Origin: null", cookie(alice)))
+                .contains("403", "a page of another origin");
+        assertThat(answer("OPTIONS /", FRIEND, preflight))
+                .contains("200 OK", "Allow-Origin: https://friend.example", "Allow-Methods: PUT");
+        assertThat(answer("OPTIONS /", stranger, preflight, cookie(alice))).contains("403");
+    }
+
+    @Test
+    void aTabWithoutASessionGoesToThePortalWithTheHashOfItsNonce() throws BadMessageException {
+        String first = answer("GET /a?b", PAGE, "Cookie: __Host-ziti-nonce=short");
+        String nonce = first.replaceFirst("(?s).*__Host-ziti-nonce=([\\w-]{32});.*", "$1");
+
+        assertThat(first)
+                .contains(PORTAL + "/portal/apps/open?app=wiki&nonce=" + BrowserSessions.hash(nonce)
+                        + "&path=%2Fa%3Fb\r");
+        assertThat(answer("GET /", PAGE)).doesNotContain(nonce);
+        assertThat(answer("GET /", PAGE, "Cookie: __Host-ziti-nonce=" + NONCE)).contains(BrowserSessions.hash(NONCE));
+        assertThat(answer("GET /" + "a".repeat(13_997), PAGE)).contains("&path=%2Faaa");
+        assertThat(answer("GET /" + "a".repeat(13_998), PAGE)).contains("&path=%2F\r");
+    }
+
+    @Test
+    void aTicketBecomesACookieOnlyWithItsNonceAndLeadsOnlyToThisApp() throws BadMessageException {
+        String login = "GET /.ziti/login?ticket=" + ticket(alice) + "&path=";
+        String nonce = "Cookie: __Host-ziti-nonce=" + NONCE;
+        world.app("wiki", "");
+
+        assertThat(answer(login + "%2Fa", nonce))
+                .contains("Location: https://" + HOST + "/a\r", "__Host-ziti-app=", "SameSite=Lax");
+        assertThat(answer(login + ".evil.example", nonce)).contains("Location: https://" + HOST + "/\r");
+        assertThat(answer(login, PAGE)).contains("403").doesNotContain("Set-Cookie");
+        assertThat(answer(login, nonce + "x")).contains("302").doesNotContain("Set-Cookie");
+
+        world.change(
+                Samples.delete(Services.TYPE, "wiki"),
+                Samples.delete(Configs.TYPE, "wiki"),
+                Samples.delete(ServicePolicies.TYPE, "wiki"));
+        world.app("wiki", "\"https://friend.example\"");
+        assertThat(answer(login, nonce)).contains("SameSite=None");
+    }
+
+    @Test
+    void theGatewaysOwnPathsNeverReachTheApp() throws BadMessageException {
+        world.app("wiki", "");
+        assertThat(answer("GET /.ziti/jwks.json", SCRIPT)).contains("404");
+        sites.storeMissingKeys();
+
+        assertThat(answer("GET /.ziti/jwks.json", SCRIPT))
+                .contains("200 OK", "P-256")
+                .doesNotContain("\"d\"");
+        assertThat(answer("GET /.ziti/logout", cookie(alice))).contains("Location: " + PORTAL + "/portal/#/logout");
+        assertThat(answer("GET /.ziti/other", cookie(alice))).contains("404");
+    }
+
+    @Test
+    void anOpenConnectionLosesItsAdmissionWithTheSessionThePolicyOrTheService() throws BadMessageException {
+        world.app("wiki", "");
+        Entrance.Admitted admitted = (Entrance.Admitted) decide("GET /", cookie(alice));
+        assertThat(entrance.stillAdmits(admitted, world.model.view())).isTrue();
+
+        world.now = alice.expiresAt();
+        assertThat(entrance.stillAdmits(admitted, world.model.view())).isFalse();
+        world.now = WebWorld.START;
+
+        world.change(Samples.delete(ServicePolicies.TYPE, "wiki"));
+        assertThat(entrance.stillAdmits(admitted, world.model.view())).isFalse();
+
+        world.change(
+                Samples.delete(Services.TYPE, "wiki"),
+                Samples.put(Samples.service("successor", "wiki", List.of(new ConfigId("wiki")))),
+                Samples.put(Samples.servicePolicy(
+                        "all", PolicyType.DIAL, Semantic.ANY_OF, List.of("#all"), List.of("#all"))));
+        assertThat(answer("GET /", cookie(alice))).isEqualTo("admitted");
+        assertThat(entrance.stillAdmits(admitted, world.model.view())).isFalse();
+    }
+}
