@@ -5,6 +5,7 @@ make_deb() {
   mkdir -p "$control" "$files"/{etc/default,usr/bin,usr/lib/systemd/system} "$files/$program" \
     "$files"/usr/share/{"doc/$name",man/man1,bash-completion/completions,zsh/vendor-completions,fish/vendor_completions.d}
   cp -a "$tree"/{bin,lib,runtime} "$files/$program"
+  install -m 755 "$packaging/deb/restart-units" "$files/$program"
   ln -s "../lib/$name/bin/$name" "$files/usr/bin/$name"
   cp "$tree"/share/man/man1/* "$files/usr/share/man/man1"
   gzip -n -9 "$files"/usr/share/man/man1/*
