@@ -205,19 +205,14 @@ public final class MinimalConfigs {
 
     /** The warning for a router that advertises a loopback address to controllers on other machines. */
     public static Optional<String> unreachable(TransportAddress advertised, List<TransportAddress> controllers) {
-        if (!isLoopback(advertised)
+        if (!advertised.isLoopback()
                 || controllers.isEmpty()
-                || controllers.stream().anyMatch(MinimalConfigs::isLoopback)) {
+                || controllers.stream().anyMatch(TransportAddress::isLoopback)) {
             return Optional.empty();
         }
         return Optional.of("this router advertises " + advertised.hostAndPort() + " to a remote controller, so clients"
                 + " and routers on other machines would dial themselves: advertise a name that they can reach, or"
                 + " generate a config file without listeners with 'create config router NAME --dial-only'");
-    }
-
-    /** Whether the address means another machine on each machine. */
-    public static boolean isLoopback(TransportAddress address) {
-        return address.host().matches("(?i)localhost|127(\\.\\d+){3}|::1");
     }
 
     static String list(List<TransportAddress> addresses) {

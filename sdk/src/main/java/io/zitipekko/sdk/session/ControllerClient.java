@@ -188,8 +188,8 @@ public final class ControllerClient {
      * Asks a controller for the other controllers of the network, and uses them from now on. Never fails, because the known
      * controllers are enough.
      *
-     * @return addresses of the client API at all controllers, and first the address that answered. Empty if the network
-     *     has only one controller, or if no controller answered
+     * @return addresses of the client API at all controllers, and first the address that answered. Empty if no
+     *     controller answered, or if the only one has no OIDC, which the Go SDK demands of a file with two addresses
      */
     public CompletionStage<List<URI>> presentControllers(String token) {
         return list("/controllers", token).handle((known, failure) -> {
@@ -206,7 +206,10 @@ public final class ControllerClient {
             controllers.listedIds = known.stream()
                     .map(controller -> controller.path("id").asText())
                     .collect(Collectors.toUnmodifiableSet());
-            return known.size() < 2 || listed.isEmpty()
+            // A standalone controller counts too, because it may have got a new address.
+            boolean storable = known.size() > 1
+                    || known.stream().anyMatch(one -> one.path("apiAddresses").has("edge-oidc"));
+            return !storable || listed.isEmpty()
                     ? List.of()
                     : Stream.concat(Stream.of(controllers.preferred), listed.stream())
                             .distinct()

@@ -44,7 +44,7 @@ public final class ControllerDiscovery {
     /** Whether the timer is that of an attempt, or a request is under way. */
     private boolean soon;
 
-    /** @param found gets the addresses of a cluster's controllers, on a thread that may block */
+    /** @param found gets the addresses of the network's controllers, on a thread that may block */
     public ControllerDiscovery(
             ActorSystem system, ControllerClient client, EdgeChannels channels, Consumer<List<URI>> found) {
         this.system = system;

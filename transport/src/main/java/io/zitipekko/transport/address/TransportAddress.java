@@ -56,6 +56,11 @@ public record TransportAddress(String type, String host, int port) {
         return type + "://" + hostAndPort();
     }
 
+    /** Whether the host names this machine. It is not resolved. */
+    public boolean isLoopback() {
+        return host.matches("(?i)localhost|127(\\.\\d+){3}|::1");
+    }
+
     @Override
     public String toString() {
         return type + ":" + hostAndPort();

@@ -7,7 +7,6 @@ import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
-import io.zitipekko.config.MinimalConfigs;
 import io.zitipekko.config.RouterConfigReader;
 import io.zitipekko.local.ServerHome;
 import io.zitipekko.transport.address.TransportAddress;
@@ -106,7 +105,7 @@ record ServerGuide(ServerHome home, ControllerConfig controller, List<TransportA
             lines.add("Move " + home.folder().resolve("pki/root-ca/keys") + " offline: no node needs the root key.");
         }
         Invocation.out().println(String.join(System.lineSeparator(), lines));
-        if (MinimalConfigs.isLoopback(api)) {
+        if (api.isLoopback()) {
             Invocation.out().println("Only this machine can connect, because the address is " + api.host() + ".");
         } else if (!resolves(api.host())) {
             Invocation.out()

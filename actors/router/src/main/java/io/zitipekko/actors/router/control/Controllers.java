@@ -42,6 +42,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  */
 public final class Controllers extends AbstractBehavior<Controllers.Command> {
     private static final Duration ASK_LEADER_AGAIN = Duration.ofSeconds(30);
+    private static final int MAX_SPARES = 32;
     /** Key of a Settings message for the sender's new address. */
     private static final int NEW_ADDRESS = 1;
 
@@ -162,8 +163,11 @@ public final class Controllers extends AbstractBehavior<Controllers.Command> {
             return this;
         }
         if (a.getIndex() == 0) {
-            // A controller that is alone names itself for OpenZiti's routers. This one knows addresses that have
-            // worked.
+            a.getControllersList().stream()
+                    .flatMap(alone -> alone.getEndpointsList().stream())
+                    .findFirst()
+                    .flatMap(endpoint -> advertised(m.from(), endpoint.getAddress()))
+                    .ifPresent(address -> addSpare(m.from(), address));
             return this;
         }
         if (index != 0 && Long.compareUnsigned(a.getIndex(), index) <= 0) {
@@ -212,6 +216,23 @@ public final class Controllers extends AbstractBehavior<Controllers.Command> {
         }
         remember.accept(Set.copyOf(children.keySet()));
         return this;
+    }
+
+    /**
+     * A standalone controller may have got a new address. The others stay, because they have worked, and may be a proxy's.
+     * Loopback addresses are left alone: they never change, and mean nothing on another machine.
+     */
+    private void addSpare(ControllerId controller, TransportAddress address) {
+        if (!children.containsKey(address)
+                && children.size() < MAX_SPARES
+                && !address.isLoopback()
+                && connections
+                        .addressOf(controller)
+                        .filter(used -> !used.isLoopback())
+                        .isPresent()) {
+            connect(address, Optional.of(controller));
+            remember.accept(Set.copyOf(children.keySet()));
+        }
     }
 
     private Optional<TransportAddress> advertised(ControllerId controller, String address) {

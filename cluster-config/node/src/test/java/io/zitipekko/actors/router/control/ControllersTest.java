@@ -146,6 +146,20 @@ final class ControllersTest {
         assertThat(remembered.receiveMessage(Duration.ofSeconds(60))).containsExactlyInAnyOrder(FIRST, next);
     }
 
+    @Test
+    void storesTheAddressOfAStandaloneControllerBesideTheOneThatWorks() throws Exception {
+        TransportAddress old = TransportAddress.tls("old.example.com", 1280);
+        TransportAddress renamed = TransportAddress.tls("new.example.com", 1280);
+        connections.add(CONTROLLER, channel, old);
+        startAt(List.of(old));
+
+        announce(0, TransportAddress.tls("localhost", 1280));
+        announce(0, old);
+        announce(0, renamed);
+
+        assertThat(remembered.receiveMessage(Duration.ofSeconds(60))).containsExactlyInAnyOrder(old, renamed);
+    }
+
     /** Its dial was on its way when an announcement dropped the address. A second channel would close both. */
     @Test
     void dialsNoControllerThatIsConnectedAtAnAddressThatItHasDropped() {
