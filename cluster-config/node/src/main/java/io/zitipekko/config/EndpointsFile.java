@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -91,6 +92,14 @@ public final class EndpointsFile {
                     Explanation.of(e));
             return List.of();
         }
+    }
+
+    /** The stored addresses, with the configured ones if there are none, or if the file ends in the middle of a line. */
+    public List<TransportAddress> readOr(List<TransportAddress> configured) {
+        List<TransportAddress> stored = read();
+        return stored.isEmpty() || !text().endsWith("\n")
+                ? Stream.concat(stored.stream(), configured.stream()).distinct().toList()
+                : stored;
     }
 
     private static void addresses(Object controller, Set<TransportAddress> out) {

@@ -91,7 +91,8 @@ final class YamlFile {
                 }
                 break;
             }
-            throw new ConfigException(file + ": not a config file (expected: a YAML map with 'v: 3')");
+            throw new ConfigException(file + ": not a config file (expected: a YAML map with 'v: 3')"
+                    + (text.isBlank() ? ". It is empty: restore it from a backup" : ""));
         } catch (YAMLException e) {
             throw invalid(file, text, e);
         }

@@ -14,6 +14,7 @@ import io.zitipekko.transport.dial.LocalInterface;
 import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.tls.listener.TlsVersions;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -183,6 +184,19 @@ final class RouterConfigReaderTest {
 
         assertThat(router.endpointsFile()).isEqualTo(Path.of(router.identity().cert() + ".endpoints.yml"));
         assertThat(router.endpoints()).containsExactly(enrolled);
+    }
+
+    @Test
+    void aTruncatedEndpointsFileDoesNotHideTheConfiguredController() throws IOException {
+        Path file = folder.resolve("endpoints.yml");
+        TransportAddress stored = TransportAddress.tls("stored", 1280);
+        List<TransportAddress> configured = List.of(TransportAddress.tls("configured", 1280));
+        new EndpointsFile(file).write(List.of(stored), true);
+        assertThat(new EndpointsFile(file).readOr(configured)).containsExactly(stored);
+
+        Files.writeString(file, "endpoints:\n  - tls:stored:128");
+
+        assertThat(new EndpointsFile(file).readOr(configured)).containsAll(configured);
     }
 
     @Test

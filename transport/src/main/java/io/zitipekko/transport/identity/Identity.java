@@ -146,7 +146,7 @@ public final class Identity {
         try {
             return Pem.certificates(pem);
         } catch (InvalidIdentityException e) {
-            throw new InvalidIdentityException("identity " + field + ": " + e.getMessage(), e);
+            throw unusable(field, value, e);
         }
     }
 
@@ -155,8 +155,15 @@ public final class Identity {
         try {
             return KeyText.read(text);
         } catch (InvalidIdentityException e) {
-            throw new InvalidIdentityException("identity " + field + ": " + e.getMessage(), e);
+            throw unusable(field, value, e);
         }
+    }
+
+    private static InvalidIdentityException unusable(String field, String value, InvalidIdentityException cause) {
+        String where = IdentityValue.file(field, value)
+                .map(file -> ". If " + file.toAbsolutePath() + " is damaged, restore it from a backup")
+                .orElse("");
+        return new InvalidIdentityException("identity " + field + ": " + cause.getMessage() + where, cause);
     }
 
     private static String required(String field, @Nullable String value) {

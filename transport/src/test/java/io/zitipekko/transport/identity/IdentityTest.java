@@ -166,6 +166,14 @@ class IdentityTest {
     }
 
     @Test
+    void namesAnEmptyFile(@TempDir Path dir) throws IOException {
+        Path empty = Files.createFile(dir.resolve("a.key"));
+
+        assertThatThrownBy(() -> Identity.load(IdentityConfig.client(Pem.write(client), empty.toString(), null)))
+                .hasMessageContaining(empty + " is damaged, restore it");
+    }
+
+    @Test
     void namesTheUnusableField(@TempDir Path dir) {
         String cert = Pem.write(client);
 

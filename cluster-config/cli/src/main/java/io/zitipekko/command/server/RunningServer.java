@@ -5,6 +5,7 @@ import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.command.run.ControllerRun;
 import io.zitipekko.command.run.Foreground;
+import io.zitipekko.command.run.RouterFolder;
 import io.zitipekko.command.run.RouterRun;
 import io.zitipekko.command.run.ServiceManager;
 import io.zitipekko.command.run.SetupSteps;
@@ -31,6 +32,7 @@ import io.zitipekko.transport.tls.listener.SharedPort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -207,7 +209,7 @@ final class RunningServer {
     /** Returns false if a node has ended meanwhile. */
     private boolean prepareRouter(SetupSteps steps, String name, SavedLogin login) {
         RouterConfig config = RouterConfigReader.readForEnrollment(home.routerFile());
-        if (!RouterEnrollment.isEnrolled(config)
+        if ((!RouterEnrollment.isEnrolled(config) || isRouterDamaged())
                 && !(steps.run("enroll the router", () -> enrollRouter(config, name, login))
                         && steps.run("confirm the router", () -> confirmRouter(name, login.client())))) {
             return false;
@@ -218,6 +220,19 @@ final class RunningServer {
             endpoints.write(config.endpoints());
         }
         return true;
+    }
+
+    /** The server can enroll its router again, so a damaged file need not stop the network. */
+    private boolean isRouterDamaged() {
+        RouterFolder files = new RouterFolder(home.folder().resolve("router"));
+        try {
+            Optional<Path> damaged = files.damagedFile();
+            damaged.ifPresent(file -> LOG.warn("{} is empty or truncated, so the router enrolls again", file));
+            files.discardDamagedKey();
+            return damaged.isPresent();
+        } catch (IOException e) {
+            throw new CommandFailure(Explanation.of(e), e);
+        }
     }
 
     private static void enrollRouter(RouterConfig config, String name, SavedLogin login) {

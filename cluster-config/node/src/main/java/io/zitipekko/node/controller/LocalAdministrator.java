@@ -161,7 +161,7 @@ public record LocalAdministrator(ControllerConfig config, Path file) {
                     && !now.isBefore(leaf.getNotBefore().toInstant())
                     && chain != null
                     && chain.startsWith("pem:" + stored.pem());
-        } catch (IOException | ZitiException missingOrBroken) {
+        } catch (IOException | IllegalArgumentException | ZitiException missingOrBroken) {
             return false;
         }
     }

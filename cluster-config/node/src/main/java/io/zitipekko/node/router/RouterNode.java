@@ -61,9 +61,8 @@ public final class RouterNode {
     public static CompletionStage<RouterNode> start(RouterSettings settings, Clock clock) {
         NativeTls.prepare();
         EndpointsFile endpoints = new EndpointsFile(settings.controllers().endpointsFile());
-        List<TransportAddress> remembered = endpoints.read();
         List<TransportAddress> controllers =
-                remembered.isEmpty() ? settings.controllers().endpoints() : remembered;
+                endpoints.readOr(settings.controllers().endpoints());
         if (controllers.isEmpty()) {
             return CompletableFuture.failedFuture(new NodeException("ctrl.endpoint is missing, and "
                     + settings.controllers().endpointsFile() + " lists no controller either"));

@@ -19,6 +19,8 @@ public final class NetworkMarker {
     public static final String FILE = "network";
 
     private static final String LOG = "network";
+    private static final String RESTORE =
+            "restore a backup with 'controller restore', or in a cluster replace this controller";
     private static final String NODE = "node";
     private static final String TRUST_DOMAIN = "trust-domain";
     private static final String ORIGIN = "origin";
@@ -60,6 +62,9 @@ public final class NetworkMarker {
                 values.setProperty(TRUST_DOMAIN, trustDomain);
             }
             return marker;
+        }
+        if (values.getProperty(NODE) == null) {
+            throw new RaftLogException("'" + folder.resolve(FILE) + "' is empty or truncated: " + RESTORE);
         }
         marker.requireSame(NODE, nodeId);
         if (values.getProperty(REMOVED) != null) {
@@ -201,7 +206,7 @@ public final class NetworkMarker {
         return switch (key) {
             case NODE -> renewal("the common name '" + found + "'");
             case TRUST_DOMAIN -> renewal("the SPIFFE id spiffe://" + found + "/controller/" + values.getProperty(NODE));
-            default -> "choose the folder of this " + key;
+            default -> "choose the folder of this " + key + ". If it is the right one, its log is damaged: " + RESTORE;
         };
     }
 

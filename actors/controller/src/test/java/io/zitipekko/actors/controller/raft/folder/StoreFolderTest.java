@@ -89,6 +89,14 @@ class StoreFolderTest {
     }
 
     @Test
+    void anEmptyMarkerIsNamedWithTheWayOut() throws IOException {
+        Files.createFile(folder.resolve("network"));
+
+        assertThatThrownBy(() -> StoreFolder.open(folder, "", "c1"))
+                .hasMessageContainingAll("is empty or truncated", "controller restore");
+    }
+
+    @Test
     void theFolderOfARemovedControllerSaysSoAndDoesNotOpen() {
         assertThat(NetworkMarker.wasRemoved(folder)).isFalse();
         try (StoreFolder held = StoreFolder.open(folder, "", "c1")) {
