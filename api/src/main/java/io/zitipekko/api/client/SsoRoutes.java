@@ -45,12 +45,14 @@ final class SsoRoutes {
     private static final String FORM = "application/x-www-form-urlencoded";
 
     private final ClientContext context;
+    private final OwnDevice own;
     private final FairQueue<ByteBuffer> relaying;
     private final RateLimit<ByteBuffer> failures;
     private final CertificateLogin certificates;
 
     SsoRoutes(ClientContext context) {
         this.context = context;
+        this.own = new OwnDevice(context);
         this.certificates = new CertificateLogin(context.authority());
         this.relaying =
                 new FairQueue<>(RELAYED, "redeeming of codes", context.api().handlers());
@@ -66,7 +68,9 @@ final class SsoRoutes {
                         ApiHandler.slow(RELAYED.patience(), this::redeem))
                 // A device whose login has expired gets no session, so its certificate alone identifies it.
                 .get("sso/login", Access.ANONYMOUS, ApiHandler.direct(request -> login(device(request), request)))
-                .post("sso/login", Access.ANONYMOUS, this::logInAgain);
+                .post("sso/login", Access.ANONYMOUS, this::logInAgain)
+                .delete("sso/device", Access.ANONYMOUS, request -> own.remove(device(request), request)
+                        .thenApply(done -> ApiResponse.empty()));
     }
 
     private ApiResponse providers() {
@@ -167,6 +171,7 @@ final class SsoRoutes {
                         request.peer().certificates().leaf().orElseThrow().getPublicKey(),
                         token,
                         request.source())
+                .thenCompose(done -> own.reportHost(device, request))
                 .thenApply(done -> login(device, request));
     }
 

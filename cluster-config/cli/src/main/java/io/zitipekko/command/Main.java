@@ -44,6 +44,7 @@ import io.zitipekko.command.up.DownCommand;
 import io.zitipekko.command.up.UpCommand;
 import io.zitipekko.node.HeadStart;
 import io.zitipekko.transport.provider.NativeCryptography;
+import io.zitipekko.transport.system.NativeFolder;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.JdkTlsSettings;
 import io.zitipekko.transport.tls.engine.EngineSignatures;
@@ -142,6 +143,7 @@ public final class Main {
     }
 
     public static void main(String[] args) {
+        NativeFolder.avoidFullDisk();
         HeapTrimmer.startIfWanted();
         int code = run(args);
         if (code != 0) {

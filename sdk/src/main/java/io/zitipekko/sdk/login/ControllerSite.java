@@ -8,6 +8,7 @@ import io.zitipekko.sdk.auth.ApiAnswers;
 import io.zitipekko.sdk.http.HttpAnswer;
 import io.zitipekko.sdk.http.HttpsCalls;
 import io.zitipekko.sdk.json.JsonText;
+import io.zitipekko.transport.system.MachineName;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -76,6 +77,7 @@ public record ControllerSite(HttpsCalls http, URI api) {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         body.putObject("sdkInfo").put("type", "ziti-pekko-sdk").put("version", VERSION);
         body.putObject("envInfo")
+                .put("hostname", MachineName.read())
                 .put("os", System.getProperty("os.name", ""))
                 .put("osRelease", System.getProperty("os.version", ""))
                 .put("arch", System.getProperty("os.arch", ""));

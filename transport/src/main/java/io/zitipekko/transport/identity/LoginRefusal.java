@@ -22,7 +22,9 @@ public record LoginRefusal(Reason reason, String text) {
         IDENTITY_DELETED,
         APPS_FORBIDDEN,
         AUTH_POLICY,
-        CERTIFICATE_DATES
+        CERTIFICATE_DATES,
+        /** The device itself refuses the controller's certificate. No controller sends this. */
+        UNTRUSTED_CONTROLLER
     }
 
     /** Reads what a controller has sent. Empty if this release does not know the code. */

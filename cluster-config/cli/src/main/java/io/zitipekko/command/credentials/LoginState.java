@@ -3,6 +3,8 @@ package io.zitipekko.command.credentials;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.transport.identity.LoginRefusal;
 import io.zitipekko.transport.identity.LoginRefusal.Reason;
+import io.zitipekko.transport.text.ConnectionFailure;
+import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -25,6 +27,14 @@ public record LoginState(Optional<PersonLogin> login, Optional<LoginRefusal> ref
      */
     public static LoginState of(Path file) throws IOException {
         return PersonLogin.state(file);
+    }
+
+    /** Empty unless the failure is a controller's certificate that the identity does not trust. */
+    public static Optional<LoginRefusal> untrusted(IOException failure) {
+        return ConnectionFailure.of(failure) == ConnectionFailure.CERTIFICATE_REFUSED
+                ? Optional.of(new LoginRefusal(
+                        Reason.UNTRUSTED_CONTROLLER, "it does not trust the server (" + Explanation.of(failure) + ")"))
+                : Optional.empty();
     }
 
     public boolean is(Reason reason) {
@@ -62,6 +72,10 @@ public record LoginState(Optional<PersonLogin> login, Optional<LoginRefusal> ref
                     case PERSON_DEACTIVATED -> "Ask an administrator to activate the account at the SSO provider";
                     case AUTH_POLICY -> "Ask an administrator, whom '" + program + " explain' shows the fix";
                     case IDENTITY_DELETED -> "To join again, " + again;
+                    case UNTRUSTED_CONTROLLER ->
+                        "A proxy or a captive portal may be in the way. If the server was reinstalled, run '" + up
+                                + "' with its new URL, which ends in #ca=PIN, or with a new token. For a URL without a"
+                                + " pin, run '" + program + " down --forget' first";
                     case APPS_FORBIDDEN -> "To join again, run '" + up + " URL'";
                     case CERTIFICATE_DATES -> "To get a new one, run '" + program + " down --forget'. Then " + again;
                 };

@@ -3,26 +3,22 @@ package io.zitipekko.command.credentials;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.zitipekko.command.TerminalText;
-import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.auth.SessionToken;
 import io.zitipekko.sdk.http.HttpAnswer;
-import io.zitipekko.sdk.http.HttpsCalls;
 import io.zitipekko.sdk.json.JsonText;
-import io.zitipekko.transport.identity.ControllerCheck;
-import io.zitipekko.transport.identity.Identity;
-import io.zitipekko.transport.identity.IdentityConfig;
 import io.zitipekko.transport.identity.LoginNonce;
 import io.zitipekko.transport.identity.LoginRefusal;
 import io.zitipekko.transport.refusal.PlainText;
+import io.zitipekko.transport.system.MachineName;
 import io.zitipekko.transport.text.Explanation;
-import io.zitipekko.transport.tls.SslContexts;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.security.PublicKey;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -30,10 +26,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import javax.net.ssl.SSLContext;
 
 /**
  * The SSO login of a person's device, as a controller tells it. The device's certificate proves who asks, also after the
@@ -41,23 +34,19 @@ import javax.net.ssl.SSLContext;
  *
  * @param file the identity file
  * @param controller the client API that has answered
- * @param key the device's
  * @param signer the person's provider
  * @param obstacle why the device cannot log in, unless that is only the end of this login
  */
 public record PersonLogin(
         Path file,
         URI controller,
-        SSLContext tls,
-        PublicKey key,
+        DeviceCalls calls,
         String person,
         Instant expiresAt,
         Duration period,
         JsonNode signer,
         Optional<LoginRefusal> obstacle) {
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration LONGEST_NOTICE = Duration.ofDays(1);
-    private static final int LARGEST_ANSWER = 256 << 10;
 
     /**
      * Asks the identity's controllers. Blocks. Empty if it needs no such login, or the network has deleted it.
@@ -69,62 +58,29 @@ public record PersonLogin(
     }
 
     static LoginState state(Path file) throws IOException {
-        try {
-            ZitiIdentityFile identity = ZitiIdentityFile.read(file);
-            Optional<IdentityConfig> config = identity.identityConfig();
-            if (config.isEmpty()) {
-                return LoginState.UNKNOWN;
-            }
-            ControllerCheck check = ControllerCheck.of(Objects.requireNonNullElse(identity.ca(), ""));
-            Identity device = Identity.load(config.get()).dialingControllers(check);
-            return ask(
-                    file,
-                    identity.controllers(),
-                    SslContexts.client(device),
-                    device.clientChain().get(0).getPublicKey());
-        } catch (RuntimeException e) {
-            throw new IOException(Explanation.of(e), e);
-        }
+        DeviceCalls calls = DeviceCalls.of(file).orElse(null);
+        return calls == null ? LoginState.UNKNOWN : calls.atAny(controller -> ask(file, calls, controller));
     }
 
-    private static LoginState ask(Path file, List<URI> controllers, SSLContext tls, PublicKey key) throws IOException {
-        IOException failure = null;
-        for (URI controller : controllers) {
-            try {
-                HttpAnswer answer = send(tls, "GET", controller, List.of());
-                JsonNode json = JsonText.orMissing(answer.body());
-                if (answer.status() == 401 || answer.status() == 404) {
-                    return new LoginState(Optional.empty(), refusal(json.at("/error/cause")));
-                }
-                return new LoginState(
-                        Optional.of(read(file, controller, tls, key, answer)), refusal(json.at("/data/refusal")));
-            } catch (IOException e) {
-                failure = failure == null ? e : failure;
-            }
+    private static LoginState ask(Path file, DeviceCalls calls, URI controller) throws IOException {
+        HttpAnswer answer = calls.send("GET", controller, "/sso/login");
+        JsonNode json = JsonText.orMissing(answer.body());
+        if (answer.status() == 401 || answer.status() == 404) {
+            return new LoginState(Optional.empty(), refusal(json.at("/error/cause")));
         }
-        throw Objects.requireNonNull(failure, "an identity has a controller");
+        try {
+            return new LoginState(
+                    Optional.of(read(file, controller, calls, answer)), refusal(json.at("/data/refusal")));
+        } catch (DateTimeException e) {
+            throw new IOException(Explanation.of(e), e);
+        }
     }
 
     private static Optional<LoginRefusal> refusal(JsonNode told) {
         return LoginRefusal.of(told.path("code").asText(), told.path("message").asText());
     }
 
-    private static HttpAnswer send(
-            SSLContext tls, String method, URI controller, List<Map.Entry<String, String>> headers) throws IOException {
-        try {
-            return new HttpsCalls(tls, TIMEOUT, LARGEST_ANSWER)
-                    .sendAndWait(
-                            method, URI.create(controller + "/sso/login"), headers, method.equals("GET") ? null : "");
-        } catch (IOException e) {
-            throw new IOException(
-                    "cannot reach the controller at " + controller.getAuthority() + ": " + Explanation.of(e), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
-        }
-    }
-
-    private static PersonLogin read(Path file, URI controller, SSLContext tls, PublicKey key, HttpAnswer answer)
+    private static PersonLogin read(Path file, URI controller, DeviceCalls calls, HttpAnswer answer)
             throws IOException {
         JsonNode json = JsonText.orMissing(answer.body());
         if (answer.status() != 200) {
@@ -135,8 +91,7 @@ public record PersonLogin(
         return new PersonLogin(
                 file,
                 controller,
-                tls,
-                key,
+                calls,
                 login.path("person").asText(),
                 Instant.parse(login.path("expiresAt").asText()),
                 Duration.ofSeconds(login.path("periodSeconds").asLong()),
@@ -150,12 +105,13 @@ public record PersonLogin(
         String token = how.ssoToken(
                 JsonNodeFactory.instance.arrayNode().add(signer),
                 controller.toString(),
-                tls,
+                calls.tls(),
                 LoginNonce.Purpose.RENEW,
-                key,
+                calls.key(),
                 choice::demand);
-        PersonLogin renewed =
-                read(file, controller, tls, key, send(tls, "POST", controller, List.of(SessionToken.bearer(token))));
+        String path = "/sso/login?host=" + URLEncoder.encode(MachineName.read(), StandardCharsets.UTF_8);
+        PersonLogin renewed = read(
+                file, controller, calls, calls.send("POST", controller, path, List.of(SessionToken.bearer(token))));
         choice.settle();
         // A running tunneler then asks again, and retries a login that has failed.
         Files.setLastModifiedTime(file, FileTime.from(Instant.now()));

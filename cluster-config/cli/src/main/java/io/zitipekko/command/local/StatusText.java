@@ -79,6 +79,7 @@ public record StatusText(JsonNode status, int limit, PrintStream out) {
                 .flatMap(identity -> hint(problem(identity)).stream())
                 .findFirst()
                 .ifPresent(hint -> line("hint", hint));
+        texts(status.path("warnings")).forEach(warning -> line("WARNING", warning));
         texts(status.path("shell")).distinct().limit(MAX_VALUES).forEach(detour -> line("WARNING", detour));
         if (each(status.path("identities"))
                 .flatMap(identity -> each(identity.path("dialed")))

@@ -4,10 +4,12 @@ import io.zitipekko.command.CommandFailure;
 import io.zitipekko.transport.system.OperatingSystem;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The state directory of {@code up}, as far as other commands read it. */
@@ -57,6 +59,29 @@ public record UpFolder(Path path) {
         } catch (IOException e) {
             throw new CommandFailure("cannot list the identities of 'up': " + Explanation.of(e), e);
         }
+    }
+
+    /** Why an identity could not be stored here now, such as a full or read-only disk. Blocks. */
+    public Optional<String> writeProblem() {
+        try {
+            Path probe = Files.createTempFile(path, ".room", "");
+            try {
+                Files.writeString(probe, " ".repeat(64 << 10));
+            } finally {
+                Files.deleteIfExists(probe);
+            }
+            return Optional.empty();
+        } catch (IOException e) {
+            String reason = e instanceof FileSystemException named ? named.getReason() : null;
+            return Optional.of("cannot write to " + path + ": " + (reason == null ? Explanation.of(e) : reason));
+        }
+    }
+
+    /** What a running {@code up} loses by a {@link #writeProblem}. */
+    public Optional<String> writeWarning() {
+        return writeProblem()
+                .map(problem -> problem + ". Until that is fixed, 'up' renews no certificate, and stores no new"
+                        + " limits or addresses");
     }
 
     /** Whether it exists, and belongs to somebody else. */

@@ -20,6 +20,7 @@ import io.zitipekko.command.edge.diagnosis.TrialDial;
 import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.OwnServices;
 import io.zitipekko.command.local.ProxyClient;
+import io.zitipekko.command.local.UpFolder;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.node.agent.TunnelerSocket;
 import io.zitipekko.sdk.ZitiContext;
@@ -59,6 +60,8 @@ final class LocalRequests {
      * @param proxy empty if the tunneler intercepts, and so serves every user
      */
     static void serve(RunningTunnel tunnel, Optional<Path> home, Optional<ProxyClient> proxy) {
+        home.map(UpFolder::new).ifPresent(folder -> tunnel.status()
+                .add("warnings", () -> folder.writeWarning().stream().toList()));
         TunnelerSocket.open(proxy.isEmpty(), new LocalRequests(tunnel, home, proxy)::answer)
                 .ifPresent(
                         socket -> tunnel.system().getWhenTerminated().whenComplete((done, failure) -> socket.close()));

@@ -116,7 +116,11 @@ public final class LoginReminder {
             return new Known(written, askAgain(state, now), state, last.warning());
         } catch (IOException e) {
             LOG.debug("cannot ask for the SSO login of {}: {}", file, Explanation.of(e));
-            return new Known(written, now.plus(RETRY), last.state(), last.warning());
+            Optional<LoginRefusal> untrusted = LoginState.untrusted(e);
+            LoginState state = untrusted.isPresent() || last.state().is(LoginRefusal.Reason.UNTRUSTED_CONTROLLER)
+                    ? new LoginState(Optional.empty(), untrusted)
+                    : last.state();
+            return new Known(written, now.plus(RETRY), state, last.warning());
         }
     }
 

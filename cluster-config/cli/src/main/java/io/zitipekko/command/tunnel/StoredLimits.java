@@ -17,14 +17,20 @@ public record StoredLimits(Path home) {
     public static final String FILE = "limits";
 
     private static final int MAX_BYTES = 1 << 20;
+    private static final String HEADER = "# What the network may do with this machine. 'up' reads it at its start.\n";
 
     /** @throws CommandFailure if the file is unusable, because the machine would otherwise be open */
     public AllowList read() {
         Path file = home.resolve(FILE);
         try {
-            return Files.notExists(file, LinkOption.NOFOLLOW_LINKS)
-                    ? AllowList.OPEN
-                    : AllowList.parse(SavedText.read(file, MAX_BYTES));
+            if (Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
+                return AllowList.OPEN;
+            }
+            String text = SavedText.read(file, MAX_BYTES);
+            if (HEADER.startsWith(text)) {
+                throw new IOException("the file is empty or truncated");
+            }
+            return AllowList.parse(text);
         } catch (IOException | IllegalArgumentException e) {
             throw new CommandFailure(
                     "cannot use the limits in " + file + ": " + Explanation.of(e)
@@ -52,15 +58,16 @@ public record StoredLimits(Path home) {
      * @param notStrict whether to end an earlier {@code --strict}
      */
     public AllowList update(AllowList given, boolean notStrict) {
-        AllowList before = read();
-        AllowList now = given.after(notStrict ? new AllowList(false, before.given()) : before);
-        if (!now.equals(before)) {
-            PkiFolder.write(
-                    home.resolve(FILE),
-                    "# What the network may do with this machine. 'up' reads it at its start.\n"
-                            + String.join("\n", now.options()) + "\n",
-                    "rw-------");
+        AllowList now = with(given, notStrict);
+        if (!now.equals(read())) {
+            PkiFolder.write(home.resolve(FILE), HEADER + String.join("\n", now.options()) + "\n", "rw-------");
         }
         return now;
+    }
+
+    /** The limits that {@link #update} would store. */
+    public AllowList with(AllowList given, boolean notStrict) {
+        AllowList before = read();
+        return given.after(notStrict ? new AllowList(false, before.given()) : before);
     }
 }

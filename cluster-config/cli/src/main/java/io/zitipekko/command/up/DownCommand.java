@@ -5,8 +5,12 @@ import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.UpFolder;
+import io.zitipekko.command.systemd.SystemProgram;
+import io.zitipekko.command.systemd.Unit;
+import io.zitipekko.pki.FileOwner;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -15,6 +19,8 @@ import picocli.CommandLine.Option;
 /** {@code down}: ends what {@code up} runs, and with {@code --forget} also removes what it has stored. */
 @Command(name = "down", description = "Disconnect: stop what 'up' runs, also its systemd service. 'up' connects again.")
 public final class DownCommand implements Callable<Integer> {
+    private static final String LEAVE = "--leave-only";
+
     @Option(
             names = "--home",
             paramLabel = "FOLDER",
@@ -24,14 +30,23 @@ public final class DownCommand implements Callable<Integer> {
 
     @Option(
             names = "--forget",
-            description = "Also delete the keys and the service. To join again, you need a new token.")
+            description =
+                    "Also delete the keys and the service, and remove a person's device from the network. To join again,"
+                            + " you need the URL or a new token.")
     boolean forget;
+
+    /** The step of {@code --forget} that the service's user does. */
+    @Option(names = LEAVE, hidden = true)
+    boolean leaveOnly;
 
     @Override
     public Integer call() throws IOException {
         UpHome home = new UpHome(folder == null ? usual() : folder);
         if (new UpFolder(home.folder()).isClosed()) {
             throw new CommandFailure(home.folder() + " belongs to another user: run this with sudo");
+        }
+        if (leaveOnly) {
+            return leave(home) ? 0 : 1;
         }
         if (!home.exists()) {
             Invocation.out().println("'up' has left nothing in " + home.folder() + ".");
@@ -48,12 +63,41 @@ public final class DownCommand implements Callable<Integer> {
         if (forget) {
             new UpKeys(home).inTokens().forEach(url -> Invocation.out()
                     .println("The key at " + url + " stays: delete it with the token's own tool."));
+            boolean left = leave(home);
             home.delete();
             Invocation.out()
-                    .println("The keys in " + home.folder()
-                            + " are deleted. The network still lists this machine, until an administrator deletes it.");
+                    .println("The keys in " + home.folder() + " are deleted. "
+                            + (!left
+                                    ? "The network still lists this machine, until an administrator deletes it."
+                                    : "The network no longer lists this device."));
         }
         return 0;
+    }
+
+    /**
+     * Returns whether the network has deleted all identities of the home. Root loads none of another user, because an identity
+     * can name a PKCS #11 driver.
+     */
+    private static boolean leave(UpHome home) throws IOException {
+        if (home.identityFiles().isEmpty()) {
+            return false;
+        }
+        if (FileOwner.refusal(home.folder()).isEmpty()) {
+            return home.storedIdentities().stream()
+                    .filter(file -> !file.leave())
+                    .toList()
+                    .isEmpty();
+        }
+        return UpService.owns(home)
+                && SystemProgram.run(
+                                "",
+                                UpService.USER.command(List.of(
+                                        Unit.script(),
+                                        "down",
+                                        LEAVE,
+                                        "--home",
+                                        home.folder().toString())))
+                        .ok();
     }
 
     private static Path usual() {

@@ -19,6 +19,7 @@ import io.zitipekko.transport.pkcs11.Pkcs11Url;
 import io.zitipekko.transport.tls.engine.NativeTls;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -142,11 +143,18 @@ public final class UpCommand implements Callable<Integer> {
 
     private int run(UpWay way, AllowList given, Optional<Pkcs11Url> keyUrl) throws IOException {
         UpHome home = way.home();
-        Closeable lock = home.lock();
+        Closeable lock = home.lockUnlessUnwritable();
         try (lock) {
-            home.noteProcess();
             StoredLimits stored = new StoredLimits(home.folder());
-            stored.update(given, Boolean.FALSE.equals(strict));
+            boolean notStrict = Boolean.FALSE.equals(strict);
+            // The tunneler may be the only way into this machine, also for whoever makes room on its disk.
+            new UpFolder(home.folder()).writeWarning().ifPresent(UpCommand::warn);
+            storeIfPossible(home::noteProcess, "'down' may not find this process");
+            if (enrollOnly) {
+                stored.update(given, notStrict);
+            } else {
+                storeIfPossible(() -> stored.update(given, notStrict), "the next start lacks these limits");
+            }
             if (folder != null && !join.isGiven()) {
                 KnownHomes.add(home.folder());
             }
@@ -154,12 +162,25 @@ public final class UpCommand implements Callable<Integer> {
                 Invocation.err().println(CANNOT_VERIFY);
             }
             way.join();
+            home.requireUsableIdentity();
             // Joining as a person's device narrows them.
-            AllowList allowed = stored.read();
+            AllowList allowed = stored.with(given, notStrict);
             keyUrl.ifPresent(new UpKeys(home)::requireEnrolledWith);
             print(way.effective(allowed));
             return enrollOnly ? 0 : way.run(tunneler, allowed);
         }
+    }
+
+    private static void storeIfPossible(Runnable write, String loss) {
+        try {
+            write.run();
+        } catch (UncheckedIOException e) {
+            warn(loss + ": " + e.getMessage());
+        }
+    }
+
+    private static void warn(String text) {
+        Invocation.err().println("warning: " + text);
     }
 
     private List<String> options(AllowList given) {

@@ -4,10 +4,12 @@ import io.zitipekko.actors.controller.enrollment.KeyEnrollments;
 import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
+import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.UpFolder;
 import io.zitipekko.command.tunnel.StoredLimits;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.PrivateHome;
+import io.zitipekko.node.NodeException;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.transport.text.SavedText;
 import java.io.Closeable;
@@ -15,6 +17,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -55,6 +59,21 @@ record UpHome(Path folder) {
         return PrivateHome.lock(lockFile());
     }
 
+    /** Like {@link #lock}, but goes on where the disk refuses the lock file. No process can renew a certificate there. */
+    Closeable lockUnlessUnwritable() {
+        try {
+            return lock();
+        } catch (NodeException e) {
+            if (e.getCause() instanceof FileSystemException refusal
+                    && !(refusal instanceof AccessDeniedException)
+                    && new UpFolder(folder).writeProblem().isPresent()
+                    && (Files.exists(routerFile()) || !identityFiles().isEmpty())) {
+                return () -> {};
+            }
+            throw e;
+        }
+    }
+
     private Path lockFile() {
         return folder.resolve("up.lock");
     }
@@ -82,6 +101,8 @@ record UpHome(Path folder) {
 
     /** Tells {@link #stop} that this process has the lock. */
     void noteProcess() {
+        // If the write fails, an earlier run's process must not stay there.
+        var unused = processFile().toFile().delete();
         PkiFolder.write(
                 processFile(),
                 ProcessHandle.current().pid() + " " + UpHome.startOf(ProcessHandle.current()) + "\n",
@@ -100,6 +121,7 @@ record UpHome(Path folder) {
                 return false;
             }
             ProcessHandle process = notedProcess()
+                    .or(this::answeringProcess)
                     .orElseThrow(() -> new CommandFailure(
                             "the process that uses " + folder + " cannot be found: stop it where it was started"));
             if (!process.destroy()) {
@@ -117,6 +139,13 @@ record UpHome(Path folder) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** A tunneler that started on a full disk could not note its process. */
+    private Optional<ProcessHandle> answeringProcess() {
+        return LocalTunneler.ask(LocalTunneler.Request.ABOUT)
+                .filter(about -> about.path("home").asText().equals(folder.toString()))
+                .flatMap(about -> ProcessHandle.of(about.path("pid").asLong()));
     }
 
     private Optional<ProcessHandle> notedProcess() throws IOException {
@@ -158,6 +187,10 @@ record UpHome(Path folder) {
         return new UpFolder(folder).identityFiles();
     }
 
+    List<UpIdentityFile> storedIdentities() {
+        return identityFiles().stream().map(UpIdentityFile::new).toList();
+    }
+
     /** The token is not verified, so its subject must not choose the folder. */
     Path identityFile(PastedInvitation token) {
         String subject = token.subject();
@@ -186,9 +219,18 @@ record UpHome(Path folder) {
     }
 
     /** A token works only once, so find a full or read-only disk before it is spent. */
-    void requireRoom() throws IOException {
-        Path probe = folder.resolve(".room");
-        PkiFolder.write(probe, " ".repeat(64 << 10), "rw-------");
-        Files.delete(probe);
+    void requireRoom() {
+        new UpFolder(folder).writeProblem().ifPresent(problem -> {
+            throw new CommandFailure(problem);
+        });
+    }
+
+    /** The tunneler skips a damaged identity, and would run for nothing if that is all it has. */
+    void requireUsableIdentity() {
+        List<Optional<String>> damage =
+                storedIdentities().stream().map(UpIdentityFile::damage).toList();
+        if (!damage.isEmpty() && damage.stream().allMatch(Optional::isPresent)) {
+            throw new CommandFailure(damage.get(0).orElseThrow());
+        }
     }
 }

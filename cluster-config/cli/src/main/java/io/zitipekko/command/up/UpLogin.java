@@ -8,11 +8,11 @@ import io.zitipekko.command.Invocation;
 import io.zitipekko.command.KeyOption;
 import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.credentials.CredentialOptions;
+import io.zitipekko.command.credentials.LoginState;
 import io.zitipekko.command.credentials.PersonLogin;
 import io.zitipekko.command.tunnel.LoginReminder;
 import io.zitipekko.command.tunnel.StoredLimits;
 import io.zitipekko.management.ManagementClient;
-import io.zitipekko.node.router.RouterEnrollment;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.enroll.Enrollment;
@@ -20,17 +20,17 @@ import io.zitipekko.sdk.enroll.NetworkUrl;
 import io.zitipekko.sdk.enroll.OwnEnrollment;
 import io.zitipekko.transport.address.ControllerUrl;
 import io.zitipekko.transport.identity.LoginNonce;
+import io.zitipekko.transport.identity.LoginRefusal;
+import io.zitipekko.transport.pkcs11.Pkcs11Url;
+import io.zitipekko.transport.system.MachineName;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.SslContexts;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.UUID;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -44,18 +44,16 @@ record UpLogin(UpHome home, Optional<NetworkUrl> network, CredentialOptions how,
     /** Logs in only if that is due. */
     @Override
     public void join() throws IOException {
-        List<Path> files = network.map(this::filesOf).orElseGet(home::identityFiles);
-        List<PersonLogin> logins;
+        Needs needs;
         try {
-            logins = logins(files);
+            needs = needs();
         } catch (IOException e) {
             // The tunneler waits for the network, and then tells of the login.
+            Invocation.err().println("warning: the login was not checked: " + TerminalText.line(Explanation.of(e)));
             return;
         }
-        if (logins.isEmpty() && network.isPresent()) {
-            enroll(network.get());
-        }
-        for (PersonLogin login : logins) {
+        enrollFor(needs);
+        for (PersonLogin login : needs.logins()) {
             print(login.isDue(Instant.now()) ? renewedIfPossible(login) : login);
         }
     }
@@ -75,57 +73,78 @@ record UpLogin(UpHome home, Optional<NetworkUrl> network, CredentialOptions how,
 
     /** Logs in for the tunneler of another process. Returns false if there is nothing to log in to. */
     boolean whileRunning() throws IOException {
-        List<Path> files = network.map(this::filesOf).orElseGet(home::identityFiles);
-        // Another network needs a restart, because a person's device narrows the limits on hosting.
-        if (files.isEmpty()) {
+        // A first device needs a restart, because it narrows the limits on hosting.
+        if (network.isPresent()
+                && home.storedIdentities().stream()
+                        .allMatch(file -> file.network().isEmpty())) {
             return false;
         }
-        List<PersonLogin> logins = logins(files);
-        if (logins.isEmpty() && network.isPresent()) {
-            enroll(network.get());
-        }
-        for (PersonLogin login : logins) {
+        Needs needs = needs();
+        enrollFor(needs);
+        for (PersonLogin login : needs.logins()) {
             print(login.renewed(how));
         }
-        return network.isPresent() || !logins.isEmpty();
+        return network.isPresent()
+                || !needs.logins().isEmpty()
+                || !needs.deleted().isEmpty();
     }
 
-    private static List<PersonLogin> logins(List<Path> files) throws IOException {
+    /**
+     * @param deleted devices that have joined by SSO, and must join again
+     * @param unjoined the network of the URL, if the home has no device there
+     */
+    private record Needs(List<PersonLogin> logins, List<UpIdentityFile> deleted, Optional<UpNetwork> unjoined) {}
+
+    private Needs needs() throws IOException {
         List<PersonLogin> logins = new ArrayList<>();
-        for (Path file : files) {
-            PersonLogin.of(file).ifPresent(logins::add);
+        if (network.isPresent()) {
+            UpNetwork named = new UpNetwork(home, network.get());
+            UpNetwork.Found found = named.find();
+            for (UpIdentityFile file :
+                    found == UpNetwork.Found.NEW ? List.<UpIdentityFile>of() : intact(named.files())) {
+                PersonLogin.of(file.path()).ifPresent(logins::add);
+            }
+            return new Needs(
+                    logins,
+                    List.of(),
+                    Optional.of(named).filter(same -> logins.isEmpty() && found != UpNetwork.Found.MOVED));
         }
-        return logins;
+        List<UpIdentityFile> deleted = new ArrayList<>();
+        for (UpIdentityFile file : intact(home.storedIdentities())) {
+            LoginState state = LoginState.of(file.path());
+            state.login().ifPresent(logins::add);
+            if (state.is(LoginRefusal.Reason.IDENTITY_DELETED)
+                    && !file.network().isEmpty()) {
+                deleted.add(file);
+            }
+        }
+        return new Needs(logins, deleted, Optional.empty());
+    }
+
+    private static List<UpIdentityFile> intact(List<UpIdentityFile> files) {
+        return files.stream().filter(file -> file.damage().isEmpty()).toList();
     }
 
     boolean hasJoined(NetworkUrl url) {
-        return !filesOf(url).isEmpty();
+        return !new UpNetwork(home, url).files().isEmpty();
     }
 
-    /** A known URL is not asked again, so the system's roots are trusted only once. */
-    private List<Path> filesOf(NetworkUrl url) {
-        return home.identityFiles().stream()
-                .filter(file -> String.valueOf(file.getFileName()).startsWith(prefix(url)))
-                .toList();
+    private void enrollFor(Needs needs) throws IOException {
+        if (needs.unjoined().isPresent()) {
+            UpNetwork named = needs.unjoined().get();
+            enroll(named.url().networkToken(), named.name(), named.files());
+        }
+        for (UpIdentityFile device : needs.deleted()) {
+            Invocation.err().println("the network has deleted this device, so it joins again");
+            enroll(device.networkToken(), device.network(), List.of(device));
+        }
     }
 
-    private static String prefix(NetworkUrl url) {
-        return url.address()
-                        .getAuthority()
-                        .toLowerCase(Locale.ROOT)
-                        .replaceFirst(":443$", "")
-                        .replaceAll("[^a-z0-9.-]", "_")
-                + "+";
-    }
-
-    private void enroll(NetworkUrl url) throws IOException {
-        // These are of a device that the network has deleted. A running tunneler notices only a new name.
-        List<Path> former = filesOf(url);
-        Path file = home.identities()
-                .resolve(prefix(url) + UUID.randomUUID().toString().substring(0, 8) + ".json");
+    private void enroll(String networkToken, String networkName, List<UpIdentityFile> former) throws IOException {
+        UpIdentityFile fresh = UpIdentityFile.fresh(home, networkName);
+        Path file = fresh.path();
         PkiFolder.requireWritable(file);
         home.requireRoom();
-        String networkToken = url.networkToken();
         ZitiIdentityFile controller = Enrollment.controller(networkToken);
         String address =
                 ControllerUrl.base(controller.controllers().get(0).toString()).toString();
@@ -138,20 +157,25 @@ record UpLogin(UpHome home, Optional<NetworkUrl> network, CredentialOptions how,
         }
         if (providers.isEmpty()) {
             throw new CommandFailure(
-                    "the network at " + url.address()
+                    "the network at " + address
                             + " has no SSO provider: an administrator can add one with 'sso add', or send you a token from 'invite'");
         }
+        // A device that joins again does not leave its PKCS #11 token unasked.
+        Optional<Pkcs11Url> keyUrl = key.url().or(() -> former.stream()
+                .flatMap(old -> new UpKeys(home).urlIn(old.path()).stream())
+                .findFirst());
         String identity = OwnEnrollment.withSsoToken(
                         networkToken,
                         (carrier, own) -> how.ssoToken(providers, address, carrier, LoginNonce.Purpose.JOIN, own),
-                        RouterEnrollment.hostName(),
-                        key.url())
+                        MachineName.read(),
+                        keyUrl)
                 .toJson();
         new StoredLimits(home.folder()).hostNothingByDefault();
         PkiFolder.write(file, identity, "rw-------");
-        for (Path old : former) {
-            Files.move(old, Path.of(old + ".old"));
+        for (UpIdentityFile old : former) {
+            old.setAside();
         }
+        fresh.replaceOutdated(home);
         Invocation.err().println("enrolled");
         PersonLogin.of(file).ifPresent(this::print);
     }

@@ -4,6 +4,7 @@ import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.run.Foreground;
+import io.zitipekko.command.run.RouterFolder;
 import io.zitipekko.command.run.RouterRun;
 import io.zitipekko.command.tunnel.UpTunneler;
 import io.zitipekko.config.EndpointsFile;
@@ -48,6 +49,15 @@ record UpRouter(
         if (invitation.isPresent() && !(home.hasUsed(invitation.get()) && isEnrolled(home))) {
             enroll(invitation.get());
         }
+        Optional<Path> damaged = certificates().damagedFile();
+        if (damaged.isPresent()) {
+            throw new CommandFailure(damaged.get() + " is empty or truncated: restore it, or run 'up' with a token"
+                    + " from 'invite NAME --router --re-enroll'");
+        }
+    }
+
+    private RouterFolder certificates() {
+        return new RouterFolder(home.routerCertificates());
     }
 
     @Override
@@ -58,19 +68,21 @@ record UpRouter(
     /** Leaves the config file and the key as they were if the enrollment fails. */
     private void enroll(PastedInvitation token) throws IOException {
         Path certificate = home.routerCertificates().resolve("client.cert");
-        if (isEnrolled(home) && Files.exists(certificate)) {
+        if (isEnrolled(home) && Files.exists(certificate) && !certificates().isDamaged("client.cert")) {
             String id = CertificateNames.commonName(Pem.certificates(SavedText.readAscii(certificate, MAX_BYTES))
                     .get(0));
             if (!id.equals(token.subject())) {
                 throw new CommandFailure(
                         home.folder() + " has the router " + id + ", and this token is for another: leave"
-                                + " out the token to run it, or choose another --home");
+                                + " out the token to run it, or choose another --home. If the server was reinstalled,"
+                                + " run 'down --forget' first");
             }
         }
         List<TransportAddress> controllers = controllers(token);
         Optional<String> before = text();
         boolean write = before.isEmpty() || !advertises(before.get());
         home.requireRoom();
+        certificates().discardDamagedKey();
         if (write) {
             PkiFolder.write(home.routerFile(), generated(controllers.get(0)), "rw-------");
         }

@@ -4,10 +4,10 @@ import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.tunnel.StoredLimits;
-import io.zitipekko.node.router.RouterEnrollment;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.sdk.enroll.OwnEnrollment;
 import io.zitipekko.transport.pkcs11.Pkcs11Url;
+import io.zitipekko.transport.system.MachineName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ record UpToken(UpHome home, PastedInvitation token, Optional<Pkcs11Url> key) imp
         home.requireRoom();
         // An identity that is invited again does not leave its PKCS #11 token unasked.
         Optional<Pkcs11Url> url = key.or(() -> new UpKeys(home).urlIn(file));
-        String identity = OwnEnrollment.withOneTimeToken(token.jwt(), RouterEnrollment.hostName(), url)
+        String identity = OwnEnrollment.withOneTimeToken(token.jwt(), MachineName.read(), url)
                 .toJson();
         if (token.isForDevice()) {
             new StoredLimits(home.folder()).hostNothingByDefault();
@@ -47,6 +47,7 @@ record UpToken(UpHome home, PastedInvitation token, Optional<Pkcs11Url> key) imp
         }
         PkiFolder.write(file, identity, "rw-------");
         home.used(token);
+        new UpIdentityFile(file).replaceOutdated(home);
         url.ifPresent(kept -> Invocation.err().println("the key is in " + kept));
         int count = home.identityFiles().size();
         Invocation.err()

@@ -30,13 +30,12 @@ import io.zitipekko.transport.pkcs11.Pkcs11Url;
 import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.Csr;
 import io.zitipekko.transport.pki.KeyPairs;
+import io.zitipekko.transport.system.MachineName;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.PastedToken;
 import io.zitipekko.transport.text.SavedText;
 import io.zitipekko.transport.verified.Verification;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
@@ -253,7 +252,7 @@ public final class RouterEnrollment {
         String body = JSON.createObjectNode()
                 .put("certCsr", csr.pem())
                 .put("serverCertCsr", csr.pem())
-                .put("name", hostName())
+                .put("name", MachineName.read())
                 .toString();
         HttpAnswer answer = http.send(
                 "POST",
@@ -278,15 +277,6 @@ public final class RouterEnrollment {
 
     private static NodeException refused(String message, HttpAnswer answer) {
         return new NodeException(message, new ManagementException(message, answer.status()));
-    }
-
-    /** The name for what a token for many machines creates. Empty if this machine does not know its own name. */
-    public static String hostName() {
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException e) {
-            return "";
-        }
     }
 
     private static String required(JsonNode data, String field) {

@@ -40,7 +40,7 @@ public final class LabServer {
 
     private LabServer() {}
 
-    public static void main(String[] args) throws IOException {
+    public static void main(String[] args) throws IOException, InterruptedException {
         for (int port = 8000; port <= 8002; port++) {
             tcp(port, LabServer::tellAddresses);
         }

@@ -10,8 +10,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
 
-/** Runs each line of standard input as a command, so that a test needs few JVMs. One that starts with {@code &} keeps running. */
+/**
+ * Runs each line of standard input as a command, so that a test needs few JVMs. One that starts with {@code &} keeps running,
+ * until a line such as {@code stop server} names it.
+ */
 public final class LineCommands {
     private LineCommands() {}
 
@@ -31,13 +36,19 @@ public final class LineCommands {
         return result.output();
     }
 
-    public static void main(String[] args) throws IOException {
+    public static void main(String[] args) throws IOException, InterruptedException {
+        Map<String, Thread> running = new HashMap<>();
         Invocation own = new Invocation(InputStream.nullInputStream(), System.out, System.err, Invocation.logins());
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = in.readLine(); line != null; line = in.readLine()) {
             String[] words = line.replaceFirst("^& ", "").split(" ");
             if (line.startsWith("&")) {
-                new Thread(() -> Main.run(own, words)).start();
+                running.put(words[0], new Thread(() -> Main.run(own, words)));
+                running.get(words[0]).start();
+            } else if (words[0].equals("stop")) {
+                running.get(words[1]).interrupt();
+                running.get(words[1]).join();
+                System.out.println("exit code 0");
             } else {
                 System.out.println("exit code " + Main.run(own, words));
             }

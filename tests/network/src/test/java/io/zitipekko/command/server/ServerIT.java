@@ -248,9 +248,11 @@ class ServerIT {
                     .join();
             var unused = ziti.serviceChanges(List.of()).run(system);
 
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(run("list", "people", "name=\"olga\""))
-                    .containsPattern(
-                            " laptop with \\w+ \\(online\\), desk \\(offline\\) +olga-laptop-\\w+,olga-desk-\\w+"));
+            await().atMost(PATIENCE)
+                    .untilAsserted(
+                            () -> assertThat(run("list", "people", "name=\"olga\""))
+                                    .containsPattern(
+                                            " laptop (\\[.+] )?with \\w+ \\(online\\), desk \\(offline\\) +olga-laptop-\\w+,olga-desk-\\w+"));
             assertThat(ziti.get("current-identity")
                             .toCompletableFuture()
                             .join()

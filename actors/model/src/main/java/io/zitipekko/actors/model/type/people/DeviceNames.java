@@ -6,6 +6,7 @@ import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.Identities;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -39,14 +40,14 @@ public final class DeviceNames {
 
     /** The device alone, for a place that names its owner. No other device of the owner has the same text. */
     public static String host(Entities entities, Identity device, Person owner) {
-        Machine machine = machine(device, owner);
+        Machine machine = machine(entities, device, owner);
         if (machine.host().isEmpty()) {
             return "device " + machine.suffix();
         }
         boolean shared = !machine.suffix().isEmpty()
                 && devices(entities, owner).stream()
                         .anyMatch(other -> !other.id().equals(device.id())
-                                && machine(other, owner).host().equals(machine.host()));
+                                && machine(entities, other, owner).host().equals(machine.host()));
         return shared ? machine.host() + " " + machine.suffix() : machine.host();
     }
 
@@ -56,16 +57,26 @@ public final class DeviceNames {
                 .toList();
     }
 
-    private static Machine machine(Identity device, Person owner) {
+    private static Machine machine(Entities entities, Identity device, Person owner) {
         String name = device.name();
         Matcher rest = GENERATED.matcher(
                 name.startsWith(owner.name()) ? name.substring(owner.name().length()) : "");
-        return rest.matches()
-                ? new Machine(
-                        rest.group(1) == null
-                                ? Identities.hostLabel(ReportedHost.of(device).name())
-                                : rest.group(1),
-                        rest.group(2))
-                : new Machine(name, "");
+        if (!rest.matches()) {
+            return new Machine(name, "");
+        }
+        String label = Objects.requireNonNullElse(rest.group(1), "");
+        String reported = Identities.hostLabel(ReportedHost.of(device).name());
+        boolean outdated = !reported.isEmpty() && (label.isEmpty() || hasNamedItself(entities, device, owner));
+        return new Machine(outdated ? reported : label, rest.group(2));
+    }
+
+    /** A device that joined by SSO has the host name of that day in its name. An invitation's label was somebody's choice. */
+    private static boolean hasNamedItself(Entities entities, Identity identity, Person owner) {
+        return owner.providerId() != null
+                && !SsoAdministrators.isOne(identity)
+                && !BrowserDevices.isOne(entities, identity.id())
+                && entities.get(Devices.TYPE, identity.id())
+                        .filter(device -> device.invitation() == null)
+                        .isPresent();
     }
 }

@@ -1,0 +1,107 @@
+package io.zitipekko.command.credentials;
+
+import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.sdk.http.HttpAnswer;
+import io.zitipekko.sdk.http.HttpsCalls;
+import io.zitipekko.transport.identity.ControllerCheck;
+import io.zitipekko.transport.identity.Identity;
+import io.zitipekko.transport.identity.IdentityConfig;
+import io.zitipekko.transport.identity.KnownRetirements;
+import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.tls.SslContexts;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.security.PublicKey;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+
+/**
+ * Calls controllers with an identity's certificate alone, so it works without a login. It trusts only what the identity
+ * trusts. Blocks.
+ *
+ * @param key the identity's
+ */
+public record DeviceCalls(List<URI> controllers, SSLContext tls, PublicKey key) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final int LARGEST_ANSWER = 256 << 10;
+
+    /** A call to the client API of one controller. */
+    @FunctionalInterface
+    public interface Call<T> {
+        T at(URI controller) throws IOException;
+    }
+
+    /**
+     * Empty if the identity has no certificate.
+     *
+     * @throws IOException if the file is unusable
+     */
+    public static Optional<DeviceCalls> of(Path file) throws IOException {
+        try {
+            ZitiIdentityFile identity = ZitiIdentityFile.read(file);
+            Optional<IdentityConfig> config = identity.identityConfig();
+            if (config.isEmpty()) {
+                return Optional.empty();
+            }
+            KnownRetirements retired = new KnownRetirements();
+            retired.keepIn(retirementsOf(file), Runnable::run);
+            Identity device = Identity.load(config.get())
+                    .withRetirements(retired)
+                    .dialingControllers(ControllerCheck.of(Objects.requireNonNullElse(identity.ca(), "")));
+            return Optional.of(new DeviceCalls(
+                    identity.controllers().stream()
+                            .map(ZitiIdentityFile::clientApi)
+                            .toList(),
+                    SslContexts.client(device),
+                    device.clientChain().get(0).getPublicKey()));
+        } catch (RuntimeException e) {
+            throw new IOException(Explanation.of(e), e);
+        }
+    }
+
+    /** Where the SDK keeps the retired keys for an identity file. */
+    public static Path retirementsOf(Path file) {
+        return Path.of(file + ".retired");
+    }
+
+    /** The first result of the controllers. If all fail, the later failures are suppressed in the first. */
+    public <T> T atAny(Call<T> call) throws IOException {
+        IOException failure = null;
+        for (URI controller : controllers) {
+            try {
+                return call.at(controller);
+            } catch (IOException e) {
+                if (failure == null) {
+                    failure = e;
+                } else {
+                    failure.addSuppressed(e);
+                }
+            }
+        }
+        throw Objects.requireNonNull(failure, "an identity has a controller");
+    }
+
+    public HttpAnswer send(String method, URI controller, String path) throws IOException {
+        return send(method, controller, path, List.of());
+    }
+
+    HttpAnswer send(String method, URI controller, String path, List<Map.Entry<String, String>> headers)
+            throws IOException {
+        try {
+            return new HttpsCalls(tls, TIMEOUT, LARGEST_ANSWER)
+                    .sendAndWait(method, URI.create(controller + path), headers, method.equals("POST") ? "" : null);
+        } catch (IOException e) {
+            throw new IOException(
+                    "cannot reach the controller at " + controller.getAuthority() + ": " + Explanation.of(e), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted");
+        }
+    }
+}
