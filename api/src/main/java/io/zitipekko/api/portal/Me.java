@@ -13,15 +13,17 @@ import io.zitipekko.transport.identity.RootPins;
 /**
  * What each page of the portal needs to know.
  *
+ * @param readOnly why they can change nothing here; empty if they can
  * @param joined whether they have a device that is more than an invitation
  * @param url what {@code up} takes
  * @param signer the provider that {@code up} must name; empty if the network has only one
  * @param apps whether their provider lets OpenZiti's apps join
  */
-record Me(String name, boolean approver, boolean joined, String url, String signer, boolean apps) {
+record Me(String readOnly, String name, boolean approver, boolean joined, String url, String signer, boolean apps) {
     static Me of(Visit visit, ClientContext context) {
         SsoProvider provider = visit.session().provider();
         return new Me(
+                visit.readOnly().orElse(""),
                 visit.person().name(),
                 RequestPolicies.hasApprover(visit.view(), visit.decider()),
                 Devices.ends(visit.view(), visit.person().id()).stream()

@@ -17,6 +17,7 @@ import io.zitipekko.actors.model.type.access.AccessRequests;
 import io.zitipekko.actors.model.type.access.RequestPolicies;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.people.Devices;
+import io.zitipekko.actors.model.type.people.ProviderPolicies;
 import io.zitipekko.actors.model.type.web.WebApp;
 import io.zitipekko.actors.model.type.web.WebApps;
 import io.zitipekko.actors.model.type.web.WebDomain;
@@ -107,6 +108,12 @@ final class OwnApps {
     CompletionStage<String> logIn(Visit visit) {
         LoginBrowser.checkOwnSite(visit.request());
         OwnDevices.checkProvisioned(visit);
+        ProviderPolicies.unmetInBrowser(visit.view(), visit.session().provider())
+                .ifPresent(unmet -> {
+                    throw Visit.refusal(
+                            "Your provider's auth policy demands " + unmet
+                                    + ", which a browser cannot show to a web app. Reach the service from a device, or ask an administrator.");
+                });
         WebApp app = named(visit).orElse(null);
         Instant login = visit.session().loginAt();
         IdentityId fresh = new IdentityId(ids.next());

@@ -120,7 +120,13 @@ public final class PortalRoutes {
     }
 
     private ApiHandler changing(Function<Visit, CompletionStage<?>> change) {
-        return request -> change.apply(limited(request)).thenApply(PortalRoutes::answer);
+        return request -> {
+            Visit visit = limited(request);
+            visit.readOnly().ifPresent(reason -> {
+                throw Visit.refusal(reason);
+            });
+            return change.apply(visit).thenApply(PortalRoutes::answer);
+        };
     }
 
     private Visit limited(RequestContext request) {

@@ -8,10 +8,13 @@ import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.access.Decider;
 import io.zitipekko.actors.model.type.people.Devices;
+import io.zitipekko.actors.model.type.people.ProviderPolicies;
 import io.zitipekko.api.dashboard.Search;
 import io.zitipekko.api.http.RequestContext;
+import io.zitipekko.api.http.answer.ApiError;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** One request of a person's session, with the state in which that session was found valid. */
 record Visit(RequestContext request, PortalSessions.Session session, ModelView view) {
@@ -30,6 +33,18 @@ record Visit(RequestContext request, PortalSessions.Session session, ModelView v
     /** Without a device, so neither a device's roles nor an administrator's rights count. */
     Decider decider() {
         return Decider.of(person());
+    }
+
+    /** Why this session may change nothing, and what to do instead. */
+    Optional<String> readOnly() {
+        return ProviderPolicies.unmetInPortal(view, session.provider())
+                .map(unmet -> "The portal can change nothing, because your provider's auth policy demands " + unmet
+                        + ". On a device, join or renew with 'ziti-pekko up', ask with 'ziti-pekko request', and decide with"
+                        + " 'ziti-pekko approve'. For anything else, ask an administrator.");
+    }
+
+    static ApiError refusal(String reason) {
+        return ApiError.of("AUTH_POLICY_UNMET", 403, reason);
     }
 
     Proposal.Author author() {

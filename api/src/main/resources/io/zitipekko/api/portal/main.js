@@ -135,7 +135,7 @@ function show() {
     approver.hidden = !me.approver;
     nav.querySelectorAll('a').forEach((tab) => (tab.ariaCurrent = tab.hash === address(next.tab) ? 'page' : null));
     const heading = el('h1', { tabindex: '-1' }, next.title);
-    main.replaceChildren(heading, ...parts.map((part) => part.element));
+    main.replaceChildren(heading, ...(me.readOnly ? [el('p', { class: 'warning' }, me.readOnly)] : []), ...parts.map((part) => part.element));
     heading.focus();
     poll();
   });

@@ -213,6 +213,12 @@ public final class SsoCommand {
             if (options.boundOnly != null) {
                 printUnbound(changed);
             }
+            if (options.authPolicy != null) {
+                Invocation.out()
+                        .println(
+                                "The auth policy also counts for the devices and sessions that exist. If it demands TOTP,"
+                                        + " the portal changes nothing, and web apps refuse browsers.");
+            }
             if (options.apps != null || options.appGrants != null) {
                 printApps(changed);
             }

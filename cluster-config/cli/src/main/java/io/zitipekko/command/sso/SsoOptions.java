@@ -108,7 +108,7 @@ final class SsoOptions {
     @Option(
             names = "--auth-policy",
             paramLabel = "NAME",
-            description = "Auth policy of new devices (default: default).")
+            description = "Auth policy for all logins of its people (default: default).")
     @Nullable
     String authPolicy;
 

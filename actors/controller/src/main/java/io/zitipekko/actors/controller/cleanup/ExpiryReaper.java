@@ -12,6 +12,7 @@ import io.zitipekko.actors.model.type.access.JobIdentities;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.people.DeviceInvitations;
 import io.zitipekko.actors.model.type.people.LoginWarnings;
+import io.zitipekko.actors.model.type.people.ProviderPolicies;
 import io.zitipekko.actors.model.type.trust.SpentTokens;
 import java.time.Duration;
 import java.time.Instant;
@@ -136,6 +137,17 @@ public final class ExpiryReaper extends AbstractBehavior<ExpiryReaper.Command> {
                 Proposal.Author.CONTROLLER,
                 URGENT,
                 new ShortenedLogins(longestToken)::due);
+    }
+
+    /** Gives its provider's auth policy to each device that has one which demands less. */
+    public static Behavior<Command> ofLaxPolicies(Model model, InstantSource clock) {
+        return create(
+                model,
+                clock,
+                "outdated auth policies",
+                Proposal.Author.CONTROLLER,
+                Duration.ofSeconds(10),
+                ProviderPolicies::due);
     }
 
     /** Stores that pending access requests have expired, and later deletes them like the decided ones. */

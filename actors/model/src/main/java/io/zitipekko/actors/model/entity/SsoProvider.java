@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param appGrants whether a grant to one of its people works on their apps, and so lifts {@code verified: auto}
  * @param tightenedAt when the period last got shorter, or apps were forbidden; null if never. Only the writer sets it
  * @param lapsed the logins that a longer period must not revive; null if it never got longer. Only the writer sets it
- * @param authPolicyId that of new devices
+ * @param authPolicyId counts for all logins of its people
  */
 @RecordBuilder
 public record SsoProvider(

@@ -18,6 +18,7 @@ import io.zitipekko.actors.model.id.ConfigId;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.people.Devices;
+import io.zitipekko.actors.model.type.people.ProviderPolicies;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -289,6 +290,7 @@ public final class Identities {
                         "isAdmin", after.admin(), "the default administrator must remain an administrator");
             }
             Devices.checkStaysDisabled(after, entities);
+            ProviderPolicies.checkOwn(identity, after, entities);
             checkEndedBeforeEnabled(identity, after, entities);
             checkEndedBeforeNamed(identity, after, entities);
         }

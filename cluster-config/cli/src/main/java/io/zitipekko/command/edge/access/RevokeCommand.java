@@ -66,7 +66,8 @@ public final class RevokeCommand implements Callable<Integer> {
 
     /** Empty for a person or a group. */
     private Optional<String> identity(ManagementClient client) {
-        if (client.getIfPresent("people?limit=1").isEmpty()) {
+        if (client.getIfPresent("people?limit=1").isEmpty()
+                && client.getIfPresent("revoked-accounts?limit=1").isEmpty()) {
             if (ReservedAttributes.isReserved(who)
                     && client.find("identities", who).isEmpty()) {
                 throw new CommandFailure("'" + who + "' selects nobody: this network has no people");

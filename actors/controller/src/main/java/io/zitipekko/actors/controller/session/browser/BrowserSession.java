@@ -6,6 +6,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.policy.TokenAccess;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.people.LoginPeriods;
+import io.zitipekko.actors.model.type.people.ProviderPolicies;
 import io.zitipekko.actors.model.type.web.KeyReplacements;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,6 +42,9 @@ public record BrowserSession(ApiSessionId id, IdentityId device, Instant since, 
                 && LoginPeriods.end(entities, device, loginAt)
                         .filter(now::isBefore)
                         .isPresent()
+                && LoginPeriods.provider(entities, device)
+                        .flatMap(provider -> ProviderPolicies.unmetInBrowser(entities, provider))
+                        .isEmpty()
                 && entities.get(Identities.TYPE, device)
                         .filter(identity -> !identity.disabled(now))
                         .isPresent()

@@ -119,10 +119,26 @@ public final class SsoProviders {
                     new ArrayList<>(List.of(new Change.Put<>(ExternalJwtSigners.TYPE, provider.signer(), stored)));
             if (before == null) {
                 changes.addAll(GroupPrefixes.onCreate(provider, entities));
-            } else if (!Objects.equals(before.adminGroup(), provider.adminGroup())) {
+                return changes;
+            }
+            // First, because a new admin group may delete some of these identities.
+            if (!before.authPolicyId().equals(provider.authPolicyId())) {
+                changes.addAll(ProviderPolicies.moves(
+                                entities,
+                                provider,
+                                before.authPolicyId(),
+                                provider.meta().updatedAt())
+                        .toList());
+            }
+            if (!Objects.equals(before.adminGroup(), provider.adminGroup())) {
                 people(provider, entities).forEach(person -> changes.addAll(People.inStep(person, entities)));
             }
             return changes;
+        }
+
+        @Override
+        public List<Change> afterProposal(List<Change> outcomes, Entities entities) {
+            return ProviderPolicies.after(outcomes, entities);
         }
 
         @Override

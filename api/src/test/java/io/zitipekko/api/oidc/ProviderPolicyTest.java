@@ -1,0 +1,203 @@
+package io.zitipekko.api.oidc;
+
+import static io.zitipekko.api.oidc.SsoNetwork.refusal;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.entity.AuthPolicy;
+import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.id.AuthPolicyId;
+import io.zitipekko.actors.model.id.ExternalJwtSignerId;
+import io.zitipekko.actors.model.id.RevocationId;
+import io.zitipekko.actors.model.type.AuthPolicies;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Revocations;
+import io.zitipekko.actors.model.type.people.ProviderPolicies;
+import io.zitipekko.actors.model.writer.Draft;
+import io.zitipekko.api.http.Json;
+import io.zitipekko.api.oidc.LoginClient.Answer;
+import io.zitipekko.api.oidc.SsoNetwork.Provider;
+import io.zitipekko.transport.identity.LoginNonce.Purpose;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/** A provider's present auth policy counts for each login, also for those from before the change. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class ProviderPolicyTest {
+    private static final AuthPolicy.SecondFactors TOTP = new AuthPolicy.SecondFactors(true, null);
+
+    private final SsoNetwork net = new SsoNetwork();
+
+    @AfterAll
+    void stop() {
+        net.close();
+    }
+
+    private Provider company() {
+        return net.add(net.settings().put("anyone", true).put("adminGroup", "admins"));
+    }
+
+    private AuthPolicy policy(UnaryOperator<AuthPolicy> change) {
+        String id = UUID.randomUUID().toString();
+        AuthPolicy policy = change.apply(net.world
+                .model
+                .view()
+                .get(AuthPolicies.TYPE, AuthPolicies.DEFAULT)
+                .orElseThrow()
+                .withId(new AuthPolicyId(id))
+                .withMeta(Entity.Meta.created(Instant.now(), Map.of()))
+                .withName(id));
+        net.world.add(AuthPolicies.TYPE, policy);
+        return policy;
+    }
+
+    private AuthPolicy totp() {
+        return policy(usual -> usual.withSecondary(TOTP));
+    }
+
+    private static ObjectNode naming(AuthPolicy policy) {
+        return Json.object().put("authPolicyId", policy.id().value());
+    }
+
+    private void give(Provider provider, AuthPolicy policy) {
+        assertThat(refusal(net.manage("PATCH", "/" + provider.id, naming(policy))))
+                .isEmpty();
+    }
+
+    private String give(Laptop laptop, AuthPolicy policy) {
+        return refusal(net.administer("PATCH", "identities/" + laptop.id, naming(policy)));
+    }
+
+    private Identity identity(Laptop laptop) {
+        return net.world.model.view().get(Identities.TYPE, laptop.id).orElseThrow();
+    }
+
+    private String portalSession(Provider provider) {
+        return net.openPortal(provider.token(Purpose.PORTAL))
+                .json()
+                .at("/data/token")
+                .asText();
+    }
+
+    private Answer portal(String session, String method, String path) {
+        return net.nobody.call(
+                method,
+                "/portal/data/" + path,
+                "{}",
+                "authorization",
+                "Bearer " + session,
+                "content-type",
+                "application/json");
+    }
+
+    @Test
+    void earlierDevicesAndAdministratorsFollowItBothWays() {
+        Provider company = company();
+        Laptop laptop = new Laptop(net, company, "ann");
+        net.idp.logins.user = claims -> claims.subject("ann").claim("groups", List.of("admins"));
+        String session = net.administer(company.token(Purpose.ADMINISTER))
+                .json()
+                .at("/data/token")
+                .asText();
+        assertThat(net.nobody
+                        .get("/edge/management/v1/services", "zt-session", session)
+                        .status())
+                .isEqualTo(200);
+
+        give(company, totp());
+
+        assertThat(laptop.works()).isFalse();
+        assertThat(net.world.model.view().get(Revocations.TYPE, new RevocationId(laptop.id.value())))
+                .as("what closes its connections at routers")
+                .isPresent();
+        assertThat(net.nobody
+                        .get("/edge/management/v1/services", "zt-session", session)
+                        .status())
+                .isEqualTo(401);
+        give(company, policy(usual -> usual));
+        assertThat(laptop.works()).isTrue();
+    }
+
+    @Test
+    void aDevicesOwnPolicyMayDemandMoreButNotLess() {
+        Provider company = company();
+        Laptop strict = new Laptop(net, company, "bob");
+        Laptop lax = new Laptop(net, company, "bob");
+        AuthPolicy own = totp();
+        AuthPolicy shared = policy(usual -> usual);
+        assertThat(give(strict, own)).isEmpty();
+        give(company, shared);
+        assertThat(give(lax, policy(usual -> usual))).isEmpty();
+
+        net.world.change(Samples.replace(AuthPolicies.TYPE, shared, shared.withSecondary(TOTP)));
+
+        assertThat(identity(strict).authPolicyId()).isEqualTo(own.id());
+        assertThat(lax.works()).isFalse();
+        assertThat(give(lax, policy(usual -> usual))).contains("demands less", shared.name());
+    }
+
+    @Test
+    void theSweepMovesADeviceThatAnEarlierReleaseHasLeftBehind() {
+        Provider company = company();
+        Laptop laptop = new Laptop(net, company, "cai");
+        Identity earlier = identity(laptop);
+        AuthPolicy policy = totp();
+        give(company, policy);
+        assertThat(ProviderPolicies.due(net.world.model.view(), Instant.now())).isEmpty();
+
+        ModelView stored = Draft.assuming(net.world.model.view(), Samples.put(earlier));
+
+        assertThat(ProviderPolicies.due(stored, Instant.now()))
+                .map(change -> ((Identity) ((Change.Put<?>) change).entity()).authPolicyId())
+                .containsExactly(policy.id());
+    }
+
+    @Test
+    void underTotpThePortalChangesNothingAndSaysWhatToDo() {
+        Provider company = company();
+        Laptop laptop = new Laptop(net, company, "dora");
+        String earlier = portalSession(company);
+        assertThat(portal(earlier, "GET", "me").json().at("/data/readOnly").asText())
+                .isEmpty();
+
+        give(company, totp());
+
+        for (String session : List.of(earlier, portalSession(company))) {
+            assertThat(List.of("devices", "devices/" + laptop.id + "/renew", "requests", "requests/any/approve"))
+                    .allSatisfy(path -> assertThat(refusal(portal(session, "POST", path)))
+                            .startsWith("403")
+                            .contains("TOTP", "ziti-pekko approve"));
+            assertThat(portal(session, "GET", "me").json().at("/data/readOnly").asText())
+                    .contains("TOTP");
+        }
+    }
+
+    @Test
+    void thePortalTakesTheProvidersOwnTokenOnlyWhereThePolicyDoes() {
+        Provider company = company();
+        net.idp.logins.user = claims -> claims.subject("emil");
+        String session = portalSession(company);
+        UnaryOperator<String> inviteWithSecondSigner = signer -> {
+            give(
+                    company,
+                    policy(usual ->
+                            usual.withSecondary(new AuthPolicy.SecondFactors(false, new ExternalJwtSignerId(signer)))));
+            return refusal(portal(session, "POST", "devices"));
+        };
+
+        assertThat(inviteWithSecondSigner.apply(company.id)).isEmpty();
+        assertThat(inviteWithSecondSigner.apply(company().id)).contains("a second signer");
+        give(company, policy(usual -> usual.withExtJwt(new AuthPolicy.ExternalTokens(false, List.of()))));
+        assertThat(refusal(portal(session, "POST", "devices"))).contains("a device's key");
+    }
+}
