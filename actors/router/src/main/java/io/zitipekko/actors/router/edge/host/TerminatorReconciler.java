@@ -27,6 +27,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Makes each controller's terminators equal to those that this router hosts, whichever message was lost or overtaken.
@@ -37,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  * comparison brings back all that it knew.
  */
 public final class TerminatorReconciler extends AbstractBehavior<TerminatorReconciler.Command> {
+    private static final Logger LOG = LoggerFactory.getLogger(TerminatorReconciler.class);
+
     /** The terminators of one binding. An id that has ended is never used again. Any thread calls the methods. */
     public interface Hosts {
         /** The {@link TerminatorDigest#rank} of each terminator, by its id. */
@@ -173,13 +177,11 @@ public final class TerminatorReconciler extends AbstractBehavior<TerminatorRecon
             }
         }
         if (!repairs.isEmpty() || !stale.isEmpty()) {
-            getContext()
-                    .getLog()
-                    .info(
-                            "controller {} differs from this router: announcing {} terminators again, removing {}",
-                            controller.value(),
-                            repairs.size(),
-                            stale.size());
+            LOG.info(
+                    "controller {} differs from this router: announcing {} terminators again, removing {}",
+                    controller.value(),
+                    repairs.size(),
+                    stale.size());
         }
         if (!stale.isEmpty()) {
             repairs.add(ask(controller, TerminatorMessages.remove(stale)));
