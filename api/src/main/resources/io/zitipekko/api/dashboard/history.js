@@ -191,7 +191,7 @@ export function historyOf(of, whole = false) {
   });
   expand.ariaPressed = 'false';
   const show = () => update(shown, ...body(columns, expand.ariaPressed === 'true' ? records : byAction(records)));
-  const element = el('section', { class: 'card' }, el('div', { class: 'bar' }, el('h2', {}, 'History'), ...(whole ? [progress, expand, csv] : [expand])), rows, nothing,
+  const element = el('section', { class: 'card' }, el('div', { class: 'bar' }, el('h2', {}, 'History'), ...(whole ? [progress, expand, csv] : [])), rows, nothing,
     el('div', { class: 'bar foot' }, coverage, newer, older));
 
   /** @param {string[]} to */

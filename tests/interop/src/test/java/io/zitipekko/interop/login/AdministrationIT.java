@@ -297,9 +297,9 @@ final class AdministrationIT {
                         + Instant.now().plusSeconds(600) + "\"}"));
         press("Apply", "Check the new preview", "bob, dave may no longer dial wiki");
         press("Apply", "port 81");
-        open("history?service=wiki", "created service 'wiki'", "updated service policy 'wiki.dial'");
+        open("history?service=wiki", "created service 'wiki'", "policy 'wiki.dial' lets '@db1' dial '@wiki'");
         assertThat(browser.sees("updated config 'wiki.host'")).doesNotContain("created config");
-        browser.sees("policy 'wiki.dial' lets ", " records");
+        browser.sees("policy 'wiki.dial' no longer lets '#group:support' dial '@wiki'", "3 records");
         press("Show each record", "created config 'wiki.host'");
         open("unexpose?service=wiki", "db1 may no longer dial wiki", "ziti-pekko unexpose wiki");
         press("Remove", "It is deleted");

@@ -61,6 +61,7 @@ final class AccessFields {
                 serviceHostingPrecedences envInfo sdkInfo;
             JobIdentity: ruleId expiresAt;
             JoinRule: name issuer jwksEndpoint ~jwks audience claims roleAttributes lifetimeSeconds maxJobs | preset;
+            KeyReplacement: name generation;
             Mfa: | identityId verified secret recoveryCodes lastStep wrongCodes pausedUntil;
             NameRecord: names | holder origin;
             Person: name providerId subject email userName
