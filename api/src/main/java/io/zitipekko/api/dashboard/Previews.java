@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * What a form's change would do. It also finds the ids that the change's own route needs. It reads the present state and not
  * the snapshot, and changes nothing. One instance for each request.
  *
- * <p>The page asks again before it makes the change, and refuses if {@code version} differs then.
+ * <p>The page asks again before it makes the change, and refuses if it would show something else then.
  */
 final class Previews {
     private static final String IMAGINED = "preview";
@@ -58,7 +58,7 @@ final class Previews {
     private final ModelView view;
     private final RequestContext request;
     private final Draft draft;
-    private final ObjectNode out = Json.object().put("version", "");
+    private final ObjectNode out = Json.object();
 
     /** @param person null for an identity by itself */
     private record Holder(@Nullable Person person, @Nullable Identity identity) {
@@ -150,7 +150,6 @@ final class Previews {
         ArrayNode listed = out.putArray("held");
         grants.forEach(grant ->
                 listed.addObject().put("id", grant.id().value()).put("expiresAt", Json.date(grant.expiresAt())));
-        out.put("version", listed.toString());
         return grants;
     }
 
@@ -213,7 +212,6 @@ final class Previews {
                 view.get(Identities.TYPE, asked.holder()).orElse(null));
     }
 
-    /** It has no version, because nothing may hold up a revocation. */
     private Holder revoke(boolean revoked) {
         Holder holder = holder();
         Person person = holder.person();
@@ -253,13 +251,15 @@ final class Previews {
         Devices.create(person, new IdentityId(IMAGINED), "new-device", AuthPolicies.DEFAULT, null, request.now())
                 .forEach(draft::add);
         if (before != null) {
-            out.put("version", before.id() + " " + new TreeSet<>(before.localGroups()))
-                    .put(
-                            "warning",
-                            "'" + before.name() + "' exists, and gets a further device."
-                                    + (groups.isEmpty()
-                                            ? ""
-                                            : " These groups replace those that an administrator has given them before."));
+            String given =
+                    before.localGroups().isEmpty() ? "none" : String.join(", ", new TreeSet<>(before.localGroups()));
+            out.put(
+                    "warning",
+                    "'" + before.name() + "' exists, and gets a further device."
+                            + (groups.isEmpty()
+                                    ? ""
+                                    : " These groups replace those that an administrator has given them before: "
+                                            + given + "."));
         }
         return new Holder(person, null);
     }

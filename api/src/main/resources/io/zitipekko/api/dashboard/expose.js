@@ -60,34 +60,45 @@ export function expose(existing) {
   const values = () => ({ to: target.value.trim(), ...Object.fromEntries(Object.entries(lists).map(([key, each]) => [key, entries(each, stored)])), web: web.checked });
   /** @type {Record<string, unknown>} */
   let before = values();
-  let version = '';
+  /** @type {Record<string, unknown>} */
+  let loaded = {};
+
+  async function current() {
+    const { version, options } = await exposed(existing);
+    if (!options) throw new Error('Other commands than expose have made or changed this service, so this form cannot change it.');
+    return { version, options };
+  }
 
   async function load() {
     if (!existing) return;
-    const now = await exposed(existing);
-    if (!now.options) throw new Error('Other commands than expose have made or changed this service, so this form cannot change it.');
+    const now = await current();
     for (const [key, each] of Object.entries(lists)) each.value = [now.options[key] ?? []].flat().join('\n');
     stored.push(...Object.values(lists).flatMap((each) => each.value.split('\n')));
     target.value = now.options.to;
     web.checked = now.options.web === true;
     before = values();
-    version = now.version;
+    loaded = now.options;
   }
 
   /** @param {unknown} error */
   function explained(error) {
-    throw existing && hasStatus(error, 409) ? new Error('Somebody else has changed this service meanwhile, so nothing was changed. Reload the page.', { cause: error }) : error;
+    throw existing && hasStatus(error, 409) ? new Error('Somebody else has changed this service meanwhile, so nothing was changed. Try again.', { cause: error }) : error;
   }
 
   async function prepare() {
     const service = existing || name.value.trim();
     const changed = Object.entries(values()).filter(([key, value]) => JSON.stringify(value) !== JSON.stringify(before[key]));
     if (changed.length === 0) throw new Error('You have changed nothing.');
+    const { version, options: stands } = existing ? await current() : { version: '', options: loaded };
+    const byOthers = Object.keys({ ...loaded, ...stands }).filter((key) => JSON.stringify(loaded[key]) !== JSON.stringify(stands[key]));
     const request = { merge: true, versions: { [service]: version }, file: { expose: { [service]: Object.fromEntries(changed) } } };
     const options = changed.map(([key, value]) => (key === 'web' ? [value ? 'web' : 'no-web', true] : [key, [value].flat().join(',')]));
     return {
       report: await plan(request).catch(explained),
-      about: changed.map(([key, value]) => p(`${LABELS[key]}: `, ...(existing ? [shown(before[key]), ' → '] : []), shown(value))),
+      about: [
+        ...byOthers.map((key) => p(`Somebody else has changed ${LABELS[key] ?? key}: `, shown(loaded[key] ?? 'not set'), ' → ', shown(stands[key] ?? 'not set'))),
+        ...changed.map(([key, value]) => p(`${LABELS[key]}: `, ...(existing ? [shown(byOthers.includes(key) ? stands[key] ?? 'not set' : before[key]), ' → '] : []), shown(value))),
+      ],
       command: command('expose', [service], Object.fromEntries(options)),
       verb: existing ? 'Apply' : 'Expose',
       make: async () => [...reached((await manage('POST', 'network/apply', request).catch(explained)).exposed), p('Open ', to('service', service))],
@@ -112,7 +123,7 @@ export const unexpose = (service) => ({
     const { version } = await exposed(service);
     const request = { unexpose: [service], versions: { [service]: version } };
     return {
-      report: { ...await plan(request), version },
+      report: await plan(request),
       command: command('unexpose', [service]),
       verb: 'Remove',
       make: () => manage('POST', 'network/apply', request).then(() => [p('It is deleted, with its configs and policies.'), p(link('All services', 'services'))]),

@@ -1,7 +1,7 @@
 // The frame of each change: its fields, then its preview, then its result.
 import { MANAGEMENT, Refused, describe, get, hasStatus, session } from './api.js';
 import { address, button, el, update } from './dom.js';
-import { effects } from './preview.js';
+import { effects, item, own, section, sentences } from './preview.js';
 import { refreshNow } from './table.js';
 
 /** @typedef {import('./dom.js').Child} Child */
@@ -69,10 +69,26 @@ export const field = (text, control, hint) => el('label', {}, text, ...(hint ? [
 export const p = (...children) => el('p', {}, ...children);
 
 /**
- * What an administrator has agreed to. Connections and use change all the time, and a new device's name is random.
- * @type {(prepared: Prepared) => string}
+ * What an administrator has read, each as a text and as the key to compare. A time is shown only to the minute.
+ * @type {(prepared: Prepared) => Map<string, string>}
  */
-const essence = ({ report }) => JSON.stringify([report.version, report.access], (key, value) => (key === 'use' || key === 'identities' ? undefined : value));
+const read = ({ about = [], report }) => new Map([...about, ...sentences(report)].map((part) => {
+  const text = typeof part === 'string' ? part : part.textContent ?? '';
+  const times = part instanceof HTMLElement ? [...part.querySelectorAll('time')].map((each) => each.dateTime) : [];
+  return [JSON.stringify([text, times]), text];
+}));
+
+/**
+ * The sentences that only one of two previews has.
+ * @type {(seen: Prepared, now: Prepared) => HTMLElement[]}
+ */
+function differences(seen, now) {
+  const [before, after] = [read(seen), read(now)];
+  return [
+    ...[...before].filter(([key]) => !after.has(key)).map(([, text]) => item('idle', 'Before: ', own(text))),
+    ...[...after].filter(([key]) => !before.has(key)).map(([, text]) => item('warn', 'Now: ', own(text))),
+  ];
+}
 
 /**
  * @param {HTMLElement[]} fields if none is required, the preview comes at once
@@ -113,11 +129,14 @@ export function change(fields, prepare, load) {
     outcome.scrollIntoView({ block: 'nearest' });
   }
 
-  /** @param {Prepared} prepared */
-  function preview(prepared) {
+  /**
+   * @param {Prepared} prepared
+   * @param {HTMLElement[]} changed since the last preview
+   */
+  function preview(prepared, changed = []) {
     const confirm = button(prepared.verb, () => void run(() => make(prepared)));
     confirm.classList.add('primary');
-    show('Preview', [...prepared.about ?? [], ...effects(prepared.report), el('h3', {}, 'The same as a command'), el('pre', {}, prepared.command),
+    show('Preview', [...prepared.about ?? [], ...section('Changed since your last preview', changed), ...effects(prepared.report), el('h3', {}, 'The same as a command'), el('pre', {}, prepared.command),
       el('div', { class: 'actions' }, confirm, button('Cancel', () => history.back()))]);
   }
 
@@ -131,11 +150,12 @@ export function change(fields, prepare, load) {
   /** @param {Prepared} seen */
   async function make(seen) {
     const now = seen.urgent ? seen : await prepare();
-    if (essence(now) !== essence(seen)) {
-      preview(now);
-      throw new Error('Somebody else has changed this meanwhile, so nothing was changed. Check the new preview.');
+    const changed = differences(seen, now);
+    if (changed.length > 0) {
+      preview(now, changed);
+      throw new Error('The preview was outdated, so nothing was changed. Check the new preview.');
     }
-    const result = await seen.make();
+    const result = await now.make();
     form.hidden = true;
     show('Done', result);
   }

@@ -77,7 +77,7 @@ export const end = (who, service) => ({
     const report = await previewOf('end', { who, service });
     return {
       report,
-      about: [p('This ends ', report.held.length > 1 ? `all ${report.held.length} grants` : 'the grant', ' of ', own(report.who), '.')],
+      about: [p('This ends ', report.held.length > 1 ? `all ${report.held.length} grants` : 'the grant', ' of ', own(report.who), ', which would last until ', time(report.held[0].expiresAt), '.')],
       command: command('grant', [report.who, service], { end: true }),
       verb: 'End',
       async make() {

@@ -53,7 +53,7 @@ export function inviteMachine(wanted) {
     if (known && roleAttributes.length > 0) throw new Error('An identity of this name exists. Leave the roles empty to give it a new token.');
     const report = await plan(known ? {} : { file: { identities: { [machine]: { roleAttributes } } } });
     return {
-      report: { ...report, grants: undefined, lifted: undefined, liftedByGrants: undefined, version: known?.updatedAt, warning: known && 'This identity exists. Its earlier tokens will stop working.' },
+      report: { ...report, grants: undefined, lifted: undefined, liftedByGrants: undefined, warning: known && `This identity exists, with ${known.roleAttributes?.length ? `the roles ${known.roleAttributes.join(', ')}` : 'no roles'}. Its earlier tokens will stop working.` },
       command: command('invite', [machine], { role: roleAttributes.join(',') || undefined }),
       verb: 'Invite',
       async make() {

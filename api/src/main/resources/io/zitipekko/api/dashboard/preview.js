@@ -16,7 +16,6 @@ import { count, el, state } from './dom.js';
  * @property {{items: {holder: string, service: string, ends: boolean, use?: Use[]}[], count: number}} [grants]
  * @property {Finding[]} [warnings]
  * @property {string} [warning]
- * @property {string} [version] differs once somebody else has changed the same thing
  */
 /** @typedef {Report & {who: string, personId?: string, identityId?: string, serviceId: string}} Resolved */
 
@@ -64,6 +63,16 @@ function access(report) {
       ...(unlisted > 0 ? [item(tone, `And likewise ${count(unlisted)} more pairs of identity and service`)] : []),
     ];
   });
+}
+
+/**
+ * The sentences of a preview that an administrator agrees to. Connections and use are left out, because they change all the time.
+ * @param {Report} report
+ */
+export function sentences(report) {
+  const lasting = JSON.parse(JSON.stringify(report, (key, value) => (key === 'use' ? undefined : value)));
+  return effects({ ...lasting, connections: { count: 0, groups: [] } })
+    .flatMap((part) => [...part.querySelectorAll('li')]);
 }
 
 /** @param {Report} report */
