@@ -3,6 +3,7 @@ package io.zitipekko.api.diagnosis;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.diagnosis.Answer;
+import io.zitipekko.actors.controller.diagnosis.DeviceVerdict;
 import io.zitipekko.actors.controller.diagnosis.Diagnosis;
 import io.zitipekko.actors.controller.diagnosis.Gaps;
 import io.zitipekko.actors.controller.diagnosis.Health;
@@ -171,19 +172,30 @@ public final class DiagnosisRoutes {
                 .put("identity", identity)
                 .put("service", service)
                 .put("result", word(Step.Result.of(answer.steps())));
-        ArrayNode steps = out.putArray("steps");
-        for (Step step : answer.steps()) {
-            ObjectNode json = steps.addObject()
-                    .put("step", word(step.kind()))
-                    .put("result", word(step.result()))
-                    .put("text", step.text())
-                    .put("advice", step.advice());
-            json.set("commands", Json.tree(step.commands()));
-            json.set("details", Json.tree(new TreeMap<>(step.details())));
+        out.putArray("steps")
+                .addAll(answer.steps().stream().map(DiagnosisRoutes::json).toList());
+        for (DeviceVerdict device : answer.devices()) {
+            ObjectNode json = out.withArray("devices")
+                    .addObject()
+                    .put("identity", device.identity())
+                    .put("displayName", device.displayName())
+                    .put("inUse", device.inUse())
+                    .put("result", word(device.result()));
+            device.obstacle().ifPresent(step -> json.set("obstacle", json(step)));
         }
         out.set("appData", Json.tree(answer.appData()));
         out.set("connections", Json.tree(answer.connections()));
         return out;
+    }
+
+    private static ObjectNode json(Step step) {
+        ObjectNode json = Json.object()
+                .put("step", word(step.kind()))
+                .put("result", word(step.result()))
+                .put("text", step.text())
+                .put("advice", step.advice());
+        json.set("commands", Json.tree(step.commands()));
+        return json.set("details", Json.tree(new TreeMap<>(step.details())));
     }
 
     private static String word(Enum<?> constant) {

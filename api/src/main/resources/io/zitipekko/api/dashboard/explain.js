@@ -4,6 +4,7 @@ import { address, button, el, protection, state } from './dom.js';
 import { refreshNow } from './table.js';
 
 /** @typedef {{step: string, result: 'ok' | 'unknown' | 'failed', text: string, advice: string, commands: string[]}} Step */
+/** @typedef {{displayName: string, result: Step['result'], obstacle?: Step}} Device */
 /** @typedef {{kind: string, from: string, to: string, protection: string, seenBy: string}} Connection */
 
 /** @type {Record<string, string>} */
@@ -13,7 +14,7 @@ const LOGIN_STEPS = { enrollment: 'Enrollment', login: 'Login', mfa: 'MFA' };
 const STEPS = {
   ...LOGIN_STEPS, 'address': 'Address', 'client': 'Client', 'web': 'Web',
   'dial-policy': 'Dial policy', 'posture': 'Posture', 'routers': 'Routers', 'bind-policy': 'Bind policy',
-  'host': 'Host', 'path': 'Path', 'target': 'Target',
+  'host': 'Host', 'path': 'Path', 'target': 'Target', 'verification': 'Verification', 'devices': 'Devices',
 };
 
 const RESULTS = /** @type {const} */ ({ ok: ['good', 'OK'], unknown: ['warn', 'Unknown'], failed: ['bad', 'Failed'] });
@@ -31,12 +32,21 @@ export const question = (identity = '', service = '') => {
   return { element };
 };
 
-/** @param {Step} step */
-function row({ step, result, text, advice, commands }) {
+/**
+ * @param {Step} step
+ * @param {import('./dom.js').Child} name
+ */
+function row({ step, result, text, advice, commands }, name = STEPS[step] ?? step) {
   const detail = el('div', {}, el('p', {}, text));
   if (advice) detail.append(el('p', { class: 'muted' }, advice));
   if (commands.length > 0) detail.append(el('pre', {}, commands.map((command) => `ziti-pekko ${command}`).join('\n')));
-  return el('li', {}, state(RESULTS[result][0], RESULTS[result][1]), el('b', {}, STEPS[step] ?? step), detail);
+  return el('li', {}, state(RESULTS[result][0], RESULTS[result][1]), el('b', {}, name), detail);
+}
+
+/** @param {Device[]} all */
+function devices(all) {
+  const rows = all.map(({ displayName, result, obstacle }) => row({ text: '', advice: '', commands: [], ...obstacle, step: '', result }, el('bdi', {}, displayName)));
+  return all.length > 1 ? [el('ul', { 'class': 'steps', 'aria-label': 'Devices' }, ...rows)] : [];
 }
 
 /** @param {Connection[]} all */
@@ -44,7 +54,7 @@ function connections(all) {
   const head = el('tr', {}, ...['Connection', 'From', 'To', 'Protection', 'Seen by'].map((name) => el('th', { scope: 'col' }, name)));
   const rows = all.map((each) => el('tr', {},
     ...[each.kind, each.from, each.to, protection(each.protection), each.seenBy].map((cell) => el('td', {}, cell))));
-  return all.length > 0 ? [el('table', { 'aria-label': 'Connections' }, el('thead', {}, head), el('tbody', {}, ...rows))] : [];
+  return all.length > 0 ? [el('div', { class: 'rows', tabindex: '0' }, el('table', { 'aria-label': 'Connections' }, el('thead', {}, head), el('tbody', {}, ...rows)))] : [];
 }
 
 /**
@@ -54,9 +64,10 @@ function connections(all) {
  * @returns {import('./table.js').Part}
  */
 export function answer(identity, service) {
-  const verdict = el('h2', { role: 'status' });
+  const verdict = el('h2', { 'aria-live': 'polite' });
   const list = el('ol', { class: 'steps' });
-  const way = el('div', { class: 'rows' });
+  const perDevice = el('div', {});
+  const way = el('div', {});
   let asked = false;
 
   async function refresh() {
@@ -65,18 +76,22 @@ export function answer(identity, service) {
     verdict.replaceChildren('Checking…');
     try {
       // The operation needs a service, but its first steps do not depend on it.
-      /** @type {{displayName?: string, steps: Step[], connections: Connection[]}} */
+      /** @type {{displayName?: string, steps: Step[], devices?: Device[], connections: Connection[]}} */
       const all = await get(`${MANAGEMENT}/diagnosis/explain`, service ? { identity, service } : { identity, service: '-', trial: 'false' });
       const steps = all.steps.filter((each) => service || each.step in LOGIN_STEPS);
       const has = (/** @type {string} */ result) => steps.some((each) => each.result === result);
       const can = has('failed') ? 'cannot' : has('unknown') ? 'may not be able to' : 'can';
-      verdict.replaceChildren(el('bdi', {}, all.displayName ?? identity), ` ${can} ${service ? 'dial ' : 'log in'}`, el('bdi', {}, service));
-      list.replaceChildren(...steps.map(row));
+      const partly = steps.find((each) => each.result !== 'ok')?.step === 'devices';
+      const [who, what] = [el('bdi', {}, all.displayName ?? identity), el('bdi', {}, service)];
+      verdict.replaceChildren(...(partly ? [what, ' works on only some devices of ', who] : [who, ` ${can} ${service ? 'dial ' : 'log in'}`, what]));
+      list.replaceChildren(...steps.map((each) => row(each)));
+      perDevice.replaceChildren(...devices(service ? all.devices ?? [] : []));
       way.replaceChildren(...connections(service ? all.connections : []));
     } catch (error) {
       if (hasStatus(error, 401)) throw error;
       verdict.replaceChildren(el('span', { class: 'error' }, describe(error)));
       list.replaceChildren();
+      perDevice.replaceChildren();
       way.replaceChildren();
     }
   }
@@ -85,5 +100,5 @@ export function answer(identity, service) {
     asked = false;
     refreshNow();
   });
-  return { element: el('section', { class: 'card' }, el('div', { class: 'bar' }, verdict, again), list, way), refresh };
+  return { element: el('section', { class: 'card' }, el('div', { class: 'bar' }, verdict, again), list, perDevice, way), refresh };
 }

@@ -598,8 +598,9 @@ final class GatewayIT {
                         .path("checked")
                         .asBoolean())
                 .isTrue();
-        assertThat(net.cli.attempt("explain", "pia@example.com", "checked").code())
-                .isNotZero();
+        var explained = net.cli.attempt("explain", "pia@example.com", "checked");
+        assertThat(explained.code()).isNotZero();
+        assertThat(explained.out()).containsPattern("FAILED +pia@example.com on browser ");
 
         // Past the gateway's own check, a context of its kind still fails where this machine passes.
         ZitiIdentityFile identity = net.overlay.network().enrollIdentity("machine");
@@ -668,7 +669,8 @@ final class GatewayIT {
 
             assertThat(net.cli.attempt("expose", "new", "--no-web").toString())
                     .contains(
-                            "browsers lose " + net.origin("old"), "- ron@example.com may no longer dial new (used it");
+                            "browsers lose " + net.origin("old"),
+                            "- ron@example.com on browser may no longer dial new (used it");
             socket.awaitEnd();
         }
         assertThat(ron.get(net.origin("old") + "/").status()).isEqualTo(403);

@@ -91,7 +91,7 @@ final class AccessChanges {
         this.maxNames = all ? 100 : 5;
     }
 
-    /** For everybody. An identity that is disabled only for a while counts, because the change outlasts that. */
+    /** For everybody. A disabled identity counts, because the change outlasts that, unless it is a revoked device. */
     void compare(AccessMatrix before, AccessMatrix after, TimeLimit time) {
         State was = state(before.view(), Instant.MAX, before::of);
         State is = state(after.view(), Instant.MAX, after::of);
@@ -178,7 +178,9 @@ final class AccessChanges {
     private static Map<String, Identity> devices(State state, Optional<Subject> subject) {
         Map<String, Identity> devices = new HashMap<>();
         subject.ifPresent(known -> {
-            known.usable(state.view(), state.at()).forEach(identity -> devices.put(identity.name(), identity));
+            boolean always = known.person() == null && state.at().equals(Instant.MAX);
+            (always ? known.identities() : known.usable(state.view(), state.at()))
+                    .forEach(identity -> devices.put(identity.name(), identity));
             known.newDevice().ifPresent(identity -> devices.put("", identity));
         });
         return devices;

@@ -140,6 +140,13 @@ class PeopleInReportsTest {
     }
 
     @Test
+    void aDisabledIdentityWithoutAPersonStillGains() {
+        disable("keeper");
+
+        assertThat(planned("gains", payroll("keeper"))).containsExactly("keeper");
+    }
+
+    @Test
     void aBlockedPersonGainsNothingAndFailsOnlyATestThatTheyMayDial() {
         deactivate(ben);
         deactivate(cat);

@@ -227,7 +227,7 @@ final class AdministrationIT {
         api.create(
                 "grants/" + grant.path("id").asText() + "/extend",
                 JSON.createObjectNode().put("durationSeconds", 60));
-        press("Extend", "Somebody else has changed this meanwhile");
+        press("Extend", "Check the new preview", "Before: The grant of", "Now: The grant of");
         press("Extend", "This grant lets bob dial db until");
         assertThat(Instant.parse(api.get("grants").at("/0/expiresAt").asText()))
                 .isEqualTo(Instant.parse(grant.path("expiresAt").asText()).plusSeconds(7260));
@@ -262,7 +262,19 @@ final class AdministrationIT {
                     "Comment",
                     "bob asks for db for 1h: for " + verb,
                     verb.equals("Deny") ? "Nobody gains" : "bob may dial db");
+            api.call(
+                    "POST",
+                    "people/invite",
+                    JSON.createObjectNode()
+                            .put("name", "bob")
+                            .put("host", "meanwhile")
+                            .put("expiresAt", Instant.now().plusSeconds(600).toString()));
             press(verb, "The request is " + (verb.equals("Deny") ? "denied" : "approved"));
+            api.delete(
+                    "identities",
+                    api.list("identities", "name contains \"meanwhile\"")
+                            .at("/data/0/id")
+                            .asText());
         }
         assertThat(api.get("grants").findValuesAsText("grantedBy")).containsExactly("Default Admin");
     }
@@ -284,7 +296,7 @@ final class AdministrationIT {
                 "db1 may dial wiki",
                 "ziti-pekko expose wiki --allow db1");
         byOther("{'merge': true, 'file': {'expose': {'wiki': {'to': 81}}}}");
-        press("Apply", "Somebody else has changed this service meanwhile");
+        press("Apply", "Check the new preview", "Now: Somebody else has changed Target: 127.0.0.1:80 → 127.0.0.1:81");
         assertThat(api.get("network/exposed?service=wiki").at("/options/allow").asText())
                 .isEqualTo("group:support");
 
@@ -295,7 +307,8 @@ final class AdministrationIT {
         api.call("POST", "people/invite", (ObjectNode)
                 JSON.readTree("{\"name\": \"dave\", \"localGroups\": [\"support\"], \"expiresAt\": \""
                         + Instant.now().plusSeconds(600) + "\"}"));
-        press("Apply", "Check the new preview", "bob, dave may no longer dial wiki");
+        press("Apply", "Before: bob may no longer dial wiki", "Now: bob, dave may no longer dial wiki");
+        checks();
         press("Apply", "port 81");
         open("history?service=wiki", "created service 'wiki'", "policy 'wiki.dial' lets '@db1' dial '@wiki'");
         assertThat(browser.sees("updated config 'wiki.host'")).doesNotContain("created config");
@@ -344,6 +357,8 @@ final class AdministrationIT {
     @Order(6)
     void aRevocationHasItsReceiptAndCanBeUndone() throws IOException {
         CompletableFuture<Done> connection = dial();
+        open("explain?identity=person:bob&service=db", "OK bob on laptop", "is not enrolled");
+        checks();
         open("person?name=bob", "Revoke");
         checks("May reach", "History Time");
         press("Revoke", "bob may no longer dial db (used it", "1 from bob on ", "ziti-pekko revoke person:bob");

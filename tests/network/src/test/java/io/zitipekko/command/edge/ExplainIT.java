@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.status.TerminatorStatus;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.management.ManagementClient;
@@ -18,6 +19,7 @@ import io.zitipekko.sdk.ZitiOptions;
 import io.zitipekko.sdk.dial.DialOptions;
 import io.zitipekko.sdk.dial.RouteTrace;
 import io.zitipekko.sdk.enroll.Enrollment;
+import io.zitipekko.sdk.enroll.OwnEnrollment;
 import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.text.ProgramName;
@@ -33,6 +35,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
@@ -719,6 +722,74 @@ final class ExplainIT {
         } finally {
             run("unexpose", "lan");
         }
+    }
+
+    @Test
+    void eachDeviceOfAPersonHasAVerdictAndAnAppFailsWhereItMustProveItself() {
+        String token = say("invite", "lan1").text().strip();
+        ZitiContext own = await(ZitiContext.connect(
+                system,
+                OwnEnrollment.withOneTimeToken(token.substring(token.lastIndexOf(' ') + 1), "lan1", Optional.empty())));
+        ZitiContext laptop = joinAsBob("laptop");
+        try {
+            ZitiContext phone = joinAsBob("phone");
+            ObjectNode login = JSON.createObjectNode();
+            login.putObject("sdkInfo").put("type", "ziti-sdk-c");
+            await(phone.post("authenticate?method=cert", login));
+            phone.close();
+            run("invite", "unused", "--person", "bob");
+            run("expose", "lan", "--on", "lan1", "--to", "80");
+            run("grant", "bob", "lan", "--for", "1h", "--reason", "incident");
+            own.bind("lan", BindOptions.DEFAULTS.withKeepsTrying(true))
+                    .to(Sink.foreach(client -> client.flow().join(Flow.create()).run(system)))
+                    .run(system);
+            LocalNetwork.awaitUntil("the laptop has dialed", () -> Source.<ByteString>never()
+                    .viaMat(laptop.outgoingConnection("lan"), Keep.right())
+                    .to(Sink.ignore())
+                    .run(system)
+                    .handle((connection, failure) -> failure == null)
+                    .toCompletableFuture()
+                    .join());
+
+            Said said = say("explain", "bob", "lan");
+            assertThat(said.code()).as(said.text()).isEqualTo(3);
+            assertThat(said.text())
+                    .containsPattern("ok +bob on laptop")
+                    .containsPattern("FAILED +bob on phone +.*cannot prove itself")
+                    .containsPattern("FAILED +bob on unused +.*not enrolled")
+                    .contains(
+                            "1 of 2 devices cannot dial 'lan': 'bob on phone'",
+                            "'lan' works on only some devices of 'bob'.");
+            JsonNode devices =
+                    api.get("diagnosis/explain?identity=bob&service=lan").path("devices");
+            assertThat(devices.findValuesAsText("displayName"))
+                    .containsExactly("bob on laptop", "bob on phone", "bob on unused");
+            String app = devices.at("/1/identity").asText();
+            assertThat(say("explain", app, "lan").text())
+                    .containsPattern("FAILED +verification")
+                    .contains("only the client must prove itself");
+
+            run("expose", "lan", "--allow", "person:bob");
+            assertThat(say("explain", "bob", "lan").text()).doesNotContain("cannot prove itself", "cannot dial");
+            run("expose", "lan", "--verified");
+            assertThat(say("explain", app, "lan").text()).containsPattern("FAILED +verification");
+            run("revoke", app);
+            assertThat(say("explain", "bob", "lan").text())
+                    .containsPattern("FAILED +bob on phone +.*is disabled")
+                    .doesNotContain("cannot dial");
+        } finally {
+            laptop.close();
+            own.close();
+            run("unexpose", "lan");
+            run("delete", "identity", "lan1");
+            run("delete", "person", "bob");
+        }
+    }
+
+    private static ZitiContext joinAsBob(String host) {
+        String line = say("invite", host, "--person", "bob").text().strip();
+        return await(
+                ZitiContext.connect(system, Enrollment.withOneTimeToken(line.substring(line.lastIndexOf(' ') + 1))));
     }
 
     private static Said exposedAtTheRouter(String target) {

@@ -261,7 +261,7 @@ class ServerIT {
                     .isEqualTo("olga on laptop");
 
             assertThat(run("expose", "shown", "--on", "router1", "--to", "127.0.0.1:" + PORT, "--allow", "group:ops2"))
-                    .contains("+ abe, olga may dial shown", " explain person:olga shown");
+                    .contains("+ olga may dial shown", " explain person:olga shown");
             assertThat(cli.attempt("explain", "person:olga", "shown").out())
                     .contains("'olga on laptop' dial 'shown'")
                     .doesNotContain("olga-");
@@ -273,7 +273,7 @@ class ServerIT {
             assertThat(cli.attempt("explain", desk, "shown").out())
                     .contains("'olga on desk' cannot dial 'shown'", " " + desk);
             assertThat(run("expose", "shown", "--allow", desk))
-                    .contains("- abe, olga on laptop may no longer dial shown")
+                    .contains("- olga may no longer dial shown")
                     .doesNotContain("explain");
         } finally {
             system.terminate();

@@ -9,8 +9,14 @@ import java.util.Map;
  * @param steps up to the first that fails
  * @param appData the app data that a tunneler would send with this dial; empty if the identity may not dial
  * @param connections those of the path, if there is one. The identity itself gets none, and asks about its circuit
+ * @param devices the verdict for each device, if the question is about a person. The steps are those of the best one
  */
-public record Answer(List<Step> steps, Map<String, String> appData, List<Connection> connections) {
+public record Answer(
+        List<Step> steps, Map<String, String> appData, List<Connection> connections, List<DeviceVerdict> devices) {
+    Answer(List<Step> steps, Map<String, String> appData, List<Connection> connections) {
+        this(steps, appData, connections, List.of());
+    }
+
     Answer(List<Step> steps, Map<String, String> appData) {
         this(steps, appData, List.of());
     }

@@ -3,9 +3,14 @@ package io.zitipekko.actors.controller.diagnosis;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.policy.AutoVerification;
+import io.zitipekko.actors.model.policy.UnprovenDevices;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
+import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.transport.control.EdgeTls;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,8 +36,39 @@ record ClientSteps(ModelView view, FabricDirectory fabric, Question question, Se
     CompletionStage<List<Step>> all(
             Collection<RouterId> routers, List<RouterId> usable, CompletionStage<Optional<Step>> limits) {
         return connection(routers, usable).thenCombine(limits, (client, blocked) -> Stream.concat(
-                        blocked.or(this::address).stream(), client.stream())
+                        verification().or(() -> blocked).or(this::address).stream(), client.stream())
                 .toList());
+    }
+
+    /** An identity that asks about itself has dialed with a proof, and has seen the result. */
+    private Optional<Step> verification() {
+        Identity identity = question.identity();
+        AutoVerification rule = new AutoVerification(view);
+        if (question.ownSession().isPresent()
+                || new UnprovenDevices(view).of(identity.id(), service).isEmpty()
+                || !rule.demandsProof(service, PolicyType.DIAL, "")) {
+            return Optional.empty();
+        }
+        // Our SDK proves itself even without the mark, and only a login tells which program has the key.
+        boolean known = identity.sdkInfo().containsKey("type")
+                || rule.cause(identity.id()).equals(Optional.of(AutoVerification.Cause.SELF_ENROLLED));
+        if (!known && !AutoVerification.isOn(view, service)) {
+            // The step of the target has said that only the identity itself can try such a service.
+            return Optional.empty();
+        }
+        String demand = Names.quoted(service.name()) + " accepts only verified connections, and "
+                + Names.quoted(view, identity);
+        Step step = known
+                ? Step.Kind.VERIFICATION.failed(demand + " cannot prove itself")
+                : Step.Kind.VERIFICATION.unknown(demand + " has not enrolled with 'up'");
+        Optional<SsoProvider> provider =
+                LoginPeriods.provider(view, identity.id()).filter(any -> AutoVerification.isOn(view, service));
+        String advice =
+                "OpenZiti's apps and SDKs cannot make such a connection. Use a device that has joined with 'up'";
+        return Optional.of(provider.map(own -> step.fix(
+                        advice + ", or let grants lift verification:",
+                        Fixes.line("sso", "update", own.name(), "--app-grants")))
+                .orElseGet(() -> step.fix(advice + ".")));
     }
 
     private Optional<Step> address() {

@@ -38,11 +38,12 @@ public record Connection(String kind, String from, String to, String protection,
             return ends(view, service);
         }
         AutoVerification rule = new AutoVerification(view);
-        boolean own = client.map(id -> AutoVerification.isOwn(view, id)).orElse(true)
-                && host.hostId() != null
-                && AutoVerification.isOwn(view, host.hostId());
-        boolean ofHost = own && rule.demandsProof(service, PolicyType.BIND, host.instanceId());
-        boolean ofClient = own && rule.demandsProof(service, PolicyType.DIAL, "");
+        // Only an own end demands proof, and a host that is one demands it of any client.
+        boolean ownHost = host.hostId() != null && AutoVerification.isOwn(view, host.hostId());
+        boolean ofHost = ownHost
+                && client.map(id -> AutoVerification.isOwn(view, id)).orElse(true)
+                && rule.demandsProof(service, PolicyType.BIND, host.instanceId());
+        boolean ofClient = ownHost && rule.demandsProof(service, PolicyType.DIAL, "");
         if (ofHost && ofClient) {
             return "verification required (auto)";
         }

@@ -247,7 +247,7 @@ public final class Diagnosis {
     }
 
     /**
-     * Like {@link #explain(Question)}, for a person or a group.
+     * Like {@link #explain(Question)}, for each device of a person, or for one device of a group.
      *
      * @param asking makes the question about one identity
      */
@@ -257,7 +257,29 @@ public final class Diagnosis {
         Optional<Service> named = service(view, asking.apply(people.standIn()));
         Optional<Step> web = named.filter(service -> WebApps.of(view, service).isPresent())
                 .flatMap(service -> web(view).step(service, who, people.standIn(), clock.instant()));
-        Optional<Identity> device = people.device(web.isPresent());
+        if (!(who instanceof Selection.OfPerson one) || one.person().blocked()) {
+            return explain(people, people.sample(web.isPresent()), web, asking);
+        }
+        List<CompletableFuture<DeviceAnswers.One>> each = people.devices(one.person(), web.isPresent()).stream()
+                .map(checked -> explain(people, checked.stored(), web.filter(any -> checked.browser()), asking)
+                        .thenApply(answer -> new DeviceAnswers.One(
+                                checked.device(),
+                                checked.inUse(),
+                                fabric.isOnline(checked.device().id()),
+                                answer))
+                        .toCompletableFuture())
+                .toList();
+        return CompletableFuture.allOf(each.toArray(CompletableFuture<?>[]::new))
+                .thenApply(all -> DeviceAnswers.together(
+                        view,
+                        each.stream().map(CompletableFuture::join).toList(),
+                        asking.apply(people.standIn()).service()));
+    }
+
+    /** @param device empty to check only what the stand-in shows */
+    private CompletionStage<Answer> explain(
+            PeopleSteps people, Optional<Identity> device, Optional<Step> web, Function<Identity, Question> asking) {
+        ModelView view = people.view();
         Question question = asking.apply(device.orElseGet(people::standIn));
         List<Step> steps = new ArrayList<>();
         if (add(steps, () -> people.first(device))) {

@@ -21,6 +21,7 @@ import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.Selection;
+import io.zitipekko.actors.model.type.people.Subject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -64,7 +65,7 @@ record Fixes(ModelView view) {
 
     /** The role by which a new policy selects the identity. For a device it is the person, who may replace the device. */
     private String role(Identity identity) {
-        if (identity.id().equals(PeopleSteps.STAND_IN)) {
+        if (identity.id().equals(Subject.IMAGINED)) {
             return "#" + Selection.of(view, identity.name()).orElseThrow().attribute();
         }
         return Devices.owner(view, identity.id())

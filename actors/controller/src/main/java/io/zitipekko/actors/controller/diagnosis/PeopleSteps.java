@@ -4,26 +4,24 @@ import static io.zitipekko.actors.controller.diagnosis.Step.Kind.CLIENT;
 import static io.zitipekko.actors.controller.diagnosis.Step.Kind.PEOPLE;
 
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
-import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.ModelView;
-import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.Service;
-import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.people.Apps;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.people.GroupNames;
 import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.actors.model.type.people.Selection;
+import io.zitipekko.actors.model.type.people.Subject;
 import io.zitipekko.actors.model.writer.Draft;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -33,30 +31,63 @@ import java.util.Set;
  */
 record PeopleSteps(ModelView view, FabricDirectory fabric, Selection who, Instant now) {
 
-    /** No stored identity has it. */
-    static final IdentityId STAND_IN = new IdentityId("stand-in for people");
+    /**
+     * @param device may be imagined
+     * @param stored the same if it has logged in or can do so, and so can be checked beyond the policies
+     */
+    record Checked(Identity device, Optional<Identity> stored, boolean inUse, boolean browser) {}
 
-    /** The device for the rest of the way: enrolled and enabled, and connected if any is. A browser only reaches web apps. */
-    Optional<Identity> device(boolean ofWebApp) {
+    /** Each of the person's machines, a new one if none of them is in use, and for a web app the browser. */
+    List<Checked> devices(Person person, boolean ofWebApp) {
+        Subject subject = Subject.of(view, person);
+        List<Checked> all = new ArrayList<>();
+        subject.identities().stream()
+                .filter(device -> !BrowserDevices.isOne(view, device.id()))
+                .forEach(device -> all.add(new Checked(
+                        device, Optional.of(device), isEnrolled(device) && !device.disabled(Instant.MAX), false)));
+        if (all.stream().noneMatch(Checked::inUse)) {
+            all.add(new Checked(Subject.newDevice(person), Optional.empty(), true, false));
+        }
+        if (ofWebApp) {
+            Identity browser = subject.browserDevice(view);
+            all.add(new Checked(browser, Optional.of(browser).filter(this::isReady), true, true));
+        }
+        return all;
+    }
+
+    private boolean isEnrolled(Identity device) {
+        return view.count(
+                        Authenticators.TYPE,
+                        Authenticators.BY_IDENTITY,
+                        device.id().value())
+                > 0;
+    }
+
+    /** A browser whose login has expired logs in again by itself, so it counts as a new one. */
+    private boolean isReady(Identity device) {
+        return isEnrolled(device)
+                && !device.disabled(now)
+                && !(BrowserDevices.isOne(view, device.id()) && LoginPeriods.isOver(view, device.id(), now));
+    }
+
+    /** The device that stands for a group: the one that is least likely to fail for a reason of its own. */
+    Optional<Identity> sample(boolean ofWebApp) {
         return who.devices(view).stream()
-                .filter(id -> !BrowserDevices.isOne(view, id) || (ofWebApp && !LoginPeriods.isOver(view, id, now)))
-                .filter(id -> view.count(Authenticators.TYPE, Authenticators.BY_IDENTITY, id.value()) > 0)
+                .filter(id -> ofWebApp || !BrowserDevices.isOne(view, id))
                 .flatMap(id -> view.get(Identities.TYPE, id).stream())
-                .filter(identity -> !identity.disabled(now))
-                .max(Comparator.comparing((Identity identity) -> fabric.isOnline(identity.id()))
-                        .thenComparing(identity -> identity.id().value()));
+                .filter(this::isReady)
+                .max(Comparator.comparing((Identity device) -> !LoginPeriods.isOver(view, device.id(), now))
+                        .thenComparing(device -> fabric.isOnline(device.id()))
+                        .thenComparing(device -> !Apps.isOne(view, device.id()))
+                        .thenComparing(device -> device.id().value()));
     }
 
     Identity standIn() {
-        return Identities.unconfigured(
-                STAND_IN,
-                Entity.Meta.created(now, Map.of()),
+        return Subject.imagined(
                 who instanceof Selection.OfGroup group
                         ? GroupNames.unique(view, group.key())
                         : Selection.written(view, "#" + who.attribute()),
-                Identities.TYPE_DEFAULT,
-                who instanceof Selection.OfPerson one ? ReservedAttributes.of(one.person()) : Set.of(who.attribute()),
-                null);
+                who instanceof Selection.OfPerson one ? ReservedAttributes.of(one.person()) : Set.of(who.attribute()));
     }
 
     Step first(Optional<Identity> device) {
@@ -97,8 +128,7 @@ record PeopleSteps(ModelView view, FabricDirectory fabric, Selection who, Instan
         if (hasDevice && who instanceof Selection.OfPerson) {
             return List.of();
         }
-        PolicySteps policies = new PolicySteps(
-                Draft.assuming(view, new Change.Put<>(Identities.TYPE, standIn, null)), fabric, service, lastHost, now);
+        PolicySteps policies = new PolicySteps(Draft.having(view, standIn), fabric, service, lastHost, now);
         List<Step> steps = new ArrayList<>();
         boolean holds = Diagnosis.add(steps, () -> policies.dial(standIn))
                 && Diagnosis.add(steps, () -> policies.routers(Step.Kind.ROUTERS, standIn));
@@ -107,9 +137,9 @@ record PeopleSteps(ModelView view, FabricDirectory fabric, Selection who, Instan
         }
         Diagnosis.add(steps, policies::bind);
         Diagnosis.add(steps, () -> policies.host(standIn, instance));
-        Diagnosis.add(steps, () -> CLIENT.unknown(
-                        "no device is enrolled and enabled, so posture, path and server were not checked")
-                .fix("See the devices:", "list people"));
+        Diagnosis.add(
+                steps, () -> CLIENT.unknown("posture, path and server are checked only for a device that has joined")
+                        .fix("See the devices:", "list people"));
         return steps;
     }
 }

@@ -46,11 +46,14 @@ public record Step(
         HOST("a host is online", "no host is online for this dial"),
         PATH("the routers have a path to the host", "the routers have no path to the host"),
         TARGET("the host accepted a trial connection", "the host did not accept a trial connection"),
-        /** These two appear only if they do not hold. */
+        /** These three appear only if they do not hold. */
+        VERIFICATION("you can prove yourself", "the service requires a verified connection"),
         ADDRESS("the address leads to the service", "another service has the same address"),
         CLIENT("you are connected", "you are not connected"),
         /** Only if an administrator asks about a person or a group, and a web app. */
-        WEB("a browser may open it", "a browser cannot open it");
+        WEB("a browser may open it", "a browser cannot open it"),
+        /** Only if an administrator asks about a person, and some of their devices fail while others do not. */
+        DEVICES("all your devices can dial", "some of your devices cannot dial");
 
         private final String holds;
         private final String fails;

@@ -1,6 +1,5 @@
 package io.zitipekko.actors.controller.diagnosis;
 
-import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Device;
 import io.zitipekko.actors.model.entity.Identity;
@@ -66,8 +65,7 @@ record WebSteps(ModelView view, WebApps apps, Optional<WebDomain> domain, Functi
                             Fixes.line("revoke", "--undo", device.get().name()));
         }
         boolean admitted = device.map(own -> WebAccess.admits(view, app, own.id()))
-                .orElseGet(() -> WebAccess.admits(
-                        Draft.assuming(view, new Change.Put<>(Identities.TYPE, standIn, null)), app, standIn.id()));
+                .orElseGet(() -> WebAccess.admits(Draft.having(view, standIn), app, standIn.id()));
         return admitted
                 ? Step.Kind.WEB.ok("a browser may open " + domain.orElseThrow().origin(app.name())
                         + (app.tls() ? "; its DNS record and the app's own certificate were" : "; its DNS record was")

@@ -42,11 +42,12 @@ import picocli.CommandLine.Parameters;
             "",
             "Where 'up' has run, the service alone is enough, and this machine is checked, too. An administrator names any identity.",
             "The server gets a trial connection, with at most a TLS handshake. Exits with 0 if every step holds, 1 at a fault, and 3 if a step"
-                    + " cannot be checked."
+                    + " cannot be checked, or only some of a person's devices can dial."
         })
 public final class ExplainCommand implements Callable<Integer> {
 
     private static final int NOT_CHECKED = 3;
+    private static final String INDENT = " ".repeat(9);
 
     @Parameters(
             arity = "1..2",
@@ -192,6 +193,41 @@ public final class ExplainCommand implements Callable<Integer> {
         return steps;
     }
 
+    private static String shown(String result) {
+        return result.equals("ok") ? result : result.toUpperCase(Locale.ROOT);
+    }
+
+    /** @param last the step whose advice ends the output */
+    private static void printDevices(JsonNode devices, @Nullable JsonNode last) {
+        if (devices.size() < 2) {
+            return;
+        }
+        int width = devices.valueStream()
+                .mapToInt(device -> Terminal.text(device.path("displayName")).length())
+                .max()
+                .orElseThrow();
+        Invocation.out().println();
+        for (JsonNode device : devices) {
+            JsonNode obstacle = device.path("obstacle");
+            String result = device.path("result").asText();
+            String line = String.format(
+                    Locale.ROOT,
+                    "%-8s %-" + width + "s  %s",
+                    shown(result),
+                    Terminal.text(device.path("displayName")),
+                    Terminal.text(obstacle.path("text")));
+            Invocation.out().println(line.stripTrailing());
+            if (result.equals("failed")
+                    && device.path("inUse").asBoolean()
+                    && !obstacle.path("advice").asText().isEmpty()
+                    && (last == null || !obstacle.path("advice").equals(last.path("advice")))) {
+                Invocation.out().println(INDENT + Terminal.text(obstacle.path("advice")));
+                obstacle.path("commands").forEach(command -> Invocation.out()
+                        .println(INDENT + "  " + ProgramName.typed() + " " + Terminal.text(command)));
+            }
+        }
+    }
+
     private void print(JsonNode answer) {
         JsonNode worst = null;
         for (JsonNode step : answer.path("steps")) {
@@ -200,7 +236,7 @@ public final class ExplainCommand implements Callable<Integer> {
                     .printf(
                             Locale.ROOT,
                             "%-8s %-12s %s%n",
-                            result.equals("ok") ? result : result.toUpperCase(Locale.ROOT),
+                            shown(result),
                             step.path("step").asText(),
                             Terminal.text(step.path("text")));
             if (result.equals("failed") || (worst == null && !result.equals("ok"))) {
@@ -208,6 +244,7 @@ public final class ExplainCommand implements Callable<Integer> {
             }
         }
         ConnectionTable.print(List.of(answer.path("connections")));
+        printDevices(answer.path("devices"), worst);
         String name = Terminal.text(answer.path(answer.has("displayName") ? "displayName" : "identity"));
         String identity = name.isEmpty() ? "This machine" : "'" + name + "'";
         String service = "'" + Terminal.text(answer.path("service")) + "'";
@@ -215,6 +252,10 @@ public final class ExplainCommand implements Callable<Integer> {
         if (worst == null) {
             Invocation.out().println(identity + " can dial " + service + ".");
             answer.path("unchecked").forEach(text -> Invocation.out().println("Unchecked: " + Terminal.text(text)));
+            return;
+        }
+        if (worst.path("step").asText().equals("devices")) {
+            Invocation.out().println(service + " works on only some devices of " + identity + ".");
             return;
         }
         boolean failed = worst.path("result").asText().equals("failed");

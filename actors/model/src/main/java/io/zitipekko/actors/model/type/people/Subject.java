@@ -1,7 +1,6 @@
 package io.zitipekko.actors.model.type.people;
 
 import io.zitipekko.actors.model.Entities;
-import io.zitipekko.actors.model.entity.Device;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
@@ -14,6 +13,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -140,16 +140,18 @@ public record Subject(String id, String name, @Nullable Person person, List<Iden
                 .toList();
     }
 
-    /** The person's browser device, which is imagined before their first visit. Empty if they cannot log in with a browser. */
+    /** The same as {@link #browserDevice}; empty if the subject cannot log in with a browser. */
     public Optional<Identity> browser(Entities entities, Instant at) {
-        if (person == null || blocked() || SsoProviders.of(entities, person).isEmpty()) {
-            return Optional.empty();
-        }
-        Optional<Identity> stored = BrowserDevices.of(entities, person.id())
-                .map(Device::id)
-                .flatMap(id -> entities.get(Identities.TYPE, id));
-        return stored.isPresent()
-                ? stored.filter(identity -> !identity.disabled(at))
-                : Optional.of(imagined(name + " on browser", ReservedAttributes.of(person)));
+        return person == null || blocked() || SsoProviders.of(entities, person).isEmpty()
+                ? Optional.empty()
+                : Optional.of(browserDevice(entities)).filter(identity -> !identity.disabled(at));
+    }
+
+    /** A person's browser device, which is imagined before their first visit. */
+    public Identity browserDevice(Entities entities) {
+        return identities.stream()
+                .filter(identity -> BrowserDevices.isOne(entities, identity.id()))
+                .findFirst()
+                .orElseGet(() -> imagined(name + " on browser", ReservedAttributes.of(Objects.requireNonNull(person))));
     }
 }
