@@ -325,8 +325,8 @@ final class LaptopIT {
     void aRevokedIdentityIsToldToAskAnAdministrator() {
         admin("revoke alice");
 
-        until(user, "status", 1, "login refused: .*ask an administrator");
-        until(user, "explain db", 1, "login refused");
+        until(user, "status", 1, "identity 'alice' is disabled. Ask an administrator");
+        until(user, "explain db", 1, "identity 'alice' is disabled");
     }
 
     @Test
