@@ -7,13 +7,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
 import io.zitipekko.actors.controller.event.access.BrowserEvent;
+import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.SampleProviders;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.WebWorld;
+import io.zitipekko.actors.model.entity.AuthPolicy;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PersonId;
+import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.web.KeyReplacements;
@@ -138,6 +141,17 @@ final class BrowserSessionsTest {
                         .stands(
                                 Draft.assuming(world.model.view(), Samples.put(device.withDisabled(START, null))),
                                 START))
+                .isFalse();
+    }
+
+    @Test
+    void noSessionStandsUnderAnAuthPolicyThatNoBrowserCanMeet() {
+        AuthPolicy usual =
+                world.model.view().get(AuthPolicies.TYPE, AuthPolicies.DEFAULT).orElseThrow();
+        Change stricter =
+                Samples.put(AuthPolicies.TYPE, usual.with().certAllowed(false).build());
+
+        assertThat(session().stands(Draft.assuming(world.model.view(), stricter), START))
                 .isFalse();
     }
 

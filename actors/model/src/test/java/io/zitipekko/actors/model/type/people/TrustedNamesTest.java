@@ -115,8 +115,27 @@ final class TrustedNamesTest {
         assertThat(told("erin").email()).contains("smith@example.com");
 
         change(Samples.replace(People.TYPE, married, first));
+        change(Samples.replace(People.TYPE, first, married));
+        assertThat(told("erin").email()).as("her own former address").contains("smith@example.com");
+
+        change(Samples.replace(People.TYPE, married, first));
         logIn("new", COMPANY, "smith@example.com");
         assertThat(told("new").email()).isEmpty();
+    }
+
+    @Test
+    void aClaimAtALaterProviderSpoilsNeitherTheFirstOnesAddressNorThatOfTheDomainsOwner() {
+        SsoProvider open = COMPANY.withDomains(List.of()).withAnyone(true);
+        SsoProvider branch = SampleProviders.named("branch").withGroupPrefix("branch");
+        add(open, PARTNER, branch);
+        logIn("first", open, "first@elsewhere.example");
+        logIn("erin", branch, ERIN);
+        logIn("one", PARTNER, "first@elsewhere.example");
+        logIn("two", PARTNER, ERIN);
+        change(Samples.delete(People.TYPE, "two"));
+
+        assertThat(told("first").email()).isPresent();
+        assertThat(told("erin").email()).isPresent();
     }
 
     @Test

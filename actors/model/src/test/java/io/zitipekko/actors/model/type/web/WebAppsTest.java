@@ -89,6 +89,8 @@ final class WebAppsTest {
         change(Samples.put(web("spare", "wiki")));
         WebApp first = expose("z", "wiki", NOW);
         Service other = expose("other", "other", NOW).service();
+        // A config that already has the name may still change, as long as no second service gets it.
+        change(renamed("spare", "wiki"));
 
         for (Change change : List.of(
                 Samples.put(web("second", "wiki")),
