@@ -14,6 +14,8 @@ final class AccessCast {
 
     /** One issuer. Invited people have one too, at which nobody logs in. */
     static final class Provider {
+        static final int USUAL_PERIOD = 7 * 24 * 60;
+
         final String issuer;
         /** As at Entra: tokens have a group's id, and SCIM sends it as externalId. Otherwise both have only its name. */
         final boolean groupIds;
@@ -25,6 +27,9 @@ final class AccessCast {
         String name = "";
         String prefix = "";
         boolean scim;
+        int loginPeriod = USUAL_PERIOD;
+        /** Whether SCIM has renamed a group, so that only the stored group connects its name with its rules. */
+        boolean renamedGroups;
 
         Provider(String issuer, boolean groupIds) {
             this.issuer = issuer;
@@ -79,6 +84,8 @@ final class AccessCast {
         boolean known;
         boolean deactivated;
         boolean revoked;
+        /** Whether they have the device that all their browsers share. */
+        boolean browsed;
         /** The controller chooses the id and the name. */
         String id = "";
 
@@ -108,7 +115,9 @@ final class AccessCast {
     enum Purpose {
         DEVICE,
         ADMINISTRATOR,
-        APPROVER
+        APPROVER,
+        /** The cookie with which a browser opens web apps. */
+        BROWSER
     }
 
     /** A device, or a session in a browser. */
@@ -116,7 +125,13 @@ final class AccessCast {
         final Person owner;
         final Purpose purpose;
         private final String label;
+        /** The id of a device's identity. */
+        String id = "";
+
+        int since;
         int until;
+        /** No longer login period takes it beyond this. */
+        int latest = Integer.MAX_VALUE;
         /** For good, whereas a device whose time is up can log in again. */
         boolean ended;
         /** A device that a program has enrolled which cannot verify. */

@@ -66,6 +66,12 @@ final class AccessComparison {
                     login.ended |= !opened.add(login) && requests.status() == 401;
                     compareApproving(login, requests);
                 }
+                case BROWSER ->
+                    story.compare(
+                            Topic.BROWSING,
+                            model.mayDial(login, AccessNetwork.WEB_APP),
+                            network.opensWebApp(login),
+                            () -> login + " opens the web app");
                 case ADMINISTRATOR ->
                     story.compare(
                             Topic.ADMINISTERING,
@@ -176,17 +182,24 @@ final class AccessComparison {
         String unchanged = "{'merge':true,'file':{'expose':{'" + String.join("':{},'", SERVICES) + "':{}}}}";
         JsonNode plan = data(network.manage("POST", "network/plan", unchanged));
         story.compare(Topic.ANSWER, "[]", plan.path("problems").toString(), () -> "the problems of a plan");
-        List<String> lifted = plan.at("/lifted/groups").findValues("services").stream()
-                .flatMap(JsonNode::valueStream)
-                .map(JsonNode::asText)
-                .toList();
         for (String service : SERVICES) {
             story.compare(
                     Topic.VERIFICATION,
                     model.requiresVerification(service),
-                    !lifted.contains(service),
+                    !names(plan.path("lifted"), service),
                     () -> service + " requires verification");
+            story.compare(
+                    Topic.VERIFICATION,
+                    model.isLiftedByGrant(service),
+                    names(plan.path("liftedByGrants"), service),
+                    () -> "a grant lifts the verification of " + service);
         }
+    }
+
+    private static boolean names(JsonNode effect, String service) {
+        return effect.findValues("services").stream()
+                .flatMap(JsonNode::valueStream)
+                .anyMatch(name -> name.asText().equals(service));
     }
 
     /** The right person or a refusal, and no refusal if the text is plain. */

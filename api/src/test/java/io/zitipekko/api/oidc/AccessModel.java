@@ -4,6 +4,7 @@ import io.zitipekko.api.oidc.AccessCast.Grant;
 import io.zitipekko.api.oidc.AccessCast.Group;
 import io.zitipekko.api.oidc.AccessCast.Login;
 import io.zitipekko.api.oidc.AccessCast.Person;
+import io.zitipekko.api.oidc.AccessCast.Provider;
 import io.zitipekko.api.oidc.AccessCast.Purpose;
 import io.zitipekko.api.oidc.AccessCast.Request;
 import io.zitipekko.api.oidc.AccessCast.Rules;
@@ -31,11 +32,28 @@ final class AccessModel {
     }
 
     boolean mayDial(Login device, String service) {
-        return works(device)
-                && (selects(rules(service).allow(), device.owner)
-                        || grants.stream()
-                                .anyMatch(grant -> grant.holder() == device.owner
-                                        && grant.service().equals(service)));
+        return works(device) && reaches(device.owner, service);
+    }
+
+    boolean allows(Person person, String service) {
+        return selects(rules(service).allow(), person);
+    }
+
+    boolean reaches(Person person, String service) {
+        return allows(person, service) || isGranted(person, service);
+    }
+
+    private boolean isGranted(Person person, String service) {
+        return grants.stream()
+                .anyMatch(grant -> grant.holder() == person && grant.service().equals(service));
+    }
+
+    /** It reaches each login that still lasts. One that has expired stays so. */
+    void changeLoginPeriod(Provider provider, int minutes) {
+        provider.loginPeriod = minutes;
+        logins.stream()
+                .filter(login -> login.owner.provider == provider && now < login.until)
+                .forEach(login -> login.until = Math.min(login.latest, login.since + minutes));
     }
 
     boolean mayAsk(Person person, String service) {
@@ -59,11 +77,22 @@ final class AccessModel {
                 && (person.provider.groupIds || admins.name.equals("admins"));
     }
 
-    /** Only a device that cannot prove itself lifts it: no grant, no unused invitation, and no login in a browser. */
+    /** Only a device that cannot prove itself lifts it: no unused invitation, and no login in a browser. */
     boolean requiresVerification(String service) {
+        return ownersOfApps().noneMatch(owner -> allows(owner, service));
+    }
+
+    /** A provider's apps take grants. Those of invited people do not. */
+    boolean isLiftedByGrant(String service) {
+        return ownersOfApps()
+                .anyMatch(owner ->
+                        !owner.provider.name.isEmpty() && isGranted(owner, service) && !allows(owner, service));
+    }
+
+    private Stream<Person> ownersOfApps() {
         return logins.stream()
                 .filter(login -> login.unproved && !login.ended && !login.owner.blocked())
-                .noneMatch(login -> selects(rules(service).allow(), login.owner));
+                .map(login -> login.owner);
     }
 
     boolean admits(Person person) {
@@ -86,14 +115,15 @@ final class AccessModel {
         person.userName = "";
         person.groups.clear();
         person.deactivated = true;
-        if (!person.revoked && devices(person).isEmpty()) {
+        if (!person.revoked && !person.browsed && devices(person).isEmpty()) {
             delete(person);
         }
     }
 
-    /** The subject can come back, but with nothing that it had. */
+    /** The subject can come back, but with nothing that it had. Only its revocation stays, if a provider knows it. */
     void delete(Person person) {
-        person.known = person.deactivated = person.revoked = false;
+        person.known = person.deactivated = person.browsed = false;
+        person.revoked &= !person.provider.name.isEmpty();
         person.id = person.name = person.address = person.userName = "";
         person.groups.clear();
         logins.stream().filter(login -> login.owner == person).forEach(login -> login.ended = true);
@@ -106,7 +136,7 @@ final class AccessModel {
     void settle() {
         logins.stream()
                 .filter(login -> login.purpose == Purpose.ADMINISTRATOR && !administers(login.owner)
-                        || login.purpose == Purpose.APPROVER && login.owner.blocked())
+                        || login.purpose != Purpose.DEVICE && login.owner.blocked())
                 .forEach(login -> login.ended = true);
         grants.removeIf(grant -> now >= grant.until() || grant.requested() && !mayAsk(grant.holder(), grant.service()));
         requests.removeIf(request -> now >= request.until() || request.device().ended);

@@ -3,14 +3,18 @@ package io.zitipekko.api.oidc;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import io.zitipekko.actors.controller.settings.GatewaySettings;
+import io.zitipekko.actors.controller.settings.PublicName;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.web.WebDomain;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.api.oidc.AccessCast.Login;
 import io.zitipekko.api.oidc.LoginClient.Answer;
 import io.zitipekko.provider.FakeProvider;
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.identity.LoginNonce;
 import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.CertificateSubject;
@@ -26,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The real side of {@link SeededAccessTest}: a controller, which it reaches only through its APIs once the first
@@ -36,9 +41,15 @@ final class AccessNetwork implements AutoCloseable {
     static final String MANAGEMENT = "/edge/management/v1/";
     static final String APPROVER = "/portal/data/";
     static final List<String> SERVICES = List.of("db", "payroll", "wiki");
+    static final String WEB_APP = "wiki";
+    private static final PublicName PUBLIC_NAME = new PublicName(
+            HostPort.parse("net.example.com:443"),
+            HostPort.parse("127.0.0.1:443"),
+            new PublicName.Files("unused", "unused"),
+            GatewaySettings.of(new WebDomain("net.example.com", 443, Set.of())));
     private static final String FAR = "2100-01-01T00:00:00Z";
 
-    private final OidcWorld world = new OidcWorld();
+    private final OidcWorld world = new OidcWorld(Optional.of(PUBLIC_NAME));
     private final FakeProvider provider;
     private final LoginClient nobody = new LoginClient(world.nobody(), world.port);
     private final Caller root;
@@ -91,6 +102,8 @@ final class AccessNetwork implements AutoCloseable {
                 world.model.view().get(Identities.TYPE, new IdentityId("root")).orElseThrow();
         world.change(new Change.Put<>(Identities.TYPE, first.withAdmin(true), first));
         machine("host", "hosts");
+        // A plan counts only access for which there is a router.
+        succeeded(manage("POST", "edge-routers", "{'name':'router'}"));
     }
 
     /** The data of an answer that must be a success. */
@@ -159,7 +172,7 @@ final class AccessNetwork implements AutoCloseable {
                                 ? provider.sign(claims)
                                 : bound(claims, LoginNonce.Purpose.JOIN, Optional.of(keys.getPublic()));
                     case ADMINISTRATOR -> bound(claims, LoginNonce.Purpose.ADMINISTER, Optional.empty());
-                    case APPROVER -> bound(claims, LoginNonce.Purpose.PORTAL, Optional.empty());
+                    case APPROVER, BROWSER -> bound(claims, LoginNonce.Purpose.PORTAL, Optional.empty());
                 };
         Answer answer =
                 switch (login.purpose) {
@@ -167,7 +180,7 @@ final class AccessNetwork implements AutoCloseable {
                         bearer(token)
                                 .call("POST", CLIENT + "enroll/token?name=laptop&ownEnd=" + !login.unproved, csr(keys));
                     case ADMINISTRATOR -> bearer(token).call("POST", MANAGEMENT + "authenticate?method=ext-jwt", "");
-                    case APPROVER -> bearer(token).call("POST", APPROVER + "session", "");
+                    case APPROVER, BROWSER -> bearer(token).call("POST", APPROVER + "session", "");
                 };
         if (answer.status() == 200) {
             String session = data(answer).path("token").asText();
@@ -178,9 +191,32 @@ final class AccessNetwork implements AutoCloseable {
                         case ADMINISTRATOR ->
                             (method, path, body) -> send(nobody, method, path, body, "zt-session", session);
                         case APPROVER -> bearer(session);
+                        case BROWSER -> browser(session);
                     });
         }
         return answer;
+    }
+
+    /** It sends the cookie itself, because the JDK's client would quote the value, as no browser does. */
+    private Caller browser(String portalSession) {
+        String cookie = succeeded(bearer(portalSession).call("POST", APPROVER + "apps/" + WEB_APP + "/login", ""))
+                .header("set-cookie")
+                .replaceFirst(";.*", "");
+        nobody.forgetCookies();
+        return (method, path, body) -> send(nobody, method, path, body, "cookie", cookie);
+    }
+
+    /** Whether the portal sends the browser on to the web app, with a ticket. */
+    boolean opensWebApp(Login browser) {
+        return caller(browser)
+                .get("/portal/apps/open?app=" + WEB_APP + "&nonce=" + "n".repeat(43))
+                .header("location")
+                .contains("ticket=");
+    }
+
+    /** Call it while the device works. */
+    String identityOf(Login device) {
+        return data(caller(device).get(CLIENT + "current-identity")).path("id").asText();
     }
 
     private String bound(JWTClaimsSet.Builder claims, LoginNonce.Purpose purpose, Optional<PublicKey> key) {

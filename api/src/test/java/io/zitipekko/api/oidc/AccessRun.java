@@ -24,19 +24,25 @@ final class AccessRun implements AutoCloseable {
     private final LoginSteps logins;
     private final RuleSteps rules;
     private final AccessComparison comparison;
+    private final AccessPredictions predictions;
     /** Each as often as its weight says. */
     private final List<Consumer<Dice>> kinds = new ArrayList<>();
 
     AccessRun(FakeProvider provider) {
         network = new AccessNetwork(provider);
         logins = new LoginSteps(model, network, story);
-        rules = new RuleSteps(model, network, story, logins);
+        predictions = new AccessPredictions(model, network, story);
+        rules = new RuleSteps(model, network, story, logins, predictions);
         comparison = new AccessComparison(model, network, story);
         ScimSteps scim = new ScimSteps(model, network, story, logins.providers);
         kind(14, logins::join);
         kind(8, logins::renew);
         kind(8, logins::administer);
         kind(3, logins::openApprovals);
+        kind(8, logins::browse);
+        kind(1, logins::logOut);
+        kind(7, logins::changeLoginPeriod);
+        kind(2, logins::addProviderAgain);
         kind(3, logins::invite);
         kind(1, logins::deleteDevice);
         kind(3, logins::deletePerson);
@@ -60,7 +66,7 @@ final class AccessRun implements AutoCloseable {
         kind(10, rules::approve);
         kind(3, rules::revoke);
         kind(5, rules::restore);
-        kind(4, this::letTimePass);
+        kind(6, this::letTimePass);
     }
 
     private void kind(int weight, Consumer<Dice> step) {
@@ -89,6 +95,9 @@ final class AccessRun implements AutoCloseable {
             model.settle();
             if (!story.diverged()) {
                 comparison.compare();
+            }
+            if (!story.diverged()) {
+                predictions.compareExplanations();
             }
             rules.rememberNames();
         } catch (Dice.NoCandidate skipped) {

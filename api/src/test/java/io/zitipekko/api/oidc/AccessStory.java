@@ -9,12 +9,17 @@ import java.util.function.Supplier;
 
 /** What a run did, and where the controller first differed from the model in each topic. */
 final class AccessStory {
+    /** Those before {@link #ANSWER} are questions, which change no state. */
     enum Topic {
         NAME_REFUSED,
         NAME_MISTAKEN,
+        PLAN,
+        FILE_TESTS,
+        EXPLAIN,
         ANSWER,
         PEOPLE,
         DIALING,
+        BROWSING,
         APPROVING,
         ADMINISTERING,
         VERIFICATION
@@ -45,10 +50,10 @@ final class AccessStory {
         if (differences.putIfAbsent(topic, steps) == null) {
             lines.add("      !!! " + topic + ": " + text);
         }
-        diverged |= topic != Topic.NAME_REFUSED && topic != Topic.NAME_MISTAKEN;
+        diverged |= topic.compareTo(Topic.ANSWER) >= 0;
     }
 
-    /** Whether the two states differ, so that further steps would tell nothing. A look-up of a name changes neither. */
+    /** Whether the two states differ, so that further steps would tell nothing. */
     boolean diverged() {
         return diverged;
     }

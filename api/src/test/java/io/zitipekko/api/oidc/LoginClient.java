@@ -34,13 +34,14 @@ final class LoginClient {
     };
 
     final CodeVerifier verifier = new CodeVerifier();
+    private final CookieManager cookies = new CookieManager();
     private final HttpClient http;
     private final String origin;
 
     LoginClient(SSLContext tls, int port) {
         this.http = HttpClient.newBuilder()
                 .sslContext(tls)
-                .cookieHandler(new CookieManager())
+                .cookieHandler(cookies)
                 .version(HttpClient.Version.HTTP_1_1)
                 .build();
         this.origin = "https://localhost:" + port;
@@ -73,6 +74,10 @@ final class LoginClient {
             }
             return "";
         }
+    }
+
+    void forgetCookies() {
+        cookies.getCookieStore().removeAll();
     }
 
     Answer get(String path, String... headers) {

@@ -1,6 +1,5 @@
 package io.zitipekko.api.oidc;
 
-import static io.zitipekko.api.oidc.AccessNetwork.CLIENT;
 import static io.zitipekko.api.oidc.AccessNetwork.data;
 import static io.zitipekko.api.oidc.AccessNetwork.described;
 import static io.zitipekko.api.oidc.AccessNetwork.succeeded;
@@ -33,7 +32,8 @@ final class LoginSteps {
             "finn@example.com",
             "gus@example.com");
 
-    private static final int LOGIN_PERIOD = 7 * 24 * 60;
+    private static final List<Integer> LOGIN_PERIODS = List.of(60, 24 * 60, Provider.USUAL_PERIOD, 14 * 24 * 60);
+    private static final int BROWSERS_SESSION = 12 * 60;
     private static final int APPROVERS_SESSION = 15;
     private static final int MAX_DEVICES = 2;
 
@@ -61,6 +61,11 @@ final class LoginSteps {
         Stream.of("eng", "leads").forEach(provider::newGroup);
         story.step("add the provider %s as '%s', whose tokens have the %s of groups"
                 .formatted(provider, name, provider.groupIds ? "ids" : "names"));
+        register(provider, name);
+        Stream.of("s1", "s2", "s3", "s4").forEach(subject -> model.people.add(new Person(provider, subject)));
+    }
+
+    private void register(Provider provider, String name) {
         String settings = "{'name':'%s','issuer':'" + network.issuer(provider)
                 + "','clientId':'ziti','anyone':true,'adminGroup':'" + provider.admins.inTokens() + "'}";
         Answer added = network.manage("POST", "sso-providers", settings.formatted(name));
@@ -73,19 +78,46 @@ final class LoginSteps {
         String prefix = stored.path("groupPrefix").asText();
         provider.prefix = prefix.isEmpty() ? "" : prefix + ":";
         providers.add(provider);
-        Stream.of("s1", "s2", "s3", "s4").forEach(subject -> model.people.add(new Person(provider, subject)));
     }
 
     void replaceProviders(Dice dice) {
         List<Provider> removed = dice.oneIn(2) ? List.copyOf(providers) : List.of(dice.oneOf(providers));
         story.step("remove " + removed);
         for (Provider provider : removed) {
-            succeeded(network.manage("DELETE", "sso-providers/" + provider.id + "?withPeople=true", ""));
-            providers.remove(provider);
-            model.people.stream().filter(person -> person.provider == provider).forEach(model::delete);
+            remove(provider);
             model.people.removeIf(person -> person.provider == provider);
         }
         removed.forEach(provider -> addProvider(provider.issuer.replaceAll("\\d", ""), dice));
+    }
+
+    private void remove(Provider provider) {
+        succeeded(network.manage("DELETE", "sso-providers/" + provider.id + "?withPeople=true", ""));
+        providers.remove(provider);
+        model.people.stream().filter(person -> person.provider == provider).forEach(model::delete);
+    }
+
+    /** The rules for its groups then hold as before, and so do its revocations. */
+    void addProviderAgain(Dice dice) {
+        Provider provider = dice.oneOf(providers.stream().filter(each -> !each.renamedGroups));
+        story.step("remove " + provider + ", and add the same issuer again");
+        remove(provider);
+        provider.scim = false;
+        provider.loginPeriod = Provider.USUAL_PERIOD;
+        provider.groups.forEach(group -> group.pushed = false);
+        register(provider, provider.name);
+        accounts()
+                .filter(person -> person.provider == provider && person.revoked)
+                .findFirst()
+                .ifPresent(revoked -> logIn(newLogin(revoked, Purpose.BROWSER, "the browser"), dice));
+    }
+
+    void changeLoginPeriod(Dice dice) {
+        Provider provider = dice.oneOf(providers);
+        int minutes = dice.oneOf(LOGIN_PERIODS.stream().filter(each -> each != provider.loginPeriod));
+        story.step("set the login period of %s to %d minutes".formatted(provider, minutes));
+        succeeded(
+                network.manage("PATCH", "sso-providers/" + provider.id, "{'loginPeriodSeconds':" + minutes * 60 + "}"));
+        model.changeLoginPeriod(provider, minutes);
     }
 
     private Stream<Person> accounts() {
@@ -120,6 +152,21 @@ final class LoginSteps {
     void openApprovals(Dice dice) {
         Person person = dice.oneOf(accounts().filter(each -> each.known));
         logIn(newLogin(person, Purpose.APPROVER, "the approver's session"), dice);
+    }
+
+    /** It is often somebody who has no device, or whom the network has never seen. */
+    void browse(Dice dice) {
+        boolean anyone = dice.oneIn(4);
+        Person person = dice.oneOf(accounts().filter(each -> anyone || model.admits(each)));
+        logIn(newLogin(person, Purpose.BROWSER, "the browser"), dice);
+    }
+
+    void logOut(Dice dice) {
+        Login browser =
+                dice.oneOf(model.logins.stream().filter(each -> each.purpose == Purpose.BROWSER && model.works(each)));
+        story.step("log out " + browser);
+        succeeded(network.caller(browser).call("POST", AccessNetwork.APPROVER + "logout", ""));
+        browser.ended = true;
     }
 
     private Login newLogin(Person person, Purpose purpose, String label) {
@@ -165,7 +212,19 @@ final class LoginSteps {
                 answer.status(),
                 () -> answer.status() == 200 ? "the login's status" : described(answer));
         if (admitted && answer.status() == 200) {
-            login.until = model.now + (login.purpose == Purpose.APPROVER ? APPROVERS_SESSION : LOGIN_PERIOD);
+            login.since = model.now;
+            login.until = model.now
+                    + switch (login.purpose) {
+                        case APPROVER -> APPROVERS_SESSION;
+                        case BROWSER -> Math.min(BROWSERS_SESSION, person.provider.loginPeriod);
+                        case DEVICE, ADMINISTRATOR -> person.provider.loginPeriod;
+                    };
+            if (login.purpose == Purpose.DEVICE) {
+                login.id = network.identityOf(login);
+            } else if (login.purpose != Purpose.ADMINISTRATOR) {
+                login.latest = login.until;
+            }
+            person.browsed |= login.purpose == Purpose.BROWSER;
             if (!model.logins.contains(login)) {
                 model.logins.add(login);
             }
@@ -198,6 +257,7 @@ final class LoginSteps {
             device.until = Integer.MAX_VALUE;
             device.unproved = use.equals("enroll");
             network.accept(device, invited.path("jwt").asText());
+            device.id = network.identityOf(device);
             model.logins.add(device);
         }
     }
@@ -208,10 +268,7 @@ final class LoginSteps {
                 .filter(each -> !administrators.contains(each.owner)
                         || model.devices(each.owner).size() > 1));
         story.step("delete " + device);
-        String id = data(network.caller(device).get(CLIENT + "current-identity"))
-                .path("id")
-                .asText();
-        succeeded(network.manage("DELETE", "identities/" + id, ""));
+        succeeded(network.manage("DELETE", "identities/" + device.id, ""));
         device.ended = true;
     }
 

@@ -6,8 +6,10 @@ import io.zitipekko.actors.controller.LeaderWork;
 import io.zitipekko.actors.controller.cleanup.ExpiringModel;
 import io.zitipekko.actors.controller.cleanup.GrantClock;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
+import io.zitipekko.actors.controller.diagnosis.Diagnosis;
 import io.zitipekko.actors.controller.enrollment.EnrollmentSettings;
 import io.zitipekko.actors.controller.event.EventBus;
+import io.zitipekko.actors.controller.fabric.Fabric;
 import io.zitipekko.actors.controller.history.use.NetworkUse;
 import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.login.external.KeyFetch;
@@ -17,6 +19,7 @@ import io.zitipekko.actors.controller.session.SessionServices;
 import io.zitipekko.actors.controller.session.SessionSettings;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.controller.settings.KeyFetchSettings;
+import io.zitipekko.actors.controller.settings.PublicName;
 import io.zitipekko.actors.controller.settings.TokenDurations;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.EntityType;
@@ -32,11 +35,14 @@ import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import io.zitipekko.actors.token.SigningKey;
+import io.zitipekko.actors.token.SigningKeys;
 import io.zitipekko.actors.token.TrustedKeys;
 import io.zitipekko.api.client.ClientApi;
 import io.zitipekko.api.client.ClientContext;
 import io.zitipekko.api.client.SessionCallers;
+import io.zitipekko.api.diagnosis.DiagnosisRoutes;
 import io.zitipekko.api.http.ApiContext;
+import io.zitipekko.api.http.ApiRoutes;
 import io.zitipekko.api.http.ApiSettings;
 import io.zitipekko.api.http.DocumentCheck;
 import io.zitipekko.api.http.server.ApiServer;
@@ -47,6 +53,8 @@ import io.zitipekko.api.portal.PortalRoutes;
 import io.zitipekko.api.request.AccessRequestRoutes;
 import io.zitipekko.api.scim.ScimApi;
 import io.zitipekko.api.scim.ScimTokenRoutes;
+import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.channel.message.VersionInfo;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.LoginNonce;
@@ -71,6 +79,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -81,6 +90,7 @@ import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.util.ByteString;
 
@@ -110,6 +120,11 @@ final class OidcWorld implements AutoCloseable {
     private final SharedTlsListener listener;
 
     OidcWorld() {
+        this(Optional.empty());
+    }
+
+    /** @param publicName with one, the controller also has web apps, and explains access on a fabric without routers */
+    OidcWorld(Optional<PublicName> publicName) {
         KeyPair keys = KeyPairs.p256();
         X509Certificate leaf = root.issueServer(
                 CertificateSubject.of(
@@ -159,34 +174,82 @@ final class OidcWorld implements AutoCloseable {
                 .toCompletableFuture()
                 .join();
         port = listener.localAddress().getPort();
+        ApiSettings plain = ApiSettings.of("v2.1.0", "localhost:" + port);
         ApiContext api = new ApiContext(
                 kit.system(),
-                ApiSettings.of("v2.1.0", "localhost:" + port),
+                new ApiSettings(
+                        plain.version(),
+                        plain.revision(),
+                        plain.buildDate(),
+                        plain.controllerId(),
+                        plain.edgeApiAddress(),
+                        plain.addresses(),
+                        plain.capabilities(),
+                        plain.instanceId(),
+                        plain.limits(),
+                        plain.newAddresses(),
+                        publicName),
                 timed,
                 new SessionCallers(sessions),
                 events,
                 clock);
         StubFabric fabric = new StubFabric(model);
         ClientContext client = new ClientContext(api, sessions, fabric, settings.authority());
-        answers.set(ApiServer.handler(
-                api,
-                documents.watch(List.of(
-                        ClientApi.routes(client),
-                        ClientApi.managementRoutes(client),
-                        ManagementApi.routes(
-                                ManagementContext.of(api, sessions, fabric),
-                                services -> CompletableFuture.completedStage(new NetworkUse(
-                                        List.of(), List.of("its history is off"), List.of(), Instant.EPOCH))),
-                        new AccessRequestRoutes(client).ofClients(),
-                        new AccessRequestRoutes(client).ofAdministrators(),
-                        PortalRoutes.routes(client),
-                        ScimApi.routes(api),
-                        new ScimTokenRoutes(api).routes(),
-                        OidcApi.routes(new OidcContext(
-                                oidc,
-                                new Issuers(List.of("localhost:" + port), () -> server, List.of("a.wild.example")),
-                                RedirectRules.DEFAULT,
-                                api.settings().portalUrl()))))));
+        List<ApiRoutes> routes = new ArrayList<>(List.of(
+                ClientApi.routes(client),
+                ClientApi.managementRoutes(client),
+                ManagementApi.routes(
+                        ManagementContext.of(api, sessions, fabric),
+                        services -> CompletableFuture.completedStage(
+                                new NetworkUse(List.of(), List.of("its history is off"), List.of(), Instant.EPOCH))),
+                new AccessRequestRoutes(client).ofClients(),
+                new AccessRequestRoutes(client).ofAdministrators(),
+                PortalRoutes.routes(client),
+                ScimApi.routes(api),
+                new ScimTokenRoutes(api).routes(),
+                OidcApi.routes(new OidcContext(
+                        oidc,
+                        new Issuers(List.of("localhost:" + port), () -> server, List.of("a.wild.example")),
+                        RedirectRules.DEFAULT,
+                        api.settings().portalUrl()))));
+        if (publicName.isPresent()) {
+            ControllerSettings controller = ControllerSettings.of(
+                            "test",
+                            () -> server,
+                            "test",
+                            new ControllerSettings.Control(
+                                    "127.0.0.1", 0, TransportAddress.tls("localhost", 6262), Optional.empty()),
+                            new ControllerSettings.EdgeApi("localhost:" + port, Map.of()),
+                            new ControllerSettings.Trust(root, List.of(root.certificate()), List.of()),
+                            new VersionInfo("v2.1.0", "rev", "date", "linux", "amd64"))
+                    .withPublicName(publicName);
+            CompletableFuture<Fabric> spawned = new CompletableFuture<>();
+            kit.spawn(Behaviors.setup(context -> {
+                spawned.complete(Fabric.spawn(
+                        context,
+                        controller,
+                        timed,
+                        cluster,
+                        sessions,
+                        SigningKeys.only(signingKey),
+                        events,
+                        clock,
+                        System::nanoTime));
+                return Behaviors.empty();
+            }));
+            Diagnosis diagnosis = new Diagnosis(
+                    controller,
+                    timed,
+                    cluster,
+                    spawned.join(),
+                    sessions.identities(),
+                    sessions.peers().trials(),
+                    sessions.externalTokens(),
+                    events,
+                    clock);
+            routes.addAll(DiagnosisRoutes.routes(Set.of("edge-management"), diagnosis, client));
+        }
+        answers.set(ApiServer.handler(api, documents.watch(routes)));
     }
 
     /** The nonce of a login that is made for this network. */

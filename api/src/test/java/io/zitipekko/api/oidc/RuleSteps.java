@@ -15,6 +15,7 @@ import io.zitipekko.api.oidc.AccessCast.Purpose;
 import io.zitipekko.api.oidc.AccessCast.Request;
 import io.zitipekko.api.oidc.AccessCast.Rules;
 import io.zitipekko.api.oidc.AccessCast.Who;
+import io.zitipekko.api.oidc.AccessPredictions.Denial;
 import io.zitipekko.api.oidc.AccessStory.Topic;
 import io.zitipekko.api.oidc.LoginClient.Answer;
 import java.util.HashMap;
@@ -36,6 +37,7 @@ final class RuleSteps {
     private final AccessNetwork network;
     private final AccessStory story;
     private final LoginSteps cast;
+    private final AccessPredictions predictions;
     private final Map<String, File> files = new TreeMap<>();
     /** Everybody whom a text has fitted at some time. */
     private final Map<String, Set<Who>> everFitted = new HashMap<>();
@@ -54,11 +56,17 @@ final class RuleSteps {
         }
     }
 
-    RuleSteps(AccessModel model, AccessNetwork network, AccessStory story, LoginSteps cast) {
+    RuleSteps(
+            AccessModel model,
+            AccessNetwork network,
+            AccessStory story,
+            LoginSteps cast,
+            AccessPredictions predictions) {
         this.model = model;
         this.network = network;
         this.story = story;
         this.cast = cast;
+        this.predictions = predictions;
     }
 
     private Stream<Group> groups() {
@@ -125,21 +133,33 @@ final class RuleSteps {
 
     /** A file that is accepted means what its author meant, however long ago it was written. */
     private void apply(File file) {
-        Answer answer = network.manage(
-                "POST",
-                "network/apply",
-                "{'file':{'name':'%1$s','expose':{'%1$s':{'on':'host','to':80,'allow':[%2$s],'requesters':[%3$s,'#%5$s'],'approvers':[%4$s]}}}}"
-                        .formatted(
-                                file.service(),
-                                texts(file.allow()),
-                                texts(file.requesters()),
-                                texts(file.approvers()),
-                                AccessComparison.ASKERS));
+        Set<String> before = predictions.allowed(file.service());
+        Answer plan = network.manage("POST", "network/plan", request(file, List.of()));
+        List<Denial> tests = predictions.denials(
+                file.service(),
+                groups().flatMap(this::namings).filter(this::isPlain).collect(Collectors.toMap(Naming::text, naming ->
+                        (Group) naming.meant())));
+        Answer tested = network.manage("POST", "network/plan", request(file, tests));
+        Answer answer = network.manage("POST", "network/apply", request(file, List.of()));
         if (accepted(answer, file.namings().allMatch(this::isPlain))) {
             files.put(file.service(), file);
             model.services.put(
                     file.service(), new Rules(meant(file.allow()), meant(file.requesters()), meant(file.approvers())));
+            predictions.comparePlan(file.service(), data(plan), before);
+            predictions.compareTests(file.service(), data(tested), tests);
         }
+    }
+
+    private static String request(File file, List<Denial> tests) {
+        return "{'all':true,'file':{'name':'%1$s','tests':[%7$s],'expose':{'%1$s':{'on':'host','to':80,'web':%6$s,'allow':[%2$s],'requesters':[%3$s,'#%5$s'],'approvers':[%4$s]}}}}"
+                .formatted(
+                        file.service(),
+                        texts(file.allow()),
+                        texts(file.requesters()),
+                        texts(file.approvers()),
+                        AccessComparison.ASKERS,
+                        file.service().equals(AccessNetwork.WEB_APP),
+                        tests.stream().map(test -> "'" + test.sentence() + "'").collect(Collectors.joining(",")));
     }
 
     private boolean accepted(Answer answer, boolean plain) {
@@ -207,7 +227,8 @@ final class RuleSteps {
         Request request = dice.oneOf(model.requests);
         boolean anyone = dice.oneIn(4);
         List<Login> deciders = model.logins.stream()
-                .filter(login -> login.purpose != Purpose.ADMINISTRATOR && (anyone || model.mayApprove(login, request)))
+                .filter(login -> login.purpose == Purpose.DEVICE || login.purpose == Purpose.APPROVER)
+                .filter(login -> anyone || model.mayApprove(login, request))
                 .toList();
         String action = request.id() + "/approve";
         boolean may;
@@ -248,7 +269,7 @@ final class RuleSteps {
     }
 
     void restore(Dice dice) {
-        Person person = dice.oneOf(model.people.stream().filter(each -> each.revoked));
+        Person person = dice.oneOf(model.people.stream().filter(each -> each.known && each.revoked));
         story.step("undo the revocation of " + person);
         succeeded(network.manage("POST", "people/restore", "{'who':'person:" + person.id + "'}"));
         person.revoked = false;

@@ -177,6 +177,7 @@ final class ScimSteps {
             group.provider.newGroup(group.name);
         }
         group.name = name;
+        group.provider.renamedGroups = true;
     }
 
     /** Where groups have ids, a later group of the same name can be another one. */

@@ -13,8 +13,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Logins, SCIM, network files, grants and time, in an order that a seed decides. After each step a real controller must
- * agree with the {@link AccessModel}. {@code -Dziti.seed=7 -Dziti.runs=100 -Dziti.steps=200} makes the test longer: the
+ * Logins of devices and browsers, providers, SCIM, network files, grants and time, in an order that a seed decides. After
+ * each step a real controller must agree with the {@link AccessModel}, and so must its plans and explanations.
+ *
+ * <p>{@code -Dziti.seed=7 -Dziti.runs=100 -Dziti.steps=200} makes the test longer: the
  * runs have the seeds 7, 8 and so on. {@code -Dziti.shrink=100} lets a failing run try that many shorter ones.
  */
 final class SeededAccessTest {
