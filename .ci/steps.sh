@@ -184,6 +184,13 @@ install_api_tools() { # FOLDER
   "$1/bin/pip" -q --disable-pip-version-check install -r "$root/.ci/api-requirements.txt"
 }
 
+# The scripts that check packages only read this folder, so one build serves them all.
+make_packages() { # FOLDER KIND...
+  # A space in the folder for temporary files is no reason to fail.
+  mkdir -p "$1" "$work/temporary files"
+  TMPDIR="$work/temporary files" ZITI_PEKKO_PACKAGE_FOLDER=$1 nice -n 5 ./ziti-pekko package "${@:2}" 2>&1 | tee -a "$1/build.txt"
+}
+
 # Sets 'package' to the unpacked archive. Any user can run it there, and its path has a space.
 unpack() { # FOLDER-OF-PACKAGES
   chmod o+x "$work"
