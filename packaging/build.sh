@@ -47,7 +47,7 @@ fi
 
 filled() { # TEMPLATE: with the names in place of their marks
   sed -e "s:@name@:$name:g" -e "s:@version@:$version:g" -e "s:@about@:$about:g" -e "s:@main@:$main:g" -e "s:@java@:${java_version:-}:g" \
-    -e "s:@architecture@:$architecture:g" -e "s:@commit@:${commit:-unknown}:g" "$1"
+    -e "s:@architecture@:$architecture:g" -e "s:@commit@:${commit:-unknown}:g" -e "s|@image@|${ZITI_PEKKO_IMAGE:-$name}|g" "$1"
 }
 
 aged() { find "$1" -exec touch -h -d "@$epoch" {} +; }

@@ -10,25 +10,18 @@ concurrency:
   cancel-in-progress: true
 jobs:
   ci:
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [tests, built]
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
         with:
           # The upgrade test builds the last release.
           fetch-depth: 0
-      - uses: actions/setup-java@v4
-        with:
-          distribution: temurin
-          java-version: |
-            17
-            21
-            25
-          cache: maven
-      - name: Install actionlint
-        run: |
-          go install github.com/rhysd/actionlint/cmd/actionlint@v1.7.7
-          echo "$(go env GOPATH)/bin" >>"$GITHUB_PATH"
-      - name: Allow user namespaces
-        run: sudo sysctl -e -w kernel.apparmor_restrict_unprivileged_userns=0
-      - run: .ci/run
+      - uses: ./.github/actions/setup
+      - run: ZITI_PEKKO_NO_TRAINING=1 JAVA_HOME=$JAVA_HOME_17_X64 ./ziti-pekko --version
+        if: matrix.part == 'built'
+      - run: .ci/run --${{ matrix.part }}

@@ -7,6 +7,19 @@ permissions:
   contents: read
 jobs:
   nightly:
+    strategy:
+      fail-fast: false
+      matrix:
+        # These steps need OpenZiti's program and the independent router, which are no part of this repository: openziti, probe.
+        steps:
+          - manual packages image cpu windows connect systemd
+          - keycloak providers acme team web replace stolen
+          - scim jobs access api upgrade fleet neighbors
+          - tls faults
+          - soak sessions lines benches
+          - mutation
+          - fuzz
+          - jdks
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     steps:
@@ -14,17 +27,9 @@ jobs:
         with:
           # The upgrade test builds the last release.
           fetch-depth: 0
-      - uses: actions/setup-java@v4
-        with:
-          distribution: temurin
-          java-version: |
-            17
-            21
-            25
-          cache: maven
-      - run: .ci/nightly
+      - uses: ./.github/actions/setup
+      # Many steps need root, and a skipped step fails the run.
+      - run: sudo --preserve-env env "PATH=$PATH" .ci/nightly ${{ matrix.steps }}
         env:
           FAULTS: 200
           FUZZ_DURATION: 2m
-      - run: .ci/nightly jdks
-        if: ${{ !cancelled() }}

@@ -6,7 +6,7 @@ name: @name@
 
 services:
   controller:
-    image: @name@:@version@
+    image: @image@:@version@
     entrypoint: [start-node, controller]
     network_mode: host
     restart: unless-stopped
@@ -26,7 +26,7 @@ services:
 
   # Hands the router its enrollment token, and exits. So the router sees neither the password nor the controller's keys.
   router-token:
-    image: @name@:@version@
+    image: @image@:@version@
     entrypoint: [start-node, token]
     network_mode: host
     restart: on-failure
@@ -44,7 +44,7 @@ services:
     volumes: [ "router:/var/lib/@name@", "controller:/controller:ro" ]
 
   router:
-    image: @name@:@version@
+    image: @image@:@version@
     entrypoint: [start-node, router]
     network_mode: host
     restart: unless-stopped

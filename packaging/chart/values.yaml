@@ -1,5 +1,5 @@
 image:
-  repository: @name@
+  repository: @image@
   # Defaults to the chart's version.
   tag: ""
   pullPolicy: IfNotPresent

@@ -4,8 +4,8 @@ set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 cd "$root"
 
-say() { printf 'release: %s\n' "$1" >&2; }
-die() { say "$1"; exit 1; }
+# shellcheck source=release.sh
+. packaging/release/release.sh
 # shellcheck source=../maven/address.sh
 . packaging/maven/address.sh
 # shellcheck source=../maven/program.sh
@@ -24,12 +24,8 @@ while [ $# -gt 0 ]; do
   shift
 done
 key=${ZITI_PEKKO_SIGNING_KEY:-}
-version=$(sed -n 's:^ *<revision>\(.*\)</revision>$:\1:p' pom.xml | head -n 1)
-name=ziti-pekko-$version tag=v$version heading="## $version (unreleased)"
+heading="## $version (unreleased)"
 target=$root/dist/release-$version
-
-# The changelog's first section, without its heading.
-notes() { awk '/^## / { section++; next } section == 1' CHANGELOG.md; }
 
 check_tree() {
   local outdated
@@ -63,18 +59,8 @@ commit_release() {
 }
 
 make_packages() {
-  local told expected
-  ZITI_PEKKO_PACKAGE_FOLDER=$out ./ziti-pekko package tar deb image chart portable ${ZITI_PEKKO_WINDOWS_JDK:+windows} maven
-  tar -C "$work" -xzf "$out/$name"-linux-*.tar.gz
-  told=$("$work/$name/bin/ziti-pekko" --version)
-  expected="ziti-pekko $version (commit $(git rev-parse HEAD | cut -c 1-8))"
-  [ "$told" = "$expected" ] || die "the package says '$told' (expected: '$expected')"
-  git archive --prefix="$name/" -o "$out/$name-source.tar.gz" HEAD
-  # Maven Central writes these lists itself.
-  find "$out/maven" -name 'maven-metadata.xml*' -delete
-  "${JAVA_HOME:+$JAVA_HOME/bin/}jar" --create --no-manifest --file "$out/$name-maven.zip" -C "$out/maven" .
-  rm -r "$out/maven"
-  (cd "$out" && sha256sum -- * >"$work/SHA256SUMS" && mv "$work/SHA256SUMS" .)
+  packaging/release/files.sh "$out"
+  write_checksums "$out"
   [ -z "$key" ] || gpg --local-user "$key" --armor --detach-sign "$out/SHA256SUMS"
 }
 

@@ -26,6 +26,9 @@ class ReleaseScriptTest {
                 .with(
                         ".gitignore",
                         RELEASE,
+                        "packaging/release/release.sh",
+                        "packaging/release/files.sh",
+                        "packaging/release/publish.sh",
                         "packaging/commit.sh",
                         "packaging/maven/address.sh",
                         "packaging/maven/program.sh");
@@ -37,6 +40,7 @@ class ReleaseScriptTest {
         }
         tree.write("bin/mvn", "#!/bin/sh\necho Apache Maven 3.9.9\n");
         tree.write("bin/jar", "#!/bin/sh\necho bundle >\"$4\"\n");
+        tree.write("packaging/release/sbom.sh", "#!/bin/sh\necho '{}'\n");
         tree.write("packaging/release/sdk-baseline.sh", "#!/bin/sh\necho api >baseline\n");
         tree.write("packaging/release/data-fixture.sh", "#!/bin/sh\necho data >fixture\n");
         tree.write(
@@ -66,6 +70,7 @@ class ReleaseScriptTest {
         assertThat(tree.run("git cat-file tag v0.7.0")).endsWith("ziti-pekko 0.7.0\n\n### Added\n\n- New.");
         assertThat(tree.run("cd dist/release-0.7.0; sha256sum -c SHA256SUMS").lines())
                 .containsExactly(
+                        "ziti-pekko-0.7.0-linux-x64.cdx.json: OK",
                         "ziti-pekko-0.7.0-linux-x64.tar.gz: OK",
                         "ziti-pekko-0.7.0-maven.zip: OK",
                         "ziti-pekko-0.7.0-source.tar.gz: OK");
@@ -89,6 +94,35 @@ class ReleaseScriptTest {
 
         assertThat(result.code()).isOne();
         assertThat(result.output()).contains(message).doesNotContain("building", "secret");
+    }
+
+    @Test
+    void onlyATaggedCommitWithAllItsFilesIsPublishedAndItsReleaseAppearsLast() throws Exception {
+        for (String program : new String[] {"buildah", "helm", "gh"}) {
+            tree.write("bin/" + program, "#!/bin/sh\necho \"${0##*/} $*\"\n[ \"$2\" != view ]\n");
+        }
+        tree.commit();
+        String publish = "packaging/release/publish.sh dist/release-0.7.0 example.net/image example.net/charts";
+        assertThat(tree.attempt("mkdir dist; " + publish).output()).contains("but not the tag v0.7.0");
+        tree.run(RELEASE);
+        assertThat(tree.attempt(publish).output())
+                .contains("lacks ziti-pekko-0.7.0-linux-x64.image.tar")
+                .doesNotContain("buildah");
+        tree.run(
+                "cd dist/release-0.7.0; touch ziti-pekko-0.7.0{-linux-{x64,arm64}.{tar.gz,image.tar,cdx.json},-portable.tar.gz,-windows-x64.zip,.chart.tgz} ziti-pekko_0.7.0_{amd64,arm64}.deb");
+
+        String calls = tree.run(publish);
+
+        assertThat(calls)
+                .containsSubsequence(
+                        "arm64.image.tar",
+                        "x64.image.tar",
+                        "docker://example.net/image:0.7.0",
+                        "oci://example.net/charts",
+                        "create v0.7.0 --draft",
+                        "SHA256SUMS")
+                .endsWith("gh release edit v0.7.0 --draft=false");
+        assertThat(tree.run("cd dist/release-0.7.0; sha256sum -c SHA256SUMS")).hasLineCount(13);
     }
 
     @Test

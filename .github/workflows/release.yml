@@ -1,0 +1,89 @@
+name: release
+on:
+  push:
+    tags: ["v[0-9]+.[0-9]+.[0-9]+"]
+permissions:
+  contents: read
+jobs:
+  build:
+    strategy:
+      matrix:
+        include:
+          - {runner: ubuntu-24.04, part: ""}
+          - {runner: ubuntu-24.04-arm, part: --linux}
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+      - uses: ./.github/actions/setup
+      - name: Fetch a JDK for Windows
+        if: matrix.part == ''
+        run: |
+          micromamba create -y -q -p "$RUNNER_TEMP/jdk" --platform win-64 -c conda-forge openjdk=17
+          echo "ZITI_PEKKO_WINDOWS_JDK=$RUNNER_TEMP/jdk/Library/lib/jvm" >>"$GITHUB_ENV"
+      # The image takes these programs from the machine that builds it.
+      - run: sudo apt-get update -qq && sudo apt-get install -y -qq nftables iproute2
+      - run: ZITI_PEKKO_IMAGE=ghcr.io/${GITHUB_REPOSITORY,,} packaging/release/files.sh dist ${{ matrix.part }}
+      - uses: actions/upload-artifact@v4
+        with:
+          name: files-${{ matrix.runner }}
+          path: dist
+          compression-level: 0
+
+  start:
+    needs: build
+    strategy:
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm, macos-15, windows-2025]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/download-artifact@v4
+        with: {pattern: files-*, merge-multiple: true, path: dist}
+      - uses: actions/setup-java@v4
+        if: runner.os == 'macOS'
+        with: {distribution: temurin, java-version: 17}
+      - run: packaging/release/start.sh dist
+        shell: bash
+
+  publish:
+    needs: start
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    permissions:
+      contents: write
+      packages: write
+      attestations: write
+      id-token: write
+    env:
+      GH_TOKEN: ${{ github.token }}
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/download-artifact@v4
+        with: {pattern: files-*, merge-multiple: true, path: dist}
+      - uses: actions/attest-build-provenance@v2
+        with:
+          subject-path: dist/*
+      - name: Log in to the registry
+        run: |
+          buildah login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
+          helm registry login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
+      - run: packaging/release/publish.sh dist "ghcr.io/${GITHUB_REPOSITORY,,}" "ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/charts"
+
+  site:
+    needs: publish
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    permissions:
+      contents: read
+      pages: write
+      id-token: write
+    environment: github-pages
+    steps:
+      - uses: actions/checkout@v4
+      - run: packaging/site/build.sh target/site
+      - uses: actions/upload-pages-artifact@v3
+        with:
+          path: target/site
+      - uses: actions/deploy-pages@v4

@@ -1,0 +1,34 @@
+#!/usr/bin/env bash
+# Builds the files of a release from this commit: packaging/release/files.sh FOLDER [--linux]
+# With --linux it builds only those that depend on this machine's CPU, so that a machine with the other CPU can add its own.
+set -euo pipefail
+usage="usage: packaging/release/files.sh FOLDER [--linux]"
+mkdir -p "${1:?$usage}"
+out=$(realpath "$1") part=${2:-}
+cd "$(dirname "${BASH_SOURCE[0]}")/../.."
+# shellcheck source=release.sh
+. packaging/release/release.sh
+
+kinds=(tar deb image)
+case $part in
+  '') kinds+=(chart portable ${ZITI_PEKKO_WINDOWS_JDK:+windows} maven) ;;
+  --linux) ;;
+  *) die "unknown option '$part'; $usage" ;;
+esac
+ZITI_PEKKO_PACKAGE_FOLDER=$out ./ziti-pekko package "${kinds[@]}"
+
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+archive=$(echo "$out/$name"-linux-*.tar.gz)
+tar -C "$work" -xzf "$archive"
+told=$("$work/$name/bin/ziti-pekko" --version)
+expected="ziti-pekko $version (commit $(git rev-parse HEAD | cut -c 1-8))"
+[ "$told" = "$expected" ] || die "the package says '$told' (expected: '$expected')"
+packaging/release/sbom.sh "$work/$name/runtime" >"${archive%.tar.gz}.cdx.json"
+[ -z "$part" ] || exit 0
+
+git archive --prefix="$name/" -o "$out/$name-source.tar.gz" HEAD
+# Maven Central writes these lists itself.
+find "$out/maven" -name 'maven-metadata.xml*' -delete
+"${JAVA_HOME:+$JAVA_HOME/bin/}jar" --create --no-manifest --file "$out/$name-maven.zip" -C "$out/maven" .
+rm -r "$out/maven"
