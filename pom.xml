@@ -79,7 +79,7 @@
     <okhttp.version>5.5.1</okhttp.version>
     <sqlite.version>3.54.1.0</sqlite.version>
     <okio.version>3.18.1</okio.version>
-    <micrometer.version>1.15.12</micrometer.version>
+    <micrometer.version>1.17.3</micrometer.version>
     <jagged.version>1.0.0</jagged.version>
     <picocli.version>4.7.7</picocli.version>
     <asm.version>9.9.1</asm.version>
