@@ -28,6 +28,7 @@
     <module>sdk</module>
     <module>gateway</module>
     <module>cluster-config</module>
+    <module>cli</module>
     <module>spring-boot-starter</module>
     <module>bench</module>
     <module>tests</module>

@@ -3,11 +3,10 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>io.zitipekko</groupId><artifactId>ziti-pekko</artifactId><version>${revision}</version></parent>
   <artifactId>ziti-pekko-cluster-config</artifactId>
-  <name>ziti-pekko cluster-config: nodes and the command line</name>
+  <name>ziti-pekko cluster-config: config files and the assembly of nodes</name>
   <packaging>pom</packaging>
   <modules>
     <module>node</module>
-    <module>cli</module>
   </modules>
   <!-- Conditions of whole networks take longer. -->
   <properties><test.patience>60</test.patience></properties>

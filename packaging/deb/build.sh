@@ -16,7 +16,7 @@ make_deb() {
   cp -R "$tree"/{share/{grafana,prometheus},*.md,docs} "$files/usr/share/doc/$name"
   for file in controller router; do filled "$packaging/deb/$file.service" >"$files/usr/lib/systemd/system/$name-$file.service"; done
   # 'up --service' writes the same files where there is no package.
-  file=$root/cluster-config/cli/src/main/resources/io/zitipekko/command/up/tunnel
+  file=$root/cli/src/main/resources/io/zitipekko/command/up/tunnel
   install -m 644 "$file.service" "$files/usr/lib/systemd/system/$name-tunnel.service"
   install -D -m 644 "$file.rules" "$files/usr/share/polkit-1/rules.d/50-$name-tunnel.rules"
   install -D -m 644 "$file.pkla" "$files/var/lib/polkit-1/localauthority/10-vendor.d/$name-tunnel.pkla"

@@ -24,7 +24,7 @@
                 <root>${project.basedir}/../../api/src/main/java</root>
                 <root>${project.basedir}/../../gateway/src/main/java</root>
                 <root>${project.basedir}/../../cluster-config/node/src/main/java</root>
-                <root>${project.basedir}/../../cluster-config/cli/src/main/java</root>
+                <root>${project.basedir}/../../cli/src/main/java</root>
               </compileSourceRoots>
             </configuration>
           </execution>

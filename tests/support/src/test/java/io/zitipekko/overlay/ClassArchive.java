@@ -28,7 +28,7 @@ final class ClassArchive {
     private static final Path FOLDER =
             Path.of("../support/target/class-archive").toAbsolutePath().normalize();
     private static final Path DISTRIBUTION =
-            Path.of("../../cluster-config/cli/target/dist/lib").toAbsolutePath().normalize();
+            Path.of("../../cli/target/dist/lib").toAbsolutePath().normalize();
 
     private ClassArchive() {}
 

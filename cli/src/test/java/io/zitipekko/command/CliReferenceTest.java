@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 final class CliReferenceTest {
-    private static final Path PAGE = Path.of("../../docs/reference/cli.md");
+    private static final Path PAGE = Path.of("../docs/reference/cli.md");
     private static final String REGENERATE = "ziti.docs.regenerate";
 
     @Test
@@ -21,7 +21,7 @@ final class CliReferenceTest {
 
         assertThat(PAGE)
                 .as(
-                        "docs/reference/cli.md is out of date: run 'mvn -q -pl cluster-config/cli -am test -Dtest=CliReferenceTest -D%s=true'",
+                        "docs/reference/cli.md is out of date: run 'mvn -q -pl cli -am test -Dtest=CliReferenceTest -D%s=true'",
                         REGENERATE)
                 .usingCharset(StandardCharsets.UTF_8)
                 .hasContent(generated);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The script {@code ziti-pekko} in a source tree, with programs in place of Maven and Java that write down their calls. */
 class LauncherTest {
-    private static final Path TREE = Path.of("../..").toAbsolutePath().normalize();
+    private static final Path TREE = Path.of("..").toAbsolutePath().normalize();
 
     @TempDir
     Path folder;
@@ -46,7 +46,7 @@ class LauncherTest {
                 "sdk",
                 "gateway",
                 "cluster-config/node",
-                "cluster-config/cli")) {
+                "cli")) {
             Files.createDirectories(folder.resolve("tree").resolve(module).resolve("src/main"));
             Files.createFile(folder.resolve("tree").resolve(module).resolve("pom.xml"));
         }
@@ -56,7 +56,7 @@ class LauncherTest {
                 [ "$1" != -v ] || { echo 'Apache Maven 3.9.0'; exit; }
                 echo build >>"$CALLS"
                 sleep 0.5
-                mkdir -p cluster-config/cli/target/dist/lib
+                mkdir -p cli/target/dist/lib
                 """);
         program(
                 "jdk/bin/java",
@@ -124,7 +124,7 @@ class LauncherTest {
 
     @Test
     void anArchiveOfOtherJarsIsNotUsed() throws Exception {
-        Path jar = Files.createDirectories(folder.resolve("tree/cluster-config/cli/target/dist/lib"))
+        Path jar = Files.createDirectories(folder.resolve("tree/cli/target/dist/lib"))
                 .resolve("a.jar");
         Files.createFile(jar.resolveSibling("../complete"));
         Files.writeString(jar, "new");

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /** The project's own files, for tests that read them as text. */
 final class SourceTree {
-    static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
+    static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```");
     private static final Pattern HEADING = Pattern.compile("(?m)^#{1,6} (.*)$");

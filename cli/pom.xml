@@ -1,10 +1,10 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-cluster-config</artifactId><version>${revision}</version></parent>
+  <parent><groupId>io.zitipekko</groupId><artifactId>ziti-pekko</artifactId><version>${revision}</version></parent>
   <artifactId>ziti-pekko-cli</artifactId>
   <name>ziti-pekko cli: the command line and the distribution</name>
-  <properties><module.name>io.zitipekko.cli</module.name><distribution.phase>package</distribution.phase></properties>
+  <properties><module.name>io.zitipekko.cli</module.name><distribution.phase>package</distribution.phase><test.patience>60</test.patience></properties>
   <dependencies>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-node</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
@@ -80,7 +80,7 @@
             <configuration>
               <target>
                 <exec executable="sh" output="${project.build.directory}/dist/lib/commit" logError="true" failifexecutionfails="false">
-                  <arg file="${project.basedir}/../../packaging/commit.sh"/>
+                  <arg file="${project.basedir}/../packaging/commit.sh"/>
                 </exec>
               </target>
             </configuration>

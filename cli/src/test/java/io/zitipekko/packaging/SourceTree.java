@@ -15,7 +15,7 @@ record SourceTree(Path folder) {
 
     SourceTree with(String... files) throws IOException {
         for (String file : files) {
-            write(file, Files.readString(Path.of("../..", file)));
+            write(file, Files.readString(Path.of("..", file)));
         }
         return this;
     }

@@ -37,7 +37,7 @@ class PackageScriptsTest {
     private void run(String script, String... arguments) throws Exception {
         program(
                 script,
-                Files.readString(Path.of("../../packaging/deb").resolve(script))
+                Files.readString(Path.of("../packaging/deb").resolve(script))
                         .replace("@name@", "ziti-pekko")
                         .replaceAll("/(run|var|etc)/", system + "/$1/"));
         List<String> command = new ArrayList<>(List.of(system.resolve(script).toString()));

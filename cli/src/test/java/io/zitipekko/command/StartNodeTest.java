@@ -23,7 +23,7 @@ class StartNodeTest {
 
     @BeforeEach
     void programs() throws IOException {
-        Path script = Path.of("../../packaging/image/start-node.sh");
+        Path script = Path.of("../packaging/image/start-node.sh");
         program("start-node", Files.readString(script).replace("@name@", "ziti-pekko"));
         program("sleep", "#!/bin/sh\necho \"sleep $1\" >>calls\n");
         Files.writeString(folder.resolve("password"), "secret");
