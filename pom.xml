@@ -40,10 +40,10 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
-    <!-- Every version in one place. Why these: docs/internals/decisions/0002-versions.md -->
+    <!-- Every version in one place. Why these: design/decisions/0002-versions.md -->
     <scala.binary>2.13</scala.binary>
     <pekko.version>1.7.1</pekko.version>
-    <!-- Why it differs: docs/internals/decisions/0002-versions.md -->
+    <!-- Why it differs: design/decisions/0002-versions.md -->
     <pekko.testkit.version>1.7.0</pekko.testkit.version>
     <pekko.http.version>1.4.2</pekko.http.version>
     <ratis.version>3.3.0</ratis.version>
@@ -448,7 +448,7 @@
                     <exclude>org.apache.pekko:pekko-discovery_2.13</exclude>
                     <exclude>org.apache.pekko:*_3</exclude>
                   </excludes>
-                  <message>One Pekko version only: the actor system refuses to start on a mixture (docs/internals/decisions/0002-versions.md)</message>
+                  <message>One Pekko version only: the actor system refuses to start on a mixture (design/decisions/0002-versions.md)</message>
                 </bannedDependencies>
               </rules>
             </configuration>
@@ -513,7 +513,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Signatures for Maven Central: docs/internals/releasing.md -->
+      <!-- Signatures for Maven Central: design/releasing.md -->
       <id>signed</id>
       <activation><property><name>gpg.keyname</name></property></activation>
       <build>
@@ -547,7 +547,7 @@
       <properties><skipTests>true</skipTests></properties>
     </profile>
     <profile>
-      <!-- Kills and cuts off members of the Raft log for some 40 minutes, and runs no other test: mvn -Pfaults -pl tests/network -am verify [-Dziti.seed=7]. docs/internals/benchmarks.md, section Fault injection. -->
+      <!-- Kills and cuts off members of the Raft log for some 40 minutes, and runs no other test: mvn -Pfaults -pl tests/network -am verify [-Dziti.seed=7]. design/benchmarks.md, section Fault injection. -->
       <id>faults</id>
       <!-- Each restart of a member leaves something in this one JVM. -->
       <properties><test.excluded/><ziti.faults>500</ziti.faults><surefire.jvm.extra>-Xmx5g -XX:MaxDirectMemorySize=12g</surefire.jvm.extra></properties>

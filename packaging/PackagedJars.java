@@ -37,7 +37,7 @@ import org.objectweb.asm.Opcodes;
 
 /**
  * Copies jars into packages, without what they do not need: {@code java -cp asm.jar PackagedJars.java FROM PLATFORM=TO...}.
- * docs/internals/decisions/0012-packages.md has the reasons.
+ * design/decisions/0012-packages.md has the reasons.
  */
 public final class PackagedJars {
     private static final Pattern LIBRARY = Pattern.compile(".*\\.(so|dll|dylib|jnilib|a)");

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Makes packages of the built distribution, those for Linux for the CPU that builds. The script 'ziti-pekko' calls it:
 #   packaging/build.sh JAVA-HOME DISTRIBUTION [KIND...]
-# docs/install.md lists the kinds, docs/internals/decisions/0012-packages.md has the reasons.
+# docs/install.md lists the kinds, design/decisions/0012-packages.md has the reasons.
 set -euo pipefail
 packaging=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=${packaging%/*}

@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2034 # The callers use the variables.
 # The JVM's options for each start of the program. The launchers of the source tree and of the packages include this file.
-# docs/internals/decisions/0007-jvm-options.md has the reasons. The functions set variables, because a subshell would slow every command.
+# design/decisions/0007-jvm-options.md has the reasons. The functions set variables, because a subshell would slow every command.
 
 # Sets 'role' from the program's arguments. Each role has its own options and class archive. Any command works in any role.
 choose_role() {

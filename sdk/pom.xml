@@ -64,7 +64,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Every application carries these jars: docs/internals/decisions/0019-sdk-size-and-start.md -->
+        <!-- Every application carries these jars: design/decisions/0019-sdk-size-and-start.md -->
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Makes the release whose number stands in the root pom.xml. It pushes nothing. docs/internals/releasing.md describes it.
+# Makes the release whose number stands in the root pom.xml. It pushes nothing. design/releasing.md describes it.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 cd "$root"

@@ -11,7 +11,7 @@
   <!-- It recommends Pekko's cluster to everybody. -->
   <logger name="org.apache.pekko.remote.RemoteActorRefProvider" level="ERROR"/>
   <logger name="org.apache.pekko.stream.Materializer" level="ERROR"/>
-  <!-- The test kit is a patch release behind (docs/internals/decisions/0002-versions.md). -->
+  <!-- The test kit is a patch release behind (design/decisions/0002-versions.md). -->
   <logger name="org.apache.pekko.util.ManifestInfo" level="ERROR"/>
   <root level="WARN"><appender-ref ref="STDOUT"/></root>
 </configuration>

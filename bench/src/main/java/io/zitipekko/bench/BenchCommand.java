@@ -151,7 +151,7 @@ public final class BenchCommand implements Callable<Integer> {
     @Nullable
     Path home;
 
-    @Option(names = "--charts", description = "Folder for the charts of 'scale' (default: docs/internals/charts).")
+    @Option(names = "--charts", description = "Folder for the charts of 'scale' (default: design/charts).")
     @Nullable
     Path charts;
 
@@ -203,7 +203,7 @@ public final class BenchCommand implements Callable<Integer> {
             return charts;
         }
         // The curves of a quick run have no meaning, so they stay out of the documentation.
-        return quick ? folder.resolve("charts") : Launcher.scriptOfThisRun().resolveSibling("docs/internals/charts");
+        return quick ? folder.resolve("charts") : Launcher.scriptOfThisRun().resolveSibling("design/charts");
     }
 
     private static void run(Bench bench, Setting setting) {

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Comments cite sections of docs/internals/protocol, as "protocol/03 section 8.4". Pages cite tests and link to each other. Each target must exist. */
+/** Comments cite sections of design/protocol, as "protocol/03 section 8.4". Pages cite tests and link to each other. Each target must exist. */
 final class CitationsTest {
     private static final String NUMBER = "\\d+(?:\\.\\d+)?";
     private static final Pattern CITATION = Pattern.compile(
@@ -52,7 +52,7 @@ final class CitationsTest {
             }
         }
         assertThat(missing)
-                .as("cited sections that docs/internals/protocol lacks")
+                .as("cited sections that design/protocol lacks")
                 .isEmpty();
         assertThat(citations).as("citations found").isGreaterThan(200);
     }
@@ -108,7 +108,7 @@ final class CitationsTest {
     }
 
     private static Map<String, Set<String>> sectionsByBook() throws IOException {
-        try (Stream<Path> books = Files.list(ROOT.resolve("docs/internals/protocol"))) {
+        try (Stream<Path> books = Files.list(ROOT.resolve("design/protocol"))) {
             return books.filter(book -> book.getFileName().toString().matches("\\d\\d-.*\\.md"))
                     .collect(Collectors.toMap(
                             book -> book.getFileName().toString().substring(0, 2),

@@ -26,18 +26,18 @@ final class SourceTree {
 
     static List<Path> pages() throws IOException {
         try (Stream<Path> own = Files.list(ROOT);
-                Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
-            return Stream.concat(own, docs)
+                Stream<Path> docs = Files.walk(ROOT.resolve("docs"));
+                Stream<Path> design = Files.walk(ROOT.resolve("design"))) {
+            return Stream.concat(own, Stream.concat(docs, design))
                     .filter(file -> file.toString().endsWith(".md"))
                     .toList();
         }
     }
 
-    /** The pages for users: the README, and the docs without the internals. */
+    /** The pages for users: the README, and the docs. */
     static List<Path> manual() throws IOException {
         return pages().stream()
                 .filter(page -> page.equals(ROOT.resolve("README.md")) || page.startsWith(ROOT.resolve("docs")))
-                .filter(page -> !page.startsWith(ROOT.resolve("docs/internals")))
                 .toList();
     }
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A line of a description, with the lines that are indented below it (docs/internals/api-descriptions.md).
+ * A line of a description, with the lines that are indented below it (design/api-descriptions.md).
  *
  * @param text what follows two spaces, for people; may be empty
  */

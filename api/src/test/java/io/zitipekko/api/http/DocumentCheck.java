@@ -54,7 +54,7 @@ public final class DocumentCheck {
     public void assertNoFindings() {
         assertThat(findings)
                 .filteredOn(finding -> !IGNORED.contains(finding) && !finding.matches(OTHER_CASE))
-                .as("differences from the descriptions: see docs/internals/api-descriptions.md")
+                .as("differences from the descriptions: see design/api-descriptions.md")
                 .isEmpty();
     }
 

@@ -1,5 +1,5 @@
 /**
- * JMH benchmarks of the operations on each payload. docs/internals/data-plane.md lists each beside the class that it measures.
+ * JMH benchmarks of the operations on each payload. design/data-plane.md lists each beside the class that it measures.
  */
 @NullMarked
 package io.zitipekko.bench.jmh;

@@ -8,7 +8,7 @@ import java.lang.management.ManagementFactory;
 
 /**
  * Initializes libraries in other threads while a node's main thread does the steps before them
- * (docs/internals/decisions/0017-node-startup.md). Each library does this work once per process, so the main thread
+ * (design/decisions/0017-node-startup.md). Each library does this work once per process, so the main thread
  * finds it done, waits for it, or does it itself. Nothing here changes how a node behaves.
  */
 public final class HeadStart {

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 
-/** The arrows of docs/internals/architecture.md and rules that a compiler cannot check. */
+/** The arrows of design/architecture.md and rules that a compiler cannot check. */
 @AnalyzeClasses(packages = "io.zitipekko", importOptions = ProductOnly.class)
 final class ArchitectureIT {
     @ArchTest

@@ -75,7 +75,7 @@ class ApiCommandIT {
                         assertThat(operation.has("operationId")
                                         && ids.add(operation.get("operationId").asText()))
                                 .as(
-                                        "%s %s%s has a description with its own id: see docs/internals/api-descriptions.md",
+                                        "%s %s%s has a description with its own id: see design/api-descriptions.md",
                                         method, base, path)
                                 .isTrue();
                     }));

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * bytes), its bytes and a CRC-32C over both (4 bytes). Zeros follow the last record. An interrupted write leaves an
  * incomplete last record. It was never acknowledged, because an acknowledgement needs a complete and synced record.
  * This class removes such a record and logs that. Any other damage may concern an acknowledged record, so the start is
- * refused and the file stays unchanged. docs/internals/decisions/0003-raft-log.md has the reasons.
+ * refused and the file stays unchanged. design/decisions/0003-raft-log.md has the reasons.
  */
 public final class LogTail {
     /** The way out of a damaged folder. One of several controllers must not go back to older data. */

@@ -60,7 +60,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * {@link ReplicatedLog} on Apache Ratis: a Raft group of this network's controllers, with one member by default. See
- * docs/internals/decisions/0003-raft-log.md.
+ * design/decisions/0003-raft-log.md.
  */
 public final class RatisLog implements ReplicatedLog {
     static {
