@@ -568,7 +568,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Writes the class path of each module's tests, with PIT on it, for .ci/mutation. -->
+      <!-- Writes the class path of each module's tests, with PIT on it, for tests/system/mutation.sh. -->
       <id>mutation</id>
       <!-- PIT's own libraries need not converge with the product's. -->
       <properties><pitest.version>1.30.2</pitest.version><pitest.junit5.version>1.2.3</pitest.junit5.version><enforcer.skip>true</enforcer.skip></properties>

@@ -36,7 +36,7 @@
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The dashboard needs one file of this library. As a dependency it would add 1.4 MB. .ci/dashboard/package.json has the same version. -->
+            <!-- The dashboard needs one file of this library. As a dependency it would add 1.4 MB. tests/lint/pages/package.json has the same version. -->
             <id>graph-library</id>
             <phase>generate-resources</phase>
             <goals><goal>unpack</goal></goals>

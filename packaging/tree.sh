@@ -41,7 +41,7 @@ add_windows_launcher() { filled "$packaging/launcher.cmd" | sed 's/\r*$/\r/' >"$
 make_runtime() { # JLINK JAVA-VERSION FOLDER OPTION...
   local compression=zip-6
   [ "$2" -ge 21 ] || compression=2
-  # .ci/runtime-modules compares this list with what the jars use.
+  # tests/system/packages/runtime-modules.sh compares this list with what the jars use.
   # Nobody names the last ones in code: they bring elliptic curves, sockets' options, more character sets, and the means to look into a running node.
   "$1" "${brief[@]/#/-J}" --add-modules java.base,java.instrument,java.logging,java.management,java.naming,java.net.http,java.sql,java.xml,jdk.httpserver \
     --add-modules jdk.unsupported,jdk.crypto.ec,jdk.net,jdk.management,jdk.charsets,jdk.zipfs,jdk.jfr,jdk.jcmd \

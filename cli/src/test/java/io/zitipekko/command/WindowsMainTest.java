@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** {@code .ci/windows} tries the calls to Windows. */
+/** {@code tests/system/windows.sh} tries the calls to Windows. */
 class WindowsMainTest {
     private static final String MAIN = WindowsMain.class.getName();
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The decisions of the scripts that build packages. {@code .ci/package} builds and runs real ones. */
+/** The decisions of the scripts that build packages. {@code tests/system/packages.sh} builds and runs real ones. */
 @EnabledOnOs(OS.LINUX)
 class BuildScriptsTest {
     private SourceTree tree;

@@ -19,12 +19,12 @@ class NightlyTest {
 
     @BeforeEach
     void aTreeWithStandIns(@TempDir Path folder) throws Exception {
-        tree = new SourceTree(folder).with(".gitignore", ".ci/nightly", ".ci/steps.sh", ".ci/results.sh");
-        tree.run("echo 'install_tools() { :; }' >>.ci/steps.sh");
+        tree = new SourceTree(folder).with(".gitignore", ".ci/nightly", "tests/system/support/steps.sh", "tests/system/support/results.sh");
+        tree.run("echo 'install_tools() { :; }' >>tests/system/support/steps.sh");
         tree.write("ziti-pekko", NOTING + "echo 'zitipekko source: shared objects file'\n");
-        tree.write(".ci/mutation", NOTING + "[ -f target/repaired ]\n");
-        tree.write(".ci/package", NOTING);
-        tree.write(".ci/image", NOTING);
+        tree.write("tests/system/mutation.sh", NOTING + "[ -f target/repaired ]\n");
+        tree.write("tests/system/packages.sh", NOTING);
+        tree.write("tests/system/image.sh", NOTING);
         tree.write("bin/helm", NOTING);
         tree.commit();
     }

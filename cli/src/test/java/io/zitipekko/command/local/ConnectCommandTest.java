@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The test is the proxy. {@code .ci/connect} has the real one, and OpenSSH. */
+/** The test is the proxy. {@code tests/system/connect.sh} has the real one, and OpenSSH. */
 @Timeout(60)
 class ConnectCommandTest {
     private static final String GRANTED = "HTTP/1.1 200 Connection established\r\n\r\n";

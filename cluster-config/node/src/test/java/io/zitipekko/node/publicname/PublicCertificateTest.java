@@ -49,7 +49,7 @@ import org.apache.pekko.stream.javadsl.Flow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** When certificates are ordered and replaced. {@code .ci/acme} tests the protocol, with a real ACME server. */
+/** When certificates are ordered and replaced. {@code tests/system/acme.sh} tests the protocol, with a real ACME server. */
 final class PublicCertificateTest {
     private static final String HOST = "net.example.com";
     private static final TestPki PKI = new TestPki("public");

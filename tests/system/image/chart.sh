@@ -1,0 +1,103 @@
+#!/usr/bin/env bash
+# Checks what the Helm chart renders and what it refuses, without a cluster: tests/system/image/chart.sh dist/ziti-pekko-VERSION.chart.tgz
+set -euo pipefail
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+helm lint --strict --quiet --set secret=own "$1"
+tar -C "$work" -xzf "$1"
+chart=$work/ziti-pekko
+
+fail() { printf 'chart: %s\n' "$1" >&2; exit 1; }
+render() { helm template net "$chart" --kube-version 1.34.0 --set secret=own "$@" >"$work/out" 2>&1; }
+with() { options=$* && { render "$@" || fail "$options: $(cat "$work/out")"; }; }
+has() { grep -qF -- "$1" "$work/out" || fail "$options: lacks '$1'"; }
+has_times() { [ "$(grep -cF -- "$2" "$work/out")" = "$1" ] || fail "$options: '$2' is not there $1 times"; }
+refuses() { # MESSAGE OPTION...
+  options=${*:2}
+  if render "${@:2}"; then fail "$options: accepted"; fi
+  has "$1"
+}
+
+with --set controller.address=ctrl.example.net:443
+has 'port: 443, targetPort: apis'
+has 'name: apis, containerPort: 1280'
+for absent in authorities METRICS PodMonitor LoadBalancer successThreshold; do has_times 0 $absent; done
+has_times 2 'podManagementPolicy: Parallel'
+
+with --set controller.authorities=kube-root-ca.crt
+has 'SSL_CERT_FILE, value: /run/authorities/ca.crt'
+has 'mountPath: /run/authorities,'
+has 'configMap: { name: kube-root-ca.crt }'
+
+with --set controller.replicas=3
+has_times 6 statefulset.kubernetes.io/pod-name
+refuses 'expected: 1, 3 or 5' --set controller.replicas=2
+# It would make another CA at each call, also with the kinds that Argo CD names.
+refuses 'add --set secret=NAME' --set secret= --api-versions apps/v1/StatefulSet
+
+with --set controller.podManagementPolicy=OrderedReady
+has 'podManagementPolicy: OrderedReady'
+refuses 'cannot start an HA cluster' --set controller.podManagementPolicy=OrderedReady,controller.replicas=3
+
+with --set controller.replicas=3 --kube-version v1.33.5-eks-1
+has_times 2 successThreshold
+
+refuses replica --set controller.replica=3
+refuses routers --set routers.replicas=3
+refuses addresses --set 'router.addresses={r0.example.net}'
+
+with --set controller.metrics.enabled=true,controller.metrics.podMonitor.enabled=true
+has 'ZITI_PEKKO_METRICS, value: "9090"'
+has 'name: metrics, containerPort: 9090'
+has 'kind: PodMonitor'
+refuses 'needs controller.metrics.enabled' --set controller.metrics.podMonitor.enabled=true
+
+with --set 'router.addresses={r0.example.net:443,r1.example.net:443}'
+has_times 2 'type: LoadBalancer'
+has_times 2 'port: 443, targetPort: edge }'
+has_times 2 'ZITI_PEKKO_PUBLIC, value: "r0.example.net:443,r1.example.net:443"'
+refuses 'at most one address' --set 'router.addresses={a:1,b:1},router.replicas=1'
+
+with
+has_times 0 tunneler
+with --set tunneler.replicas=2,tunneler.tokenSecret=key
+has 'args: [ tunnel, host, --identity-dir, /var/lib/ziti-pekko/up/identities ]'
+has 'secretName: "key"'
+has_times 1 'mountPath: /run/token'
+has_times 0 NET_ADMIN
+has 'ZITI_PEKKO_READY_PORT, value: "1281"'
+has 'readinessProbe: { exec: { command: [ health, "1281" ] }'
+grep -A 2 'kind: PodDisruptionBudget' "$work/out" | grep -q 'name: net-.*tunneler$' || fail "$options: the tunnelers have no disruption budget"
+has_times 2 'unhealthyPodEvictionPolicy: AlwaysAllow'
+with --set tunneler.replicas=2,tunneler.tokenSecret=key --kube-version v1.26.5
+has_times 0 unhealthyPodEvictionPolicy
+with --set tunneler.replicas=2,tunneler.tokenSecret=key --kube-version v1.33.5
+has 'successThreshold: 3'
+refuses 'needs tunneler.tokenSecret' --set tunneler.replicas=1
+
+for node in controller router tunneler; do
+  with --set tunneler.replicas=1,tunneler.tokenSecret=key --set "$node.nodeSelector.disk=ssd,$node.tolerations[0].key=edge,$node.storageClass=fast,$node.podLabels.team=net,$node.podAnnotations.note=own" \
+    --set "$node.env[0].name=ZITI_PEKKO_LOG,$node.env[0].value=DEBUG,$node.priorityClassName=high"
+  for line in 'nodeSelector: {"disk":"ssd"}' 'tolerations: [{"key":"edge"}]' 'storageClassName: "fast"' 'team: net' 'annotations: {"note":"own"}' \
+    'value: DEBUG' 'priorityClassName: "high"'; do has_times 1 "$line"; done
+done
+
+# 'helm upgrade --reuse-values' renders without the keys that a later chart added.
+with --set controller.metrics=null,controller.podManagementPolicy=null,router.addresses=null,router.service=null,tunneler=null
+has_times 2 'podManagementPolicy: Parallel'
+
+# From here on, a value stands in for what 'lookup' finds in the cluster.
+rm "$chart/values.schema.json"
+sed -i -E 's/lookup "apps\/v1" "StatefulSet" [^(]*\(printf "%s-([a-z]+)"[^)]*\)/(.Values.found).\1 | default dict/' "$chart"/templates/*.yaml
+found() { # NODE REPLICAS READY [POLICY]
+  printf 'found.%s={"metadata":{"name":"%s"},"spec":{"replicas":%s,"podManagementPolicy":"%s"},"status":{"readyReplicas":%s}}' "$1" "$1" "$2" "${4:-Parallel}" "$3"
+}
+with --set controller.replicas=3 --set-json "$(found controller 3 3)" --set-json "$(found router 2 2)"
+refuses 'only 2 of 3 pods of controller' --set controller.replicas=3 --set-json "$(found controller 3 2)"
+refuses 'only 1 of 2 pods of router' --set-json "$(found router 2 1)"
+with --set controller.replicas=3,upgradeWhileDegraded=true --set-json "$(found controller 3 2)"
+# A single controller that is down has no quorum to lose. Its policy stays what it is.
+with --set-json "$(found controller 1 0 OrderedReady)"
+has 'podManagementPolicy: OrderedReady'
+refuses 'would lose quorum' --set-json "$(found controller 3 3)"
+echo "the chart works"

@@ -1,0 +1,100 @@
+#!/usr/bin/env bash
+# Checks the archives and the Debian package as far as this machine allows: tests/system/packages.sh FOLDER-OF-PACKAGES [--linux]
+# With --linux it checks only the archive for Linux. tests/system/readme.sh runs networks from that archive.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/../.."
+. tests/system/support/steps.sh
+dist=$(realpath "${1:?usage: tests/system/packages.sh FOLDER-OF-PACKAGES [--linux]}")
+shift
+shopt -s nullglob
+version=$(sed -n 's:^ *<revision>\(.*\)</revision>$:\1:p' pom.xml | head -n 1)
+read -r commit _ <<<"$(packaging/commit.sh)"
+packages=$dist/ziti-pekko-$version
+debs=("$dist"/ziti-pekko_"$version"_*.deb)
+
+mkdir "$work/other place"
+tar -C "$work/other place" -xzf "$packages"-linux-*.tar.gz
+tree="$work/other place/ziti-pekko-$version"
+size=$(du -m --apparent-size "$packages"-linux-*.tar.gz | cut -f 1)
+unpacked=$(du -sm --apparent-size "$tree" | cut -f 1)
+say "archive: $size MiB, unpacked $unpacked MiB"
+((size <= 144 && unpacked <= 420)) \
+  || fail "the limits are 144 and 420: is a new library needed, and all of its parts? Does a role load classes that it does not need? See packaging/PackagedJars.java"
+native_libraries() { # TREE
+  python3 -c 'import sys, zipfile; print(*(n for jar in sys.argv[1:] for n in zipfile.ZipFile(jar).namelist()), sep="\n")' "$1"/lib/*.jar \
+    | grep -E '\.(so|dll|dylib|jnilib)$'
+}
+natives=$(native_libraries "$tree" | sed 's:.*/::; s/[-.].*//' | LC_ALL=C sort | xargs)
+[ "$natives" = "libamazonCorrettoCryptoProvider libconscrypt_openjdk_jni libjnidispatch libsodium libsqlitejdbc" ] \
+  || { say "the jars have the native libraries $natives: is each one used? See packaging/PackagedJars.java"; exit 1; }
+# Only a JDK as new as the runtime reads all classes that the runtime would load.
+beside modules env "JAVA_HOME=$(sed -n 's/.*bundling Java [^ ]* from //p' "$dist/build.txt" | tail -n 1)" tests/system/packages/runtime-modules.sh "$tree"
+[ "$("$tree/bin/ziti-pekko" --version)" = "ziti-pekko $version${commit:+ (commit $commit)}" ]
+[ -f "$tree/README.md" ]
+[ -f "$tree/docs/install.md" ]
+"$tree/bin/ziti-pekko" --help >"$work/log.help"
+if grep -w bench "$work/log.help" "$tree"/share/completion/*; then exit 1; fi
+regions=
+[ "$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$tree/runtime/release")" -lt 25 ] || regions=,aot
+uses_archive() { # COMMAND...
+  ZITI_PEKKO_JAVA_OPTS="-Xlog:class+load$regions" "$@" >"$work/classes" 2>&1 || true
+  [ "$(grep -c 'zitipekko.* source: shared objects file' "$work/classes")" -gt 50 ]
+}
+# Without its class archive a role starts slower, and nothing else would tell. Each of these commands fails at once.
+for command in 'edge --help' 'controller run missing.yml' 'router run missing.yml' 'proxy echo:1 -i missing.json'; do
+  # shellcheck disable=SC2086
+  uses_archive "$tree/bin/ziti-pekko" $command || { say "'$command' uses no class archive"; exit 1; }
+  [ -z "$regions" ] || grep -q 'Mapped static  *region' "$work/classes"
+  if grep 'Mapped static  *region.*(Code)' "$work/classes"; then say "the archive of '$command' has machine code, which other CPUs may lack"; exit 1; fi
+done
+JAVA_TOOL_OPTIONS=-Xshare:off "$tree/bin/ziti-pekko" --version >/dev/null 2>&1
+# In a second tree, a jar is replaced by one of the same age.
+cp -al "$tree" "$work/patched"
+jar=$(cd "$tree" && echo lib/ziti-pekko-cli-*.jar)
+rm "$work/patched/$jar"
+cp cli/target/dist/"$jar" "$work/patched/$jar"
+touch -r "$tree/$jar" "$work/patched/$jar"
+if uses_archive "$work/patched/bin/ziti-pekko" edge --help; then say "an outdated class archive is used"; exit 1; fi
+grep -q 'ziti-pekko edge' "$work/classes"
+grep -q 'ziti.*edge create service' "$tree/share/man/man1/ziti-pekko-edge.1"
+bash -c '. "$1"/share/completion/ziti-pekko.bash && complete -p ziti-pekko' - "$tree" >/dev/null
+collect modules
+say "the archive for Linux works"
+[ $# = 0 ] || exit 0
+
+say "portable archive"
+mkdir "$work/any system" "$work/no java"
+tar -C "$work/any system" -xzf "$packages-portable.tar.gz"
+portable="$work/any system/ziti-pekko-$version"
+ln -s "$portable/bin/ziti-pekko" "$work/linked"
+[ "$("$work/linked" --version)" = "ziti-pekko $version${commit:+ (commit $commit)}" ]
+(cd "$work" && bash --posix ./linked pki create root --pki-root pki --trust-domain example.com)
+[ -f "$portable/bin/ziti-pekko.cmd" ]
+# Conscrypt, JNA, libsodium and SQLite, for two Macs, two Linuxes and Windows. Amazon's provider is there only for this machine.
+natives=$(native_libraries "$portable" | grep -v amazon | sed 's/.*\.//; s/jnilib/dylib/' | sort | uniq -c | xargs)
+[ "$natives" = "4 dll 8 dylib 8 so" ] || fail "the portable archive has these native libraries: $natives"
+if JAVA_HOME='' PATH="$work/no java" "$portable/bin/ziti-pekko" --version 2>"$work/log.no-java"; then exit 1; fi
+grep -q 'no JDK found: install OpenJDK 17' "$work/log.no-java"
+
+if command -v dpkg-deb >/dev/null; then
+  say "Debian package"
+  dpkg-deb -x "${debs[0]}" "$work/deb"
+  "$work/deb/usr/bin/ziti-pekko" --version
+  [[ $(dpkg-deb -f "${debs[0]}" Version) == "$version"+*"${commit/-/.}" ]]
+  [[ $(dpkg-deb -f "${debs[0]}" Maintainer) == *' <'*@*'>' ]]
+  [[ $(dpkg-deb -f "${debs[0]}" Depends) == *'iproute2, nftables'* ]]
+  [ "$(cat "$work"/deb/usr/lib/systemd/system/*.service | grep -cxE 'Type=notify|RestartPreventExitStatus=78')" = 6 ]
+  grep -q '"ziti-pekko-tunnel"' "$work/deb/usr/share/polkit-1/rules.d/50-ziti-pekko-tunnel.rules"
+  if command -v systemd-analyze >/dev/null; then
+    # The unpacked folder lacks the units of the system itself.
+    systemd-analyze verify --root="$work/deb" ziti-pekko-{controller,router,tunnel}.service 2>&1 \
+      | grep ziti-pekko | grep -vE "sysinit.target not found|Command 'man " >"$work/log.units" || true
+    [ ! -s "$work/log.units" ]
+  else
+    without "the check of the systemd units: systemd-analyze is missing"
+  fi
+else
+  without "the checks of the Debian package: dpkg-deb is missing"
+fi
+
+say "the packages work"

@@ -1,0 +1,254 @@
+# shellcheck shell=bash
+# What the scripts share. They include this file from the project's root, and each gets its own folder 'work'.
+root=$PWD
+work=$(mktemp -d "${TMPDIR:-/tmp}/ziti-pekko-ci.XXXXXX")
+# The independent SDK and router are no part of this repository.
+peers=${ZITI_PEKKO_PEERS:-$root/../shared}
+program=${ZITI_PEKKO_PROGRAM:-$root/ziti-pekko}
+declare -A pid=() probes=()
+networks=()
+
+say() { printf '\n=== %s (%s, minute %d)\n' "$1" "$(date +%T)" $((SECONDS / 60)); }
+
+fail() { say "$1"; exit 1; }
+
+# Says that this machine cannot run a check. .ci/run and .ci/nightly repeat at their end what is in the file CI_WITHOUT.
+without() { # WHAT: WHY
+  say "WITHOUT $1"
+  [ -z "${CI_WITHOUT:-}" ] || printf '%s\n' "$1" >>"$CI_WITHOUT"
+}
+
+descendants() { # PROCESS
+  local child
+  for child in $(pgrep -P "$1"); do
+    echo "$child"
+    descendants "$child"
+  done
+}
+
+have_exited() { ! ps -o stat= -p "$*" | grep -qv Z; } # PROCESS...
+
+end_processes() { # PROCESS...
+  [ $# -gt 0 ] || return 0
+  kill "$@" 2>/dev/null || true
+  for _ in $(seq 150); do
+    ! have_exited "$@" || return 0
+    sleep 0.2
+  done
+  kill -9 "$@" 2>/dev/null || true
+}
+
+# Ends all that the script has started. It calls no 'exit', which would turn the death by a signal into a success.
+finish() { # STATUS LAST-COMMAND
+  local shell=$BASHPID
+  set +e
+  [ "$1" = 0 ] || find "$work" -maxdepth 1 -type f -size +0 \( -name '*.log' -o -name 'log.*' \) -exec tail -v -n 30 {} +
+  # shellcheck disable=SC2046 # One word for each process.
+  end_processes $(descendants "$shell")
+  if [ "$1" = 0 ]; then rm -rf "$work"; else say "${0##*/} FAILED at: $2; the logs are in $work"; fi
+}
+trap 'finish $? "$BASH_COMMAND"' EXIT
+
+# Repeats a command until it succeeds, for 'patience' seconds. Fails at once if a process in 'pid' exits. The last output is in await.out.
+await() { # WHAT COMMAND...
+  local each limit=${patience:-120} began=$SECONDS
+  until "${@:2}" >"$work/await.out" 2>&1; do
+    for each in "${!pid[@]}"; do kill -0 "${pid[$each]}" 2>/dev/null || fail "$each has exited, while waiting for: $1"; done
+    [ $((SECONDS - began)) -lt "$limit" ] || fail "not within $limit s: $1: $(tail -n 3 "$work/await.out")"
+    sleep 0.2
+  done
+}
+
+# Starts a process that must run until 'stop'.
+start() { # NAME COMMAND...
+  # Or a reader could still find the lines of an earlier process.
+  : >"$work/$1.log"
+  "${@:2}" >"$work/$1.log" 2>&1 </dev/null &
+  pid[$1]=$!
+}
+
+stop() { # NAME
+  kill "${pid[$1]}" || fail "$1 had exited"
+  wait "${pid[$1]}" || true
+  unset "pid[$1]"
+}
+
+# Starts a process, and waits until it is ready. Afterwards it may exit.
+serve() { # NAME READY-PATTERN COMMAND...
+  start "$1" "${@:3}"
+  patience=${patience:-600} await "$1 is ready" grep -E "$2" "$work/$1.log"
+  unset "pid[$1]"
+}
+
+# Runs a command beside the next ones. 'collect' waits for it, prints its output, and fails if it has failed.
+declare -A background=()
+beside() { # NAME COMMAND...
+  "${@:2}" >"$work/$1.log" 2>&1 </dev/null &
+  background[$1]=$!
+}
+
+collect() { # NAME
+  local status=0
+  wait "${background[$1]}" || status=$?
+  cat "$work/$1.log"
+  rm "$work/$1.log"
+  [ $status = 0 ] || fail "$1 has failed"
+}
+
+as_root() { if [ "$(id -u)" = 0 ]; then "$@"; else sudo "$@"; fi; }
+
+install_packages() {
+  as_root apt-get update -qq
+  as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$@" >"$work/apt.log" 2>&1 \
+    || { tail -n 20 "$work/apt.log"; return 1; }
+}
+
+install_tools() {
+  local missing=() tool
+  [ -n "$(jdks)" ] || missing+=(openjdk-17-jdk-headless)
+  python3 -c 'import venv, ensurepip' 2>/dev/null || missing+=(python3-venv)
+  for tool in mvn:maven git:git curl:curl jq:jq npm:npm age:age pgrep:procps openssl:openssl pebble:pebble strip:binutils; do command -v "${tool%:*}" >/dev/null || missing+=("${tool#*:}"); done
+  # For the tests in network namespaces.
+  for tool in nft:nftables ip:iproute2 ssh:openssh-client sshd:openssh-server dig:bind9-dnsutils psql:postgresql-client iperf3:iperf3 \
+    dnsmasq:dnsmasq-base conntrack:conntrack; do
+    PATH=$PATH:/usr/sbin command -v "${tool%:*}" >/dev/null || missing+=("${tool#*:}")
+  done
+  # For the tests of keys in PKCS #11 tokens.
+  for tool in softhsm2-util:softhsm2 swtpm:swtpm pkcs11-tool:opensc tpm2_getcap:tpm2-tools; do
+    command -v "${tool%:*}" >/dev/null || missing+=("${tool#*:}")
+  done
+  compgen -G '/usr/lib/*/pkcs11/libtpm2_pkcs11.so' >/dev/null || missing+=(libtpm2-pkcs11-1)
+  compgen -G '/usr/lib/postgresql/*/bin/postgres' >/dev/null || missing+=(postgresql)
+  [ -x /usr/bin/time ] || missing+=(time)
+  command -v chromedriver >/dev/null || missing+=(chromium chromium-driver)
+  command -v zbarimg >/dev/null || missing+=(zbar-tools)
+  [ ${#missing[@]} -eq 0 ] || install_packages "${missing[@]}"
+}
+
+# The same JDK on each machine, whatever its default is.
+use_oldest_jdk() {
+  JAVA_HOME=$(jdks | head -n 1)
+  export JAVA_HOME PATH=$JAVA_HOME/bin:$PATH
+}
+
+# The folders of this machine's JDKs from 17 on, one for each version, the oldest first. GitHub's runners name theirs in JAVA_HOME_*.
+jdks() {
+  local home variable homes=("${JAVA_HOME:-}" /usr/lib/jvm/*)
+  for variable in "${!JAVA_HOME_@}"; do homes+=("${!variable}"); done
+  for home in "${homes[@]}"; do
+    [ ! -x "$home/bin/javac" ] || [ ! -f "$home/release" ] || echo "$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$home/release") $home"
+  done | sort -nu | awk '$1 >= 17' | cut -d ' ' -f 2-
+}
+
+# Puts a program of conda-forge on the PATH unless it is there. Fails where there is no micromamba.
+from_conda() { # PROGRAM PACKAGE
+  command -v "$1" >/dev/null && return
+  command -v micromamba >/dev/null && micromamba create -y -q -p "$work/$1" -c conda-forge "$2" >"$work/conda.log" 2>&1 || return
+  mkdir -p "$work/bin"
+  ln -s "$work/$1/bin/$1" "$work/bin"
+  export PATH=$work/bin:$PATH
+}
+
+# Puts the programs of a Debian package on the PATH unless this one is there. Does not install it, which could start a service.
+from_debian() { # PROGRAM PACKAGE
+  command -v "$1" >/dev/null && return
+  mkdir -p "$work/$2"
+  (cd "$work/$2" && apt-get download -qq -o APT::Sandbox::User=root "$2" && dpkg -x ./*.deb .) >"$work/apt.log" 2>&1 || return
+  export PATH=$work/$2/usr/bin:$PATH
+}
+
+# A copy of the sources as they are now, without anything that was built.
+copy_sources() { # FOLDER
+  mkdir "$1"
+  git ls-files -z --cached --others --exclude-standard | tar -c --null --ignore-failed-read -T - | tar -x -C "$1"
+}
+
+# Builds the last release before this commit. On a release's own commit, that is the previous one.
+build_last_release() { # FOLDER
+  local commit
+  # By its subject, because a clone may lack the tags.
+  commit=$(git log --format='%h %s' 'HEAD^@' | awk '/^[0-9a-f]+ release: make [0-9]/ && !found++ { print $1 }')
+  [ -n "$commit" ] || fail "the history has no commit 'release: make VERSION': in a shallow clone, run 'git fetch --unshallow'"
+  mkdir "$1"
+  git archive "$commit" | tar -x -C "$1"
+  ZITI_PEKKO_NO_BUILD='' "$1/ziti-pekko" --version
+}
+
+install_provider() { # FOLDER NPM-OPTION...
+  cp -R "$root/tests/system/support/provider" "$1"
+  (cd "$1" && npm ci --loglevel=error --ignore-scripts --no-audit --no-fund "${@:2}")
+}
+
+install_api_tools() { # FOLDER
+  python3 -m venv "$1"
+  "$1/bin/pip" -q --disable-pip-version-check install -r "$root/tests/system/api/requirements.txt"
+}
+
+# The scripts that check packages only read this folder, so one build serves them all.
+make_packages() { # FOLDER KIND...
+  # A space in the folder for temporary files is no reason to fail.
+  mkdir -p "$1" "$work/temporary files"
+  TMPDIR="$work/temporary files" ZITI_PEKKO_PACKAGE_FOLDER=$1 nice -n 5 ./ziti-pekko package "${@:2}" 2>&1 | tee -a "$1/build.txt"
+}
+
+# Sets 'package' to the unpacked archive. Any user can run it there, and its path has a space.
+unpack() { # FOLDER-OF-PACKAGES
+  chmod o+x "$work"
+  mkdir -m 755 "$work/other place"
+  tar -C "$work/other place" -xzf "$1"/ziti-pekko-*-linux-*.tar.gz
+  # shellcheck disable=SC2034 # The callers use it.
+  package=$(echo "$work/other place"/*)
+}
+
+quickstart() { # LOG
+  ./ziti-pekko quickstart --once --port-base 0 2>&1 | tee "$1" && grep -q 'SHA-256 equal' "$1"
+}
+
+self_signed() { # NAME HOST: writes NAME.pem and NAME.key
+  openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 90 -subj "/CN=$2" -addext "subjectAltName=DNS:$2" \
+    -addext basicConstraints=CA:FALSE -out "$1.pem" -keyout "$1.key" 2>"$1.err"
+}
+
+# Pebble validates at port 443, as a public CA does. Its own certificate is pebble.pem.
+pebble_config() { # LIFETIME-IN-SECONDS
+  jq -n --argjson lifetime "$1" '{pebble: {listenAddress: ":14000", managementListenAddress: ":15000", certificate: "pebble.pem",
+    privateKey: "pebble.key", tlsPort: 443, keyAlgorithm: "ecdsa", retryAfter: {authz: 1, order: 1}, profiles: {default: {validityPeriod: $lifetime}}}}'
+}
+
+start_network() { # NAME PORT-BASE
+  ZITI_PEKKO_LOG=TRACE "$program" quickstart --home "$work/$1" --port-base "$2" -p ci-admin >"$work/$1.out" 2>"$work/$1.log" &
+  pid[$1]=$!
+  networks+=("$1")
+  patience=240 await "network $1 is ready" grep '^ready in' "$work/$1.out"
+}
+
+# Starts an independent peer in the background. Each has its own network, because the router's probe counts changes of the model.
+start_probe() { # probe|rprobe OPTION...
+  local name=$1 folder=$peers/probe from=$peers port=22280 login
+  shift
+  login=(--ctrl "https://localhost:$port" --admin admin --admin-password ci-admin)
+  if [ "$name" = rprobe ]; then
+    folder=$peers/router_probe from=$peers/router_probe port=23280
+    login=(--api "https://localhost:$port" --user admin --password ci-admin)
+  fi
+  start_network "$name" "$port"
+  [ -d "$folder" ] || { without "the independent peer: $folder is not there"; return 0; }
+  python3 -m venv "$work/$name.python"
+  "$work/$name.python/bin/pip" -q --disable-pip-version-check install -r "$folder/requirements.txt"
+  (cd "$from" && exec timeout 1500 "$work/$name.python/bin/python" -m "$name" all "$@" "${login[@]}") >"$work/$name.jsonl" 2>"$work/$name.err" &
+  probes[$name]=$!
+}
+
+# Waits for the peers. All their checks must hold, their input must have stopped no network, and no log of a network may have a secret.
+judge_probes() {
+  local name
+  for name in "${!probes[@]}"; do
+    # The judge tells why a probe has failed.
+    wait "${probes[$name]}" || true
+    python3 tests/system/probe/judge-probe.py "$name" "$work/$name.jsonl" tests/system/probe/left-out-checks.txt || { tail -n 20 "$work/$name.err"; return 1; }
+  done
+  for name in "${networks[@]}"; do
+    stop "$name"
+    python3 tests/system/support/find-secrets.py --store "$work/$name/controller" --keys "$work/$name" --secret ci-admin "$work/$name.log"
+  done
+}

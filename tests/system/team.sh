@@ -1,0 +1,123 @@
+#!/usr/bin/env bash
+# Runs the README's first commands for a team from an unpacked package: tests/system/team.sh FOLDER FOLDER-OF-PROVIDER. Needs root.
+# The provider is an installed copy of tests/system/support/provider, or Keycloak. With Keycloak it goes on to a CI rule, an HTTP proxy, the systemd service and SCIM.
+# The machines are namespaces, and the firewall between them forwards only TCP port 443. Pebble, Chromium and PostgreSQL are real.
+# The office can resolve no name, and reaches only the HTTP proxy on the firewall.
+#
+#   server, db1, laptop, office, login (the provider), acme (Pebble) --- firewall (tinyproxy)
+set -euo pipefail
+root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+package=$(readlink -f "${1:?expected: the folder of an unpacked package}")
+provider=$(readlink -f "${2:?expected: the folder of the provider}")
+if [ "${3:-}" != inside ]; then
+  exec unshare --net --mount --pid --fork --kill-child --mount-proc env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin \
+    "NODE=$(command -v node)" "JAVA_HOME=${JAVA_HOME:-}" "$root/tests/system/team.sh" "$package" "$provider" inside
+fi
+cd "$root"
+. tests/system/support/steps.sh
+. tests/system/support/keycloak.sh
+. tests/system/support/machines.sh
+cp "$root/tests/system/support/browser-login.py" "$work/bin"
+# No process runs long enough for the second compiler to pay.
+export BROWSER=$work/bin/browser-login.py ZITI_PEKKO_JAVA_OPTS=-XX:TieredStopAtLevel=1
+cd "$work"
+
+hosts=$'10.0.1.2 ziti.example.com net.example.com\n10.0.4.2 login.example.com\n10.0.5.2 acme.example.com'
+machine firewall "$hosts"
+for name in server db1 laptop login acme office; do
+  machine $name "$([ $name = office ] || echo "$hosts")"
+  link firewall $name "10.0.$((${#machines[@]} - 1))"
+done
+on firewall 'echo 1 >/proc/sys/net/ipv4/ip_forward; nft "table inet wall { chain pass { type filter hook forward priority 0; policy drop;
+  ct state established accept; iifname != to-office tcp dport 443 accept; }; }"'
+hide_tools server db1 laptop office
+
+self_signed pebble acme.example.com
+self_signed provider login.example.com
+pebble_config 7776000 | jq '.pebble.listenAddress = ":443"' >pebble.json
+serve pebble 'ACME directory available' on acme "cd $work; PEBBLE_VA_NOSLEEP=1 exec pebble -config pebble.json"
+issuer=https://login.example.com
+if [ -f "$provider/bin/kc.sh" ]; then
+  KEYCLOAK_HOME=$provider issuer+=/realms/company
+  start_keycloak login.example.com 443 "$work/provider.pem" "$work/provider.key" nsenter --target "${machines[login]}" --net
+else
+  serve provider '^listening' on login "exec '$NODE' '$provider/provider.js' $issuer $work/provider.pem $work/provider.key"
+fi
+on acme "curl -fsS --cacert $work/pebble.pem --connect-to ::127.0.0.1 https://acme.example.com:15000/roots/0" | cat - pebble.pem provider.pem >roots.pem
+for name in server laptop; do on $name "mount --bind $work/roots.pem /etc/ssl/certs/ca-certificates.crt"; done
+start_postgres db1
+
+# The commands differ from the README's only in the addresses of the ACME server and of Keycloak's realm.
+read_example 1 6
+for line in "${commands[@]}"; do
+  command=${line#* }
+  [[ $command != *' --acme '* ]] || command+=' --acme-directory https://acme.example.com/dir'
+  enter "${line%% *}" "${command/https:\/\/login.example.com/$issuer}"
+  case $command in
+    'ziti-pekko server '*)
+      await "the public certificate" on laptop 'curl -fsS https://net.example.com/dashboard/' ;;
+    'ziti-pekko sso add '*)
+      grep -qx '  group:engineering' out
+      grep -q ' up https://net.example.com$' out ;;
+  esac
+done
+await PostgreSQL on db1 "$postgres/pg_isready -h 127.0.0.1"
+query="PGCONNECT_TIMEOUT=10 $postgres/psql -h db.ziti -Atc 'select 6 * 7'"
+expect laptop "$query" '^42$'
+await "the laptop is online" on server 'ziti-pekko list people | grep -F "(online)"'
+expect server 'ziti-pekko list people' ' alice@example.com .* active +engineering '
+expect server 'ziti-pekko status' '^ok +certificates'
+say "the README's first commands work through port 443"
+
+on laptop "LOGIN_UNTIL='Create an invitation' LOGIN_PICTURE=$work/portal.png $BROWSER https://net.example.com/#/add"
+zbarimg --quiet --nodbus --raw portal.png >phone.jwt
+on laptop "ziti-pekko enroll $work/phone.jwt"
+expect server 'ziti-pekko list people' ' alice@example.com .*\(online\).*\(offline\)|\(offline\).*\(online\)'
+say "a phone joins from the portal's QR code"
+[ -n "${KEYCLOAK_HOME:-}" ] || exit 0
+
+expect server 'LOGIN_USER=bob ziti-pekko sso test company' 'The login of bob@example.com works'
+expect server 'ziti-pekko ci add deploy --preset github --claim repository_id=1 --role ci --jwks-file <(curl -fsS https://login.example.com/realms/company/protocol/openid-connect/certs)' \
+  'up https://net.example.com --join deploy'
+
+say "behind an HTTP proxy: a router, and a login for the systemd service"
+printf 'Port 3128\nConnectPort 443\nLogLevel Info\n' >tinyproxy.conf
+serve proxy 'Accepting connections' on firewall "exec stdbuf -oL tinyproxy -d -c $work/tinyproxy.conf"
+proxy='export HTTPS_PROXY=http://10.0.6.1:3128 https_proxy=http://10.0.6.1:3128 LOGIN_USER=bob'
+enter server 'ziti-pekko invite branch --router'
+on office "$proxy; exec ziti-pekko up ${tokens[0]} --home router" </dev/null >router.log 2>&1 &
+await "the link" on server 'ziti-pekko fabric list links | grep branch'
+# A namespace has no systemd. This starts the tunneler as the unit would.
+cat >bin/systemctl <<'END'
+#!/bin/sh
+case $1 in
+  is-active) [ -d /run/ziti-pekko-tunnel ] ;;
+  enable)
+    install -d -o ziti-pekko-tunnel /run/ziti-pekko-tunnel
+    set -a; . /etc/default/ziti-pekko-up-proxy
+    caps=+net_admin,+net_raw,+net_bind_service
+    setpriv --reuid=ziti-pekko-tunnel --regid=ziti-pekko-tunnel --clear-groups --inh-caps=$caps --ambient-caps=$caps env -u TMPDIR \
+      STATE_DIRECTORY=/var/lib/ziti-pekko-up RUNTIME_DIRECTORY=/run/ziti-pekko-tunnel ziti-pekko up </dev/null >"$HOME.log" 2>&1 & ;;
+esac
+END
+chmod +x bin/systemctl
+on office "mkdir -p /run/systemd/system /run/etc/upper /run/etc/work; mount -t tmpfs log /var/log
+  mount -t overlay etc -o lowerdir=/etc,upperdir=/run/etc/upper,workdir=/run/etc/work /etc; cp $work/roots.pem /etc/ssl/certs/ca-certificates.crt"
+expect office "$proxy; ziti-pekko up https://net.example.com --service" 'is running, and starts at boot'
+await "the service" grep '^Connected as bob' office.log
+expect office "$query" '^42$'
+expect office "$proxy; ziti-pekko up" 'The login of bob@example.com lasts until'
+
+say "identities do not trust the public CA"
+on laptop 'jq -r .id.ca /var/lib/ziti-pekko-up/identities/*.json' | sed 's/^pem://' | openssl crl2pkcs7 -nocrl -certfile /dev/stdin \
+  | openssl pkcs7 -print_certs -noout | grep subject | tee authorities
+if grep -qi pebble authorities; then say "the identity trusts the public CA"; exit 1; fi
+
+say "SCIM ends her access"
+on server 'ziti-pekko sso scim company --new-token -j' >scim.json
+[ "$(jq -r '.. | .url? // empty' scim.json)" = https://net.example.com/scim/v2 ]
+jq -r '"Authorization: Bearer " + (.. | .token? // empty)' scim.json >scim.header
+on login "curl -fsS --cacert $work/roots.pem -H @$work/scim.header -H 'Content-Type: application/scim+json' https://net.example.com/scim/v2/Users \
+  -d '{\"schemas\": [\"urn:ietf:params:scim:schemas:core:2.0:User\"], \"userName\": \"alice@example.com\", \"externalId\": \"alice\", \"active\": false}'" | jq -c '{userName, active}'
+if on laptop "$query"; then say "alice still has access"; exit 1; fi
+say "the proxy, the service and SCIM work"
