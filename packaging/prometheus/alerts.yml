@@ -1,4 +1,4 @@
-# Alert rules for Prometheus. docs/guides/prometheus.md explains how to use them.
+# Alert rules for Prometheus. docs/guides/monitoring.md explains how to use them.
 groups:
   - name: ziti-pekko
     rules:

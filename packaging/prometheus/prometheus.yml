@@ -1,4 +1,4 @@
-# An example for three servers. docs/guides/prometheus.md explains it.
+# An example for three servers. docs/guides/monitoring.md explains it.
 global:
   scrape_interval: 30s
   evaluation_interval: 30s

@@ -26,7 +26,7 @@ patience=240 await "the server is ready" grep 'The server is running' server.log
 
 say "the guide to automation"
 # Each Python block is the file that its first line names.
-awk '/^```/ {block = $0 == "```python"; file = ""; next} block {if (!file) file = $2; print > file}' "$page"
+awk '/^## Webhooks/ {exit} /^```/ {block = $0 == "```python"; file = ""; next} block {if (!file) file = $2; print > file}' "$page"
 while IFS= read -r line; do
   printf '$ %s\n' "$line"
   case $line in
@@ -43,7 +43,7 @@ while IFS= read -r line; do
       eval "$line" >output </dev/null || fail "this command has failed: $(head -c 2000 output)"
       [[ $line != *'# prints '* ]] || grep -qxF "${line##*# prints }" output || fail "it printed: $(head -c 2000 output)" ;;
   esac
-done < <(awk '/^```/ {block = $0 == "```sh"; next} block && NF' "$page")
+done < <(awk '/^## Webhooks/ {exit} /^```/ {block = $0 == "```sh"; next} block && NF' "$page")
 await "the grant's event" grep '"grant".*rollback' events.log
 stop events
 

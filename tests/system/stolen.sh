@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Replaces the public keys of a stolen server, as docs/guides/stolen-keys.md says: tests/system/stolen.sh FOLDER-OF-PACKAGE PATH-OF-PEBBLE. Needs root.
+# Replaces the public keys of a stolen server, as docs/guides/revocation.md says: tests/system/stolen.sh FOLDER-OF-PACKAGE PATH-OF-PEBBLE. Needs root.
 # First a single server is restored from its backup. Then it grows into a cluster, and is stolen again. StolenKeysIT has the network's CA.
 #
 #   net1, net2, net3, acme (Pebble) --- switch

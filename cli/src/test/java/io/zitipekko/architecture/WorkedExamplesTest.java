@@ -16,7 +16,7 @@ final class WorkedExamplesTest {
             Pattern.compile("```console\\n(?:(?!```).*\\n)*?\\w*\\$ +ziti-pekko .*\\n(?!\\w*\\$ |```)\\S");
 
     @ParameterizedTest
-    @ValueSource(strings = {"people", "sso", "scim", "ci", "grants", "requests", "history", "webhooks"})
+    @ValueSource(strings = {"people", "sso", "scim", "ci", "grants", "history"})
     void theGuideShowsACommandAndItsOutputBeforeItsFirstSection(String guide) throws IOException {
         String page = Files.readString(ROOT.resolve("docs/guides/" + guide + ".md"));
 

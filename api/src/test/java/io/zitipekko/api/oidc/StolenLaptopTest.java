@@ -32,7 +32,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The recipe of docs/guides/stolen-keys.md for a person of an SSO provider. The JSON here has single quotes. */
+/** The recipe of docs/guides/revocation.md for a person of an SSO provider. The JSON here has single quotes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class StolenLaptopTest {
     private static final String CLIENT = "/edge/client/v1/";

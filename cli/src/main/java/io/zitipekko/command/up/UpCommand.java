@@ -241,7 +241,7 @@ public final class UpCommand implements Callable<Integer> {
             if (option.longestName().equals("--key")) {
                 throw new CommandFailure(
                         "--service does not take --key: enroll with 'up TOKEN --key URL --enroll-only', let"
-                                + " the unit use the device (see docs/guides/hardware-keys.md), and run 'up --service'");
+                                + " the unit use the device (see docs/guides/certificates.md), and run 'up --service'");
             }
             if (!option.longestName()
                     .matches("--(service|address|(no-)?strict|no-host|allow-.*|" + LOGIN_OPTIONS + ")")) {

@@ -37,7 +37,7 @@ record EnrolledTrust(IdentityConfig config, Identity node, String apiAddress, Pa
         }
         warnings.accept(
                 "web.identity: " + host + " keeps the network's certificate, because enrolled identities would not"
-                        + " trust this one. It is used only for its other names: see docs/guides/company-ca.md");
+                        + " trust this one. It is used only for its other names: see docs/guides/certificates.md");
         List<AltServerCert> alternatives = new ArrayList<>(config.altServerCerts());
         alternatives.add(new AltServerCert(serverCert, web.serverKey() == null ? web.key() : web.serverKey()));
         web.altServerCerts()

@@ -48,7 +48,7 @@ final class WebhookSectionTest {
 
     @Test
     void theExampleOfTheManualWorksAndPrintsNoSecret() throws IOException {
-        String page = Files.readString(Path.of("../../docs/guides/webhooks.md"));
+        String page = Files.readString(Path.of("../../docs/guides/automation.md"));
 
         List<EventOutputSettings> outputs = new ArrayList<>();
         for (MatchResult example :

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The recipe of docs/guides/replace-a-server.md, for each server of a cluster in turn. */
+/** The recipe of docs/guides/high-availability.md, for each server of a cluster in turn. */
 final class ReplacedServersIT {
 
     private static final Duration PATIENCE = Duration.ofSeconds(120);

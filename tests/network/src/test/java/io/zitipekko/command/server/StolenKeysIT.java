@@ -84,7 +84,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The recipes of docs/guides/stolen-keys.md, on a cluster of three servers with a verified connection that stays open throughout. */
+/** The recipes of docs/guides/revocation.md, on a cluster of three servers with a verified connection that stays open throughout. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class StolenKeysIT {
     private static final Duration PATIENCE = Duration.ofSeconds(120);
