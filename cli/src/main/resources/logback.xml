@@ -2,6 +2,8 @@
 <configuration>
   <appender name="STDERR" class="io.zitipekko.command.logging.StandardErrorAppender"/>
   <logger name="io.zitipekko" level="${ZITI_PEKKO_LOG:-INFO}"/>
+  <!-- Pekko names an actor's log after its first user. That is this class if a timer fires before the actor's first line. -->
+  <logger name="org.apache.pekko.actor.ActorCell" level="${ZITI_PEKKO_LOG:-INFO}"/>
   <!-- What is printed to standard error, such as the failure of a command. No level may hide it. -->
   <logger name="stderr" level="WARN"/>
   <!-- A member that is down is a warning with a stack trace each second. We say it once. -->

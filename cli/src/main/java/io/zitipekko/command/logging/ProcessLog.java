@@ -56,6 +56,8 @@ public final class ProcessLog {
     /** Libraries stay at WARN or above: their debug lines are a flood, and may hold secrets. */
     static void setLevel(LoggerContext logback, Level level) {
         logback.getLogger("io.zitipekko").setLevel(level);
+        // Our actors with timers log under this name, as logback.xml explains.
+        logback.getLogger("org.apache.pekko.actor.ActorCell").setLevel(level);
         logback.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(level.isGreaterOrEqual(Level.WARN) ? level : Level.WARN);
     }
 
