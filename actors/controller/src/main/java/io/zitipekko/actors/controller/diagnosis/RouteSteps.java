@@ -198,7 +198,7 @@ record RouteSteps(
                 .whenComplete((step, failure) -> quota.finished());
     }
 
-    /** The other servers that a real dial may get: those whose precedence is as good. */
+    /** The other servers that a real dial may get: those that are not silent, and whose precedence is as good. */
     private Stream<TerminatorSelection.Chosen> others(CircuitDial dial, TerminatorSelection.Chosen first) {
         List<List<Terminator>> servers = ServerHealth.servers(view, fabric, service);
         Set<TerminatorId> tried = new HashSet<>();
@@ -211,6 +211,7 @@ record RouteSteps(
                     .forEach(server -> server.forEach(each -> tried.add(each.id())));
             if (!(trials.select(first.path().ingress(), dial, tried) instanceof TerminatorSelection.Chosen next)
                     || tried.contains(next.terminator().id())
+                    || fabric.silentSince(next.terminator()).isPresent()
                     || next.terminator().precedence() != first.terminator().precedence()) {
                 break;
             }

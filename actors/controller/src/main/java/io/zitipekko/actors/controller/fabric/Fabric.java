@@ -92,7 +92,15 @@ public record Fabric(
         ActorSystem<?> system = context.getSystem();
         QuorumLease lease = new QuorumLease("controller " + cluster.self(), settings.maxStaleness(), nanos, clock);
         QuorumRounds quorum = new QuorumRounds(cluster);
-        FabricState state = new FabricState(settings, model, cluster, events, clock, Tracer.ofNode(system), lease);
+        FabricState state = new FabricState(
+                settings,
+                model,
+                cluster,
+                events,
+                clock,
+                Tracer.ofNode(system),
+                lease,
+                sessions.identities().snapshots());
         CircuitRelay relay = new CircuitRelay(state);
         RouterRelay routerRelay = new RouterRelay(state);
         ActorCluster actorCluster =

@@ -109,7 +109,7 @@ public interface FabricDirectory {
         return Optional.empty();
     }
 
-    /** The last contact, if the terminator's router is silent, or its host at that router. Dials may still choose it. */
+    /** The last contact, if the terminator's router is silent, or its host at that router. Dials choose it last. */
     default Optional<Instant> silentSince(Terminator terminator) {
         return Optional.empty();
     }

@@ -20,14 +20,19 @@ import io.zitipekko.actors.controller.fabric.terminator.DialCosts;
 import io.zitipekko.actors.controller.fabric.terminator.QuiescedRouters;
 import io.zitipekko.actors.controller.fabric.terminator.SoftTerminators;
 import io.zitipekko.actors.controller.fabric.terminator.TerminatorDirectory;
+import io.zitipekko.actors.controller.identity.IdentitySnapshots;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.QuorumLease;
+import io.zitipekko.actors.model.entity.Terminator;
+import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.transport.trace.Tracer;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Holds the tables of the live fabric, which are read without locks. Each subpackage sees only its own context, so the
@@ -54,6 +59,7 @@ final class FabricState implements LinkContext, CircuitContext, ControlContext, 
 
     private final Tracer tracer;
     private final QuorumLease lease;
+    private final IdentitySnapshots identities;
 
     FabricState(
             ControllerSettings settings,
@@ -62,7 +68,9 @@ final class FabricState implements LinkContext, CircuitContext, ControlContext, 
             EventBus events,
             InstantSource clock,
             Tracer tracer,
-            QuorumLease lease) {
+            QuorumLease lease,
+            IdentitySnapshots identities) {
+        this.identities = identities;
         this.lease = lease;
         this.settings = settings;
         this.model = model;
@@ -141,6 +149,17 @@ final class FabricState implements LinkContext, CircuitContext, ControlContext, 
     @Override
     public TerminatorDirectory terminators() {
         return terminators;
+    }
+
+    @Override
+    public Optional<Instant> silentSince(Terminator terminator) {
+        return Optional.ofNullable(terminator.hostId())
+                .flatMap(host -> identities.silentSince(host, terminator.routerId()))
+                .or(() -> silentSince(terminator.routerId()));
+    }
+
+    Optional<Instant> silentSince(RouterId router) {
+        return routers.get(router).flatMap(ConnectedRouter::silence).map(quiet -> now().minus(quiet));
     }
 
     @Override

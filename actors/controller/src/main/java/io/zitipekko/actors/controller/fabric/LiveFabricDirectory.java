@@ -239,14 +239,12 @@ final class LiveFabricDirectory implements FabricDirectory {
 
     @Override
     public Optional<Instant> silentSince(RouterId router) {
-        return state.routers().get(router).flatMap(ConnectedRouter::silence).map(state.now()::minus);
+        return state.silentSince(router);
     }
 
     @Override
     public Optional<Instant> silentSince(Terminator terminator) {
-        return Optional.ofNullable(terminator.hostId())
-                .flatMap(host -> connections.snapshots().silentSince(host, terminator.routerId()))
-                .or(() -> silentSince(terminator.routerId()));
+        return state.silentSince(terminator);
     }
 
     @Override

@@ -3,12 +3,17 @@ package io.zitipekko.actors.controller.fabric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.ByteString;
+import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitDial;
+import io.zitipekko.actors.controller.fabric.circuit.dial.TerminatorSelection;
 import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServiceBuilder;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.actors.model.type.Sessions;
@@ -17,11 +22,23 @@ import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.control.RouteErrorCode;
 import io.zitipekko.transport.control.RouteResult;
+import io.zitipekko.transport.control.SilentIdentity;
 import io.zitipekko.transport.control.proto.CircuitRequest;
 import io.zitipekko.transport.control.proto.Route;
 import io.zitipekko.transport.control.proto.Unroute;
+import io.zitipekko.transport.control.proto.edge.ConnectEvents;
+import io.zitipekko.transport.control.proto.edge.ConnectEvents.IdentityConnectEvents;
 import io.zitipekko.transport.control.proto.edge.CreateTerminatorV2Request;
+import io.zitipekko.transport.edge.EdgeHeader;
+import io.zitipekko.transport.resume.Protection;
+import io.zitipekko.transport.resume.ResumeRequest;
+import io.zitipekko.transport.resume.ResumeTarget;
+import io.zitipekko.transport.resume.Resumed;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -110,5 +127,62 @@ class HostChoiceTest {
         assertThat(answer.join().contentType()).isEqualTo(ControlContentType.CIRCUIT_SUCCESS);
         near.expect(ControlContentType.UNROUTE, Unroute.parser(), u -> u.getCircuitId()
                 .equals(circuit));
+    }
+
+    @Test
+    void aSilentHostIsTheLastResortButStillGetsItsOwnResumes() {
+        network.change(
+                Samples.put(Samples.identity("host")),
+                Samples.put(Samples.servicePolicy(
+                        "bind", PolicyType.BIND, Semantic.ANY_OF, List.of("@host"), List.of("@web"))),
+                Samples.put(Samples.certificate("a1", "host")),
+                Samples.put(Samples.apiSession("as1", "host", "a1")),
+                Samples.put(Samples.session("s1", "as1", "host", "web")),
+                Samples.put(Samples.terminator("spare", "web", "r3")));
+        network.authorizer = (api, session, type, at) ->
+                TestFabric.allowed(Samples.apiSession("as1", "host", "a1"), Samples.identity("host"), service, "s1");
+        String mark = "0123456789abcdef";
+        near.ask(
+                ControlContentType.CREATE_TERMINATOR_V2_REQUEST,
+                CreateTerminatorV2Request.newBuilder()
+                        .setAddress("hosted")
+                        .putPeerData(EdgeHeader.RESUME_MARK, ByteString.copyFromUtf8(mark))
+                        .build());
+        assertThat(chosen("", PeerData.EMPTY)).isEqualTo("hosted");
+
+        reportHost(SilentIdentity.mark(IdentityConnectEvents.newBuilder(), Duration.ofSeconds(10)));
+        await().until(() ->
+                network.directory().silentSince(new IdentityId("host")).isPresent());
+        assertThat(chosen("", PeerData.EMPTY)).isEqualTo("spare");
+        assertThat(chosen("", PeerData.EMPTY, new TerminatorId("spare"))).isEqualTo("hosted");
+        ResumeRequest resume = new ResumeRequest(
+                UUID.randomUUID(),
+                1,
+                Resumed.PATH_LOST,
+                Protection.PLAIN,
+                org.apache.pekko.util.ByteString.fromArray(new byte[16]),
+                "");
+        assertThat(chosen(
+                        new ResumeTarget("host", mark, "").text(),
+                        PeerData.EMPTY.with(EdgeHeader.CONNECTION_MARKER, resume.text())))
+                .isEqualTo("hosted");
+
+        reportHost(IdentityConnectEvents.newBuilder());
+        await().until(() -> chosen("", PeerData.EMPTY).equals("hosted"));
+    }
+
+    private void reportHost(IdentityConnectEvents.Builder event) {
+        network.identities.connectionsReported(
+                new RouterId("r2"),
+                ConnectEvents.newBuilder()
+                        .addEvents(event.setIdentityId("host").setIsConnected(true))
+                        .build());
+    }
+
+    private String chosen(String instance, PeerData data, TerminatorId... failed) {
+        CircuitDial dial =
+                new CircuitDial(service, instance, data, "", "", Optional.empty(), Optional.empty(), Optional.empty());
+        var outcome = network.fabric.trials().select(new RouterId("r1"), dial, Set.of(failed));
+        return ((TerminatorSelection.Chosen) outcome).terminator().id().value();
     }
 }

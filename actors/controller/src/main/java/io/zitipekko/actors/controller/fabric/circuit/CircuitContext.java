@@ -8,7 +8,10 @@ import io.zitipekko.actors.controller.fabric.path.Topology;
 import io.zitipekko.actors.controller.fabric.terminator.DialCosts;
 import io.zitipekko.actors.controller.fabric.terminator.TerminatorView;
 import io.zitipekko.actors.model.QuorumLease;
+import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.transport.trace.Tracer;
+import java.time.Instant;
+import java.util.Optional;
 
 /** The state of the circuit actors. They own the circuits, the dial costs and the unroutes, and read the rest. */
 public interface CircuitContext extends FabricContext {
@@ -24,6 +27,9 @@ public interface CircuitContext extends FabricContext {
     Topology topology();
 
     TerminatorView terminators();
+
+    /** The last contact, if the terminator's router is silent, or its host at that router. */
+    Optional<Instant> silentSince(Terminator terminator);
 
     RemoteCircuits remoteCircuits();
 

@@ -98,6 +98,7 @@ public final class TerminatorSelection {
         }
         leaveOut(candidates, terminator -> avoided.contains(terminator.id()));
         leaveOut(candidates, terminator -> unable.contains(terminator.routerId()));
+        leaveOut(candidates, terminator -> state.silentSince(terminator).isPresent());
         TerminatorStrategy.Choice choice =
                 strategy.get().choose(candidates, dial.clientData().toBytes(), ThreadLocalRandom.current());
         Terminator chosen = choice.candidate().terminator();
@@ -108,10 +109,14 @@ public final class TerminatorSelection {
                 choice.candidate().biasedCost());
     }
 
-    /** Leaves out these terminators unless there are no others. */
+    /** Leaves out these terminators unless there are no others. Each is asked once, because a host may fall silent meanwhile. */
     private static void leaveOut(List<TerminatorStrategy.Candidate> candidates, Predicate<Terminator> worse) {
-        if (!candidates.stream().allMatch(c -> worse.test(c.terminator()))) {
+        if (candidates.size() > 1) {
+            List<TerminatorStrategy.Candidate> all = List.copyOf(candidates);
             candidates.removeIf(c -> worse.test(c.terminator()));
+            if (candidates.isEmpty()) {
+                candidates.addAll(all);
+            }
         }
     }
 
