@@ -85,8 +85,8 @@ final class DeviceInvitationsTest {
     }
 
     private void allowApps(boolean allowed) {
-        change(Samples.replace(
-                SsoProviders.TYPE, COMPANY.withAppsForbidden(allowed), COMPANY.withAppsForbidden(!allowed)));
+        SsoProvider stored = model.view().get(SsoProviders.TYPE, COMPANY.id()).orElseThrow();
+        change(Samples.replace(SsoProviders.TYPE, stored, stored.withAppsForbidden(!allowed)));
     }
 
     private void allow(PolicyType type, String identities) {
