@@ -7,11 +7,15 @@ import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.people.Apps;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
+import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.GroupNames;
 import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
@@ -24,6 +28,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The steps for a person or a group. The policies are checked for a stand-in that has only their attributes, so that a
@@ -130,7 +136,7 @@ record PeopleSteps(ModelView view, FabricDirectory fabric, Selection who, Instan
         }
         PolicySteps policies = new PolicySteps(Draft.having(view, standIn), fabric, service, lastHost, now);
         List<Step> steps = new ArrayList<>();
-        boolean holds = Diagnosis.add(steps, () -> policies.dial(standIn))
+        boolean holds = Diagnosis.add(steps, () -> withExceptions(policies.dial(standIn), service))
                 && Diagnosis.add(steps, () -> policies.routers(Step.Kind.ROUTERS, standIn));
         if (hasDevice) {
             return holds ? List.of() : steps;
@@ -139,7 +145,35 @@ record PeopleSteps(ModelView view, FabricDirectory fabric, Selection who, Instan
         Diagnosis.add(steps, () -> policies.host(standIn, instance));
         Diagnosis.add(
                 steps, () -> CLIENT.unknown("posture, path and server are checked only for a device that has joined")
-                        .fix("See the devices:", "list people"));
+                        .fix("The policies allow it. The rest can be checked after the first login."));
         return steps;
+    }
+
+    /** That a group may not dial does not mean that none of its members may. */
+    private Step withExceptions(Step dial, Service service) {
+        if (dial.result() == Step.Result.OK || who instanceof Selection.OfPerson) {
+            return dial;
+        }
+        Set<PersonId> allowed = Stream.concat(
+                        view.policies().identities(service.id(), PolicyType.DIAL).stream()
+                                .flatMap(id -> Devices.owner(view, id).stream()),
+                        view.policies().policiesOf(service.id()).stream()
+                                .flatMap(id -> view.get(ServicePolicies.TYPE, id).stream())
+                                .filter(policy -> policy.type() == PolicyType.DIAL)
+                                .flatMap(policy -> Subject.newDevicesOf(view, policy)))
+                .map(Person::id)
+                .collect(Collectors.toSet());
+        List<Person> members = who.people(view);
+        List<String> names = members.stream()
+                .filter(member -> !member.blocked() && allowed.contains(member.id()))
+                .map(Person::name)
+                .toList();
+        return names.isEmpty()
+                ? dial
+                : dial.fix(
+                        "But " + names.size() + " of its " + members.size()
+                                + " members may, by another policy or a grant: " + Names.some(names.stream()) + ". "
+                                + dial.advice(),
+                        dial.commands().toArray(String[]::new));
     }
 }

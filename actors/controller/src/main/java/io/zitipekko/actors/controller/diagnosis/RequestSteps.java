@@ -8,6 +8,9 @@ import io.zitipekko.actors.model.type.access.AccessRequests;
 import io.zitipekko.actors.model.type.access.Decider;
 import io.zitipekko.actors.model.type.access.RequestPolicies;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
+import io.zitipekko.actors.model.type.people.People;
+import io.zitipekko.actors.model.type.people.ReservedAttributes;
+import io.zitipekko.actors.model.type.people.Subject;
 import io.zitipekko.transport.text.DayDuration;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,7 +42,7 @@ final class RequestSteps {
     static Optional<Step> advise(Step fault, ModelView view, Identity identity, Service service, Instant now) {
         return pending(view, identity, service, now)
                 .map(request -> fault.fix(
-                        "Its request " + request.id() + " for "
+                        "The request " + request.id() + " for "
                                 + DayDuration.text(Duration.ofSeconds(request.durationSeconds()))
                                 + " waits for an approver. To approve it:",
                         Fixes.line("approve", request.id().value())))
@@ -48,16 +51,28 @@ final class RequestSteps {
                                 ? fault.fix("Its person may ask for up to " + DayDuration.text(longest)
                                         + " of access, in the portal.")
                                 : fault.fix(
-                                        "It may ask for up to " + DayDuration.text(longest)
-                                                + " of access, on its own machine:",
+                                        (identity.id().equals(Subject.IMAGINED)
+                                                        ? "They may ask for up to %s of access, in the portal or on a device:"
+                                                        : "It may ask for up to %s of access, on its own machine:")
+                                                .formatted(DayDuration.text(longest)),
                                         request(view, service, longest))));
     }
 
     private static Optional<AccessRequest> pending(ModelView view, Identity identity, Service service, Instant now) {
-        return AccessRequests.madeBy(view, Decider.of(view, identity)).stream()
+        return AccessRequests.madeBy(view, requester(view, identity)).stream()
                 .filter(request ->
                         request.serviceId().equals(service.id()) && request.status(now) == AccessRequest.Status.PENDING)
                 .findAny();
+    }
+
+    /** A stand-in has no owner, but its person can ask in the portal. */
+    private static Decider requester(ModelView view, Identity identity) {
+        return identity.roleAttributes().stream()
+                .filter(name -> identity.id().equals(Subject.IMAGINED) && name.startsWith(ReservedAttributes.PERSON))
+                .flatMap(name -> People.byId(view, name.substring(ReservedAttributes.PERSON.length())).stream())
+                .findAny()
+                .map(Decider::of)
+                .orElseGet(() -> Decider.of(view, identity));
     }
 
     private static String request(ModelView view, Service service, Duration longest) {

@@ -1,0 +1,100 @@
+package io.zitipekko.actors.controller.diagnosis;
+
+import static io.zitipekko.actors.model.Samples.put;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.entity.AccessRequest;
+import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.Semantic;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.id.AccessRequestId;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.type.AuthPolicies;
+import io.zitipekko.actors.model.type.access.AccessRequests;
+import io.zitipekko.actors.model.type.access.RequestPolicies;
+import io.zitipekko.actors.model.type.people.Devices;
+import io.zitipekko.actors.model.type.people.People;
+import io.zitipekko.actors.model.type.people.Selection;
+import io.zitipekko.actors.model.writer.Draft;
+import io.zitipekko.actors.model.writer.InMemoryModel;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** No policy lets the contractors dial the service, so the steps end before they need a fabric. */
+final class PeopleStepsTest {
+    private final Draft draft = new Draft(InMemoryModel.create().view());
+    private final Person ben = Samples.person("ben", "contractors", "finance");
+    private final Person gil = Samples.person("gil", "contractors");
+    private final Service payroll = Samples.service("payroll");
+    private final Selection contractors = new Selection.OfGroup("contractors");
+
+    @BeforeEach
+    void start() {
+        add(put(People.TYPE, ben), put(People.TYPE, gil), put(payroll));
+    }
+
+    private void add(Change... changes) {
+        List.of(changes).forEach(draft::add);
+    }
+
+    private void allow(String... roles) {
+        add(put(Samples.servicePolicy("p", PolicyType.DIAL, Semantic.ANY_OF, List.of(roles), List.of("@payroll"))));
+    }
+
+    private String advice(Selection who) {
+        return new PeopleSteps(draft.view(), null, who, Samples.THEN)
+                .policies(payroll, Optional.empty(), "", false)
+                .get(0)
+                .advice();
+    }
+
+    @Test
+    void aGroupThatMayNotDialNamesTheMembersWhoMay() {
+        assertThat(advice(contractors)).isEqualTo("Allow it:");
+
+        add(
+                put(People.TYPE, Samples.person("eve", "finance")),
+                put(People.TYPE, Samples.person("old", "contractors", "finance").withActive(false)));
+        allow("#group:finance");
+
+        assertThat(advice(contractors)).startsWith("But 1 of its 3 members may, by another policy or a grant: 'ben'. ");
+    }
+
+    @Test
+    void aMemberCountsIfOnlyTheirDeviceMayDial() {
+        Devices.create(gil, new IdentityId("laptop"), "laptop", AuthPolicies.DEFAULT, Samples.THEN, Samples.THEN)
+                .forEach(draft::add);
+        allow("@laptop");
+
+        assertThat(advice(contractors)).contains("1 of its 2 members may", "'gil'");
+    }
+
+    @Test
+    void peopleWithoutADeviceMayAskInThePortalAndTheirRequestIsNamed() {
+        add(put(RequestPolicies.TYPE, Samples.requestPolicy("ask", "@payroll", "#group:contractors", "#group:leads")));
+        assertThat(List.of(advice(contractors), advice(new Selection.OfPerson(gil))))
+                .containsOnly("They may ask for up to 8h of access, in the portal or on a device:");
+
+        add(put(
+                AccessRequests.TYPE,
+                new AccessRequest(
+                        new AccessRequestId("r1"),
+                        Samples.META,
+                        null,
+                        gil.id(),
+                        true,
+                        payroll.id(),
+                        3600,
+                        "audit",
+                        Samples.THEN.plusSeconds(60),
+                        AccessRequest.Status.PENDING,
+                        null)));
+
+        assertThat(advice(new Selection.OfPerson(gil))).contains("request r1 for 1h waits for an approver");
+    }
+}
