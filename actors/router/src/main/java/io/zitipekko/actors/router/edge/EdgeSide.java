@@ -189,7 +189,7 @@ public final class EdgeSide implements AutoCloseable {
                 Set.of(ChannelKind.EDGE.alpn(), TlsServerProtocol.NO_ALPN),
                 parts.identity(),
                 ClientAuth.REQUIRE,
-                services.certificates()::admits,
+                services.certificates()::admitsNew,
                 listener.browsers().isPresent() ? channels::handleBrowser : channels::handle);
         return listener.browsers()
                 .map(browsers -> WebSocketProtocol.around(protocol, browsers.identity(), browsers.options()))

@@ -57,6 +57,14 @@ public final class SdkCertificates {
         }
     }
 
+    /** As {@link #admits}, for a handshake. It throws if it cannot tell, so that the log does not blame the certificate. */
+    public boolean admitsNew(PresentedCertificates presented) {
+        if (clientAnchors.get().isEmpty()) {
+            throw new IllegalStateException("this router is still waiting for the data model from a controller");
+        }
+        return admits(presented);
+    }
+
     /**
      * Whether an open channel may stay. No thief of a CA's key can forge a certificate that the session lists, so such a
      * channel outlives the network's retired CA. The controllers end the session unless its identity has renewed in time.

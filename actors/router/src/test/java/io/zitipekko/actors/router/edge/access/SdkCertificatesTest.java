@@ -1,6 +1,7 @@
 package io.zitipekko.actors.router.edge.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.Retirements;
@@ -35,6 +36,17 @@ class SdkCertificatesTest {
     private Identity router = router(network);
     private Clock clock = Clock.systemUTC();
     private final SdkCertificates certificates = new SdkCertificates(() -> clientAnchors, () -> router, clock());
+
+    @Test
+    void aRouterWithoutADataModelDoesNotBlameTheCertificate() {
+        assertThat(certificates.admitsNew(sdk)).isTrue();
+        clientAnchors = anchors(other);
+        assertThat(certificates.admitsNew(sdk)).isFalse();
+
+        clientAnchors = TrustAnchors.none();
+
+        assertThatThrownBy(() -> certificates.admitsNew(sdk)).hasMessageContaining("still waiting for the data model");
+    }
 
     @Test
     void forgetsWhenTheDataModelTrustsTheAuthorityNoMore() {
