@@ -284,7 +284,8 @@ record RouteSteps(
                         : TARGET.ok(host + " accepted a trial connection");
             }
             String reason = RefusalText.reason(result.get().reason());
-            if (reason.contains(RefusalText.HOST_TIMED_OUT)) {
+            if (result.get().router().equals(terminator.routerId())
+                    && result.get().isUnanswered()) {
                 return TARGET.failed(host + " did not answer the trial connection in time")
                         .fix(
                                 "Its machine may have lost its link, or a firewall may drop its packets to the server. Run there:",

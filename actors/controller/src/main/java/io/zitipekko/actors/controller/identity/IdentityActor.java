@@ -154,14 +154,20 @@ final class IdentityActor extends AbstractBehavior<IdentityProtocol.Command> imp
     private void onPresence(Presence presence) {
         Set<RouterId> routers = new HashSet<>(state.routers());
         Map<RouterId, Instant> silent = new HashMap<>(state.silent());
+        Map<RouterId, Instant> unwatched = new HashMap<>(state.unwatched());
         boolean wasOnline = state.isOnline();
         routers.remove(presence.router());
         silent.remove(presence.router());
+        unwatched.remove(presence.router());
         if (presence.connected()) {
             routers.add(presence.router());
-            Optional.ofNullable(presence.silentSince()).ifPresent(since -> silent.put(presence.router(), since));
+            if (presence.silentSince() != null) {
+                silent.put(presence.router(), presence.silentSince());
+            } else if (!presence.watched()) {
+                unwatched.put(presence.router(), now());
+            }
         }
-        publish(state.withRouters(routers).withSilent(silent));
+        publish(state.withRouters(routers).withSilent(silent).withUnwatched(unwatched));
         if (wasOnline != state.isOnline()) {
             Instant since =
                     presence.silentSince() == null ? null : state.silentSince().orElse(null);

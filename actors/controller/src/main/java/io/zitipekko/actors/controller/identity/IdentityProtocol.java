@@ -50,7 +50,8 @@ interface IdentityProtocol {
     /** The lockout that lasts until this time is over. Without a permit for its proposal, nothing happens. */
     record EndLockout(Instant until, Semaphore permits) implements Command {}
 
-    record Presence(RouterId router, boolean connected, @Nullable Instant silentSince) implements Command {}
+    record Presence(RouterId router, boolean watched, boolean connected, @Nullable Instant silentSince)
+            implements Command {}
 
     /** The device of a session with access tokens has answered posture queries. */
     record ReportPosture(ApiSessionId session, List<PostureResponse> responses, CompletableFuture<Boolean> reply)

@@ -68,9 +68,12 @@ public final class IdentitySnapshots {
         return of(identity).silentSince();
     }
 
-    /** The last contact of an identity that is silent at this router. */
+    /** The last contact of an identity that is silent at this router, or is presumed so. */
     public Optional<Instant> silentSince(IdentityId identity, RouterId router) {
-        return Optional.ofNullable(of(identity).silent().get(router));
+        IdentityState state = of(identity);
+        return state.unwatched().containsKey(router)
+                ? state.silentSince()
+                : Optional.ofNullable(state.silent().get(router));
     }
 
     /** The identities with a connection to this router. */

@@ -31,6 +31,7 @@ import java.util.function.ToLongFunction;
  *
  * @param routers the routers that report a connection of the identity
  * @param silent those of the routers at which it is silent, with its last contact
+ * @param unwatched those of the routers that cannot notice silence, with the time when they reported the connection
  * @param devices the posture reports of its sessions with access tokens, the oldest first
  * @param previousPostures the answers of each certificate's last closed legacy API session
  * @param refusals the last service sessions that were refused because of posture, the oldest first
@@ -40,11 +41,13 @@ record IdentityState(
         Map<AuthenticatorId, WrongPasswords> wrongPasswords,
         Set<RouterId> routers,
         Map<RouterId, Instant> silent,
+        Map<RouterId, Instant> unwatched,
         List<ReportedDevice> devices,
         Map<AuthenticatorId, PostureData> previousPostures,
         List<FailedServiceRequest> refusals)
         implements IdentityStateBuilder.With {
-    static final IdentityState EMPTY = new IdentityState(Map.of(), Set.of(), Map.of(), List.of(), Map.of(), List.of());
+    static final IdentityState EMPTY =
+            new IdentityState(Map.of(), Set.of(), Map.of(), Map.of(), List.of(), Map.of(), List.of());
 
     /** Limit on the reports of one identity's devices. A device takes 500 to 1,200 bytes. */
     static final int MAX_DEVICE_BYTES = 512 << 10;
@@ -65,18 +68,25 @@ record IdentityState(
         wrongPasswords = Map.copyOf(wrongPasswords);
         routers = Set.copyOf(routers);
         silent = Map.copyOf(silent);
+        unwatched = Map.copyOf(unwatched);
         devices = List.copyOf(devices);
         previousPostures = Map.copyOf(previousPostures);
         refusals = List.copyOf(refusals);
     }
 
     boolean isOnline() {
-        return routers.size() > silent.size();
+        return !routers.isEmpty() && silentSince().isEmpty();
     }
 
-    /** The last contact, if it has connections and all are silent. */
+    /** The last contact, if all its connections are silent. An unwatched one is presumed so, unless it began later. */
     Optional<Instant> silentSince() {
-        return silent.values().stream().max(Comparator.naturalOrder()).filter(any -> !isOnline());
+        return silent.values().stream()
+                .max(Comparator.naturalOrder())
+                .filter(last -> routers.size()
+                        == silent.size()
+                                + unwatched.values().stream()
+                                        .filter(last::isAfter)
+                                        .count());
     }
 
     WrongPasswords wrongPasswords(AuthenticatorId authenticator) {
@@ -138,7 +148,7 @@ record IdentityState(
     /** Drops devices whose tokens have expired, and all data of a deleted identity. Routers still report its disconnects. */
     IdentityState pruned(IdentityId id, ModelView view, Instant now) {
         return view.get(Identities.TYPE, id).isEmpty()
-                ? EMPTY.withRouters(routers).withSilent(silent)
+                ? EMPTY.withRouters(routers).withSilent(silent).withUnwatched(unwatched)
                 : withDevices(devices.stream()
                         .filter(known -> known.until().isAfter(now))
                         .toList());

@@ -39,11 +39,16 @@ final class IdentitySupervisor extends AbstractBehavior<IdentitySupervisor.Comma
     record ToIdentity(IdentityId identity, IdentityProtocol.Command message) implements Command {}
 
     /**
+     * @param watched whether the router notices silence
      * @param silent the last contacts of those that are connected but silent
      * @param full whether the router has no connections but these
      */
     record Connections(
-            RouterId router, Map<IdentityId, Boolean> connected, Map<IdentityId, Instant> silent, boolean full)
+            RouterId router,
+            boolean watched,
+            Map<IdentityId, Boolean> connected,
+            Map<IdentityId, Instant> silent,
+            boolean full)
             implements Command {
         /** What it adds to the backlog. */
         int weight() {
@@ -140,7 +145,7 @@ final class IdentitySupervisor extends AbstractBehavior<IdentitySupervisor.Comma
             if (is
                     ? view.get(Identities.TYPE, identity).isPresent() && !silent.equals(online.put(identity, silent))
                     : online.remove(identity) != null) {
-                tell(identity, new IdentityProtocol.Presence(report.router(), is, since));
+                tell(identity, new IdentityProtocol.Presence(report.router(), report.watched(), is, since));
             }
         });
         reported.remove(report.router(), Map.of());

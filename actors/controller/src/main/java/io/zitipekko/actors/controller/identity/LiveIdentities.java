@@ -203,8 +203,12 @@ public final class LiveIdentities implements LoginAttempts {
         tell(identity, new IdentityProtocol.Refused(request));
     }
 
-    /** Takes a router's report of its connections (20415). A full report replaces all earlier ones. */
-    public void connectionsReported(RouterId router, ConnectEvents report) {
+    /**
+     * Takes a router's report of its connections (20415). A full report replaces all earlier ones.
+     *
+     * @param watched whether the router notices silence
+     */
+    public void connectionsReported(RouterId router, boolean watched, ConnectEvents report) {
         Map<IdentityId, Boolean> connected = new LinkedHashMap<>();
         Map<IdentityId, Instant> silent = new HashMap<>();
         for (ConnectEvents.IdentityConnectEvents event : report.getEventsList()) {
@@ -224,13 +228,13 @@ public final class LiveIdentities implements LoginAttempts {
             }
         }
         IdentitySupervisor.Connections message =
-                new IdentitySupervisor.Connections(router, connected, silent, report.getFullState());
+                new IdentitySupervisor.Connections(router, watched, connected, silent, report.getFullState());
         offer(message, message.weight(), MAX_BACKLOG_OF_REPORTS);
     }
 
     /** The router's control channel has closed, so its connections are unknown. Never dropped: nobody repeats it. */
     public void routerGone(RouterId router) {
-        offer(new IdentitySupervisor.Connections(router, Map.of(), Map.of(), true), 1, Integer.MAX_VALUE);
+        offer(new IdentitySupervisor.Connections(router, false, Map.of(), Map.of(), true), 1, Integer.MAX_VALUE);
     }
 
     /** Runs on the model's thread. */

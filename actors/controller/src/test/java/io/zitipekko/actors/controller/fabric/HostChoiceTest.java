@@ -18,6 +18,7 @@ import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.actors.model.type.Sessions;
 import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.control.RouteErrorCode;
@@ -131,16 +132,8 @@ class HostChoiceTest {
 
     @Test
     void aSilentHostIsTheLastResortButStillGetsItsOwnResumes() {
-        network.change(
-                Samples.put(Samples.identity("host")),
-                Samples.put(Samples.servicePolicy(
-                        "bind", PolicyType.BIND, Semantic.ANY_OF, List.of("@host"), List.of("@web"))),
-                Samples.put(Samples.certificate("a1", "host")),
-                Samples.put(Samples.apiSession("as1", "host", "a1")),
-                Samples.put(Samples.session("s1", "as1", "host", "web")),
-                Samples.put(Samples.terminator("spare", "web", "r3")));
-        network.authorizer = (api, session, type, at) ->
-                TestFabric.allowed(Samples.apiSession("as1", "host", "a1"), Samples.identity("host"), service, "s1");
+        allowHost();
+        network.change(Samples.put(Samples.terminator("spare", "web", "r3")));
         String mark = "0123456789abcdef";
         near.ask(
                 ControlContentType.CREATE_TERMINATOR_V2_REQUEST,
@@ -171,9 +164,66 @@ class HostChoiceTest {
         await().until(() -> chosen("", PeerData.EMPTY).equals("hosted"));
     }
 
+    @Test
+    void aHostThatIsSilentAtOurRouterIsDialedAtTheRouterThatCannotTell() {
+        allowHost();
+        network.identities.connectionsReported(
+                new RouterId("r3"),
+                false,
+                ConnectEvents.newBuilder()
+                        .addEvents(IdentityConnectEvents.newBuilder()
+                                .setIdentityId("host")
+                                .setIsConnected(true))
+                        .build());
+        FakeRouter ours = network.enroll("r4");
+        ours.revision = CapabilityLevel.DECISIONS.appendTo("ziti-pekko");
+        ours.connect();
+        ingress.reportLink("l4", "r4", 1, false);
+        ours.ask(
+                ControlContentType.CREATE_TERMINATOR_V2_REQUEST,
+                CreateTerminatorV2Request.newBuilder().setAddress("cut").build());
+        far.ask(
+                ControlContentType.CREATE_TERMINATOR_V2_REQUEST,
+                CreateTerminatorV2Request.newBuilder()
+                        .setAddress("unknown")
+                        .setCost(1000)
+                        .build());
+        await().until(() -> chosen("", PeerData.EMPTY).equals("cut"));
+        await().until(() -> network.directory().isConnected(new IdentityId("host")));
+        network.clock.setForward(Duration.ofSeconds(1));
+
+        network.identities.connectionsReported(
+                new RouterId("r4"),
+                true,
+                ConnectEvents.newBuilder()
+                        .addEvents(SilentIdentity.mark(
+                                IdentityConnectEvents.newBuilder()
+                                        .setIdentityId("host")
+                                        .setIsConnected(true),
+                                Duration.ZERO))
+                        .build());
+
+        await().until(() ->
+                network.directory().silentSince(new IdentityId("host")).isPresent());
+        assertThat(chosen("", PeerData.EMPTY)).isEqualTo("unknown");
+    }
+
+    private void allowHost() {
+        network.change(
+                Samples.put(Samples.identity("host")),
+                Samples.put(Samples.servicePolicy(
+                        "bind", PolicyType.BIND, Semantic.ANY_OF, List.of("@host"), List.of("@web"))),
+                Samples.put(Samples.certificate("a1", "host")),
+                Samples.put(Samples.apiSession("as1", "host", "a1")),
+                Samples.put(Samples.session("s1", "as1", "host", "web")));
+        network.authorizer = (api, session, type, at) ->
+                TestFabric.allowed(Samples.apiSession("as1", "host", "a1"), Samples.identity("host"), service, "s1");
+    }
+
     private void reportHost(IdentityConnectEvents.Builder event) {
         network.identities.connectionsReported(
                 new RouterId("r2"),
+                true,
                 ConnectEvents.newBuilder()
                         .addEvents(event.setIdentityId("host").setIsConnected(true))
                         .build());

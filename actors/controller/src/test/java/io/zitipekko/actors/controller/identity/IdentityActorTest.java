@@ -41,6 +41,7 @@ class IdentityActorTest {
     private static final IdentityId ANN = new IdentityId("ann");
     private static final RouterId ONE = new RouterId("one");
     private static final RouterId TWO = new RouterId("two");
+    private static final RouterId OPENZITI = new RouterId("openziti");
     private static final ApiSessionId SESSION = new ApiSessionId("session");
     private static final List<PostureResponse> CORP = List.of(new PostureResponse.Domain("check", "corp.example"));
 
@@ -124,10 +125,35 @@ class IdentityActorTest {
                 .setIsConnected(true);
         identities.connectionsReported(
                 router,
+                true,
                 ConnectEvents.newBuilder()
                         .addEvents(SilentIdentity.mark(ann, Duration.ofSeconds(seconds)))
                         .build());
         controller.settle();
+    }
+
+    @Test
+    void aRouterThatCannotNoticeSilenceVouchesOnlyForAConnectionThatBeganLater() {
+        IdentitySnapshots snapshots = identities.snapshots();
+        report(OPENZITI, false, "ann");
+        assertThat(snapshots.isOnline(ANN)).isTrue();
+        report(ONE, false, "ann");
+        report(TWO, false, "ann");
+        controller.pass(Duration.ofSeconds(30));
+
+        reportSilent(ONE, 10);
+        assertThat(snapshots.isOnline(ANN)).isTrue();
+        assertThat(snapshots.silentSince(ANN, OPENZITI)).isEmpty();
+
+        reportSilent(TWO, 10);
+        assertThat(snapshots.isOnline(ANN)).isFalse();
+        assertThat(snapshots.silentSince(ANN, OPENZITI))
+                .hasValue(controller.now.get().minusSeconds(10));
+
+        report(OPENZITI, true);
+        report(OPENZITI, true, "ann");
+        assertThat(snapshots.isOnline(ANN)).isTrue();
+        assertThat(snapshots.silentSince(ANN, OPENZITI)).isEmpty();
     }
 
     @Test
@@ -280,7 +306,7 @@ class IdentityActorTest {
                     .setIdentityId(id)
                     .setIsConnected(true));
         }
-        identities.connectionsReported(router, report.build());
+        identities.connectionsReported(router, !router.equals(OPENZITI), report.build());
         controller.settle();
     }
 }

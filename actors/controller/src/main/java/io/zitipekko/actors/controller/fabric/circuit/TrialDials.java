@@ -19,6 +19,7 @@ import io.zitipekko.transport.control.proto.Route;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.text.RefusalText;
 import io.zitipekko.transport.verified.DialTerms;
 import io.zitipekko.transport.verified.Verification;
 import io.zitipekko.transport.xgress.CircuitId;
@@ -47,13 +48,22 @@ public final class TrialDials {
     private static final Duration DIAL_TIMEOUT = Duration.ofMillis(3500);
 
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(4);
+
+    private static final String NO_RESPONSE = "no response within " + ANSWER_TIMEOUT.toSeconds() + " s";
     private static final SecureRandom RANDOM = new SecureRandom();
 
     /**
      * @param router the router that refused or did not answer
      * @param reason may have addresses of the host's network
      */
-    public record Failure(RouterId router, String reason) {}
+    public record Failure(RouterId router, String reason) {
+        /** Whether nobody has answered. OpenZiti's routers say "timeout waiting", for a reply or for room to send. */
+        public boolean isUnanswered() {
+            return reason.contains(RefusalText.HOST_TIMED_OUT)
+                    || reason.contains("timeout waiting")
+                    || reason.equals(NO_RESPONSE);
+        }
+    }
 
     private final CircuitContext state;
 
@@ -117,7 +127,7 @@ public final class TrialDials {
                             .thenApply(result -> refusal(dial, chosen.terminator(), router, result))
                             .exceptionally(failure -> Optional.of(
                                     Cause.of(failure) instanceof TimeoutException
-                                            ? "no response within " + ANSWER_TIMEOUT.toSeconds() + " s"
+                                            ? NO_RESPONSE
                                             : Explanation.of(Cause.of(failure)))),
                     (earlier, reason) -> earlier.or(() -> reason.map(text -> new Failure(router, text))));
         }

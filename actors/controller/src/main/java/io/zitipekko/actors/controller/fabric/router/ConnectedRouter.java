@@ -13,6 +13,7 @@ import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.LaneShare;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.PeerContact;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.proto.Unroute;
@@ -188,6 +189,11 @@ public final class ConnectedRouter {
         return channel.quiet().compareTo(PeerContact.LOST_AFTER) < 0
                 ? Optional.empty()
                 : PeerContact.of(channel).filter(PeerContact::lost).map(PeerContact::quiet);
+    }
+
+    /** Whether its reports mark silent SDKs. OpenZiti's routers and our older ones list them as connected. */
+    public boolean noticesSilence() {
+        return CapabilityLevel.DECISIONS.isReachedBy(status.version().revision());
     }
 
     /** See {@link Channel#doubt}. */

@@ -99,6 +99,14 @@ public final class TerminatorSelection {
         leaveOut(candidates, terminator -> avoided.contains(terminator.id()));
         leaveOut(candidates, terminator -> unable.contains(terminator.routerId()));
         leaveOut(candidates, terminator -> state.silentSince(terminator).isPresent());
+        // At other routers a silence is only presumed, so the host may still be reachable there.
+        leaveOut(
+                candidates,
+                terminator -> state.silentSince(terminator).isPresent()
+                        && state.routers()
+                                .get(terminator.routerId())
+                                .filter(ConnectedRouter::noticesSilence)
+                                .isPresent());
         TerminatorStrategy.Choice choice =
                 strategy.get().choose(candidates, dial.clientData().toBytes(), ThreadLocalRandom.current());
         Terminator chosen = choice.candidate().terminator();

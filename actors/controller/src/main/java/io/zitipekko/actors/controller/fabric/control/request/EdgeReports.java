@@ -101,7 +101,9 @@ public final class EdgeReports implements ControlRequests.Subject {
     }
 
     private void connectEvents(ConnectedRouter router, Message message) throws InvalidProtocolBufferException {
-        parts.identities().connectionsReported(router.id(), ConnectEvents.parseFrom(message.bodyBytes()));
+        parts.identities()
+                .connectionsReported(
+                        router.id(), router.noticesSilence(), ConnectEvents.parseFrom(message.bodyBytes()));
         if (state.routers().get(router.id()).isEmpty()) {
             // The report has waited here while the router's channel closed.
             parts.identities().routerGone(router.id());
