@@ -94,9 +94,7 @@ record ServerGuide(ServerHome home, ControllerConfig controller, List<TransportA
         if (login == Login.NONE) {
             lines.add(step("log in", "edge login -f " + quoted(home.administratorFile())));
         }
-        lines.add(step("add a machine", "invite db1"));
-        lines.add(step("add a user", "invite alice --role staff"));
-        lines.add(step("add a service", "expose db --on db1 --to 127.0.0.1:5432 --allow '#staff'"));
+        lines.addAll(firstSteps(named.isPresent()));
         lines.add(step("back up", "controller backup " + quoted(home.folder()) + " backup.zip"));
         if (first && Files.exists(home.passwordFile())) {
             lines.add("");
@@ -112,6 +110,23 @@ record ServerGuide(ServerHome home, ControllerConfig controller, List<TransportA
                     .println(api.host()
                             + " does not resolve here yet. Other machines can enroll once it points to this one.");
         }
+    }
+
+    /** A network with a public name is meant for people, so its steps are those of the README. */
+    static List<String> firstSteps(boolean hasPublicName) {
+        String machine = step("add a machine", "invite db1");
+        String expose = "expose db --on db1 --to 127.0.0.1:5432 --allow ";
+        if (!hasPublicName) {
+            return List.of(
+                    machine,
+                    step("add a user", "invite alice --role staff"),
+                    step("add a service", expose + "'#staff'"));
+        }
+        return List.of(
+                step("set up SSO", "sso add company --issuer URL --client-id ID --domain DOMAIN --admin-group admins"),
+                step("or add people", "invite --person alice --group engineering"),
+                machine,
+                step("add a service", expose + "group:engineering"));
     }
 
     private static boolean resolves(String host) {
