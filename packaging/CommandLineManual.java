@@ -1,10 +1,12 @@
 import io.zitipekko.command.CompletionScripts;
+import io.zitipekko.command.OptionGroups;
+import io.zitipekko.command.OptionHelp;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
@@ -118,11 +120,22 @@ public final class CommandLineManual {
                         .append(text(each.description()));
             }
         }
-        for (OptionSpec each : visible(command)) {
-            if (each.inherited() && !all) {
-                continue;
+        Map<String, List<OptionSpec>> groups = OptionGroups.of(command);
+        (groups.isEmpty() ? Map.of("", visible(command)) : groups).forEach((heading, options) -> {
+            List<OptionSpec> shown =
+                    options.stream().filter(each -> all || !each.inherited()).toList();
+            if (!heading.isEmpty() && !shown.isEmpty()) {
+                out.append(".PP\n").append(text(heading + ":"));
             }
-            String names = Arrays.stream(each.names())
+            out.append(rows(shown));
+        });
+        return out.toString();
+    }
+
+    private static String rows(List<OptionSpec> options) {
+        StringBuilder out = new StringBuilder();
+        for (OptionSpec each : options) {
+            String names = OptionHelp.names(each).stream()
                     .map(n -> "\\fB" + escaped(n) + "\\fR")
                     .collect(Collectors.joining(", "));
             String value = takesValue(each) ? " \\fI" + escaped(plain(each.paramLabel())) + "\\fR" : "";

@@ -1,7 +1,6 @@
 package io.zitipekko.command;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -33,7 +32,7 @@ public final class CompletionScripts {
         offers.put(path, words);
         for (OptionSpec option : command.options()) {
             if (!option.hidden()) {
-                List.of(option.names()).forEach(name -> words.put(name, sentence(option.description())));
+                OptionHelp.names(option).forEach(name -> words.put(name, sentence(option.description())));
             }
         }
         for (PositionalParamSpec parameter : command.positionalParameters()) {

@@ -228,6 +228,7 @@ public final class Main {
         CommandLine line = tree
                 // '@r1' selects an entity in a policy. Picocli must not read arguments from a file 'r1' instead.
                 .setExpandAtFiles(false)
+                .setHelpFactory(new OptionHelp.Factory())
                 // A password may begin with '-'.
                 .setAllowOptionsAsOptionParameters(true)
                 .setParameterExceptionHandler((e, args) -> {

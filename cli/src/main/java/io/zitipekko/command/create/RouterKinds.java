@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
 /** {@code create config router edge|fabric}, with the options and environment variables of OpenZiti's scripts. */
 abstract class RouterKinds implements Runnable {
     @Option(
-            names = {"-n", "--routerName"},
+            names = {"-n", "--router-name", "--routerName"},
             paramLabel = "NAME",
             defaultValue = "${env:ZITI_ROUTER_NAME}",
             description = "Folder for the router's certificates, usually its name (default: ZITI_ROUTER_NAME).")
@@ -74,12 +74,12 @@ abstract class RouterKinds implements Runnable {
                 roles()));
     }
 
-    /** Without --routerName, this command's own name is the router's, as in release 0.1.0. */
+    /** Without --router-name, this command's own name is the router's, as in release 0.1.0. */
     private void runAsName(ParseResult given, CommandLine parent) {
         for (OptionSpec option : given.matchedOptions()) {
             OptionSpec same = parent.getCommandSpec().findOption(option.longestName());
             if (same == null) {
-                throw new CommandFailure(option.longestName() + " needs a router's name: add --routerName NAME");
+                throw new CommandFailure(option.longestName() + " needs a router's name: add --router-name NAME");
             }
             same.setValue(option.getValue());
         }
@@ -94,14 +94,14 @@ abstract class RouterKinds implements Runnable {
         boolean dialsOnly;
 
         @Option(
-                names = "--tunnelerMode",
+                names = {"--tunneler-mode", "--tunnelerMode"},
                 paramLabel = "MODE",
                 description =
                         "none, host, proxy or tproxy. The router must allow a tunneler: see 'edge create edge-router -t' (default: host).")
         String mode = "host";
 
         @Option(
-                names = "--lanInterface",
+                names = {"--lan-interface", "--lanInterface"},
                 paramLabel = "NAME",
                 description = "With tproxy: also intercept what arrives on this interface.")
         String lan = "";
@@ -109,10 +109,10 @@ abstract class RouterKinds implements Runnable {
         @Override
         MinimalConfigs.RouterRoles roles() {
             if (!Set.of("none", "host", "proxy", "tproxy").contains(mode)) {
-                throw new CommandFailure("--tunnelerMode '" + mode + "' (expected: none, host, proxy or tproxy)");
+                throw new CommandFailure("--tunneler-mode '" + mode + "' (expected: none, host, proxy or tproxy)");
             }
             if (!lan.isEmpty() && !mode.equals("tproxy")) {
-                throw new CommandFailure("--lanInterface needs --tunnelerMode tproxy");
+                throw new CommandFailure("--lan-interface needs --tunneler-mode tproxy");
             }
             return new MinimalConfigs.RouterRoles(!dialsOnly, true, mode.equals("none") ? "" : mode, lan);
         }

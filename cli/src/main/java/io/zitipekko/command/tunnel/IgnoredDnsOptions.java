@@ -10,9 +10,13 @@ final class IgnoredDnsOptions {
                 "-r",
                 "--resolver",
                 "-d",
+                "--dns-svc-ip-range",
                 "--dnsSvcIpRange",
+                "--dns-upstream",
                 "--dnsUpstream",
+                "--dns-upstream-mode",
                 "--dnsUpstreamMode",
+                "--dns-unanswerable",
                 "--dnsUnanswerable"
             },
             hidden = true)

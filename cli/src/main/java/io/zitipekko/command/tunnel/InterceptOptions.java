@@ -7,6 +7,7 @@ import io.zitipekko.command.CommandFailure;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -21,40 +22,40 @@ public final class InterceptOptions {
     List<String> resolvers = List.of();
 
     @Option(
-            names = {"-d", "--dnsSvcIpRange"},
+            names = {"-d", "--dns-svc-ip-range", "--dnsSvcIpRange"},
             paramLabel = "CIDR",
             description = "Network from which names get their addresses. Repeat it to add one for IPv6 (default: "
                     + PoolRange.DEFAULT + ", or 198.18.0.0/15 if a route leads into that).")
     List<String> pools = List.of();
 
     @Option(
-            names = "--dnsUpstream",
+            names = {"--dns-upstream", "--dnsUpstream"},
             paramLabel = "URL",
             description = "Name server for all other names, such as udp://10.0.0.2:53. May be repeated (default:"
                     + " those of this machine).")
     List<String> upstreams = List.of();
 
     @Option(
-            names = "--dnsUpstreamMode",
+            names = {"--dns-upstream-mode", "--dnsUpstreamMode"},
             paramLabel = "MODE",
-            description = "parallel, serial, failover or random (default: parallel with --dnsUpstream, else serial).")
+            description = "parallel, serial, failover or random (default: parallel with --dns-upstream, else serial).")
     String upstreamMode = "";
 
     @Option(
-            names = "--dnsUnanswerable",
+            names = {"--dns-unanswerable", "--dnsUnanswerable"},
             paramLabel = "REPLY",
             description = "Reply when no upstream answers: refused, servfail or timeout (default: refused).")
     String unanswerable = "";
 
     @Option(
-            names = "--systemResolver",
+            names = {"--system-resolver", "--systemResolver"},
             paramLabel = "MODE",
             description = "How the system is made to ask the name server: auto, intercept (port 53 of its name"
                     + " servers), file (first in resolv.conf), exclusive (the only one there) or none (default: auto).")
     String systemResolver = "";
 
     @Option(
-            names = "--ownLan",
+            names = {"--own-lan", "--ownLan"},
             paramLabel = "MODE",
             description =
                     "For a network on a link of this machine that a service has too: direct or intercept (default:"
@@ -62,20 +63,20 @@ public final class InterceptOptions {
     String ownLan = "";
 
     @Option(
-            names = "--clientAddress",
+            names = {"--client-address", "--clientAddress"},
             paramLabel = "MODE",
             description = "Source address of intercepted connections: loopback, with which they survive a new network,"
                     + " or machine (default: loopback).")
     String clientAddress = "";
 
     @Option(
-            names = "--lanIf",
+            names = {"--lan-if", "--lanIf"},
             paramLabel = "INTERFACE",
             description = "Also intercept what arrives on this interface, as the gateway of a LAN. May be repeated.")
     List<String> lanInterfaces = List.of();
 
     @Option(
-            names = "--udpIdleTimeout",
+            names = {"--udp-idle-timeout", "--udpIdleTimeout"},
             paramLabel = "SECONDS",
             description = "Idle timeout of UDP flows (default: ${DEFAULT-VALUE}).")
     int udpIdleSeconds = (int) PortSettings.UDP_IDLE.toSeconds();
@@ -91,7 +92,7 @@ public final class InterceptOptions {
     /** @throws CommandFailure for an invalid value */
     public InterceptionSettings settings() {
         if (udpIdleSeconds < 1 || udpIdleSeconds > Duration.ofDays(1).toSeconds()) {
-            throw new CommandFailure("--udpIdleTimeout: " + udpIdleSeconds + " (expected: 1 to 86400)");
+            throw new CommandFailure("--udp-idle-timeout: " + udpIdleSeconds + " (expected: 1 to 86400)");
         }
         Map<String, List<String>> values = Map.of(
                 "resolver",
@@ -118,7 +119,10 @@ public final class InterceptOptions {
                     Optional.of(stateDirectory(System.getenv()).resolve(InterceptionSettings.ADDRESS_FILE)),
                     Duration.ofSeconds(udpIdleSeconds));
         } catch (IllegalArgumentException e) {
-            throw new CommandFailure("--" + e.getMessage(), e);
+            // The message starts with the key of a router's config file, which is in camel case.
+            String[] parts = String.valueOf(e.getMessage()).split("(?=\\W)", 2);
+            parts[0] = parts[0].replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
+            throw new CommandFailure("--" + String.join("", parts), e);
         }
     }
 

@@ -87,7 +87,7 @@ class OpenZitiScriptsIT {
             }
         }
         assertThat(cli.refusal("create", "config", "router", "edge", "--private"))
-                .contains("add --routerName");
+                .contains("add --router-name");
     }
 
     @Test

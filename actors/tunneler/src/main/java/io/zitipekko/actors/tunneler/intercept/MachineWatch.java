@@ -242,20 +242,23 @@ final class MachineWatch {
         Set<String> passed = new HashSet<>(verdicts.keySet());
         verdicts.values().removeIf(String::isEmpty);
         passed.removeAll(verdicts.keySet());
-        // With --systemResolver none, the system may ask us for the services' names only.
+        // With --system-resolver none, the system may ask us for the services' names only.
         boolean needsAdvice = !verdicts.isEmpty() || passed.isEmpty();
         List<String> general = Stream.of(
                         Stream.of(parts.tproxy().outcome().problem()).filter(problem -> !problem.isEmpty()),
                         collisions.entrySet().stream()
-                                .map(pool -> "the address pool " + pool.getKey() + " collides with the route '"
-                                        + pool.getValue().get(0) + "': choose another range with dnsSvcIpRange"),
+                                .map(
+                                        pool -> "the address pool " + pool.getKey() + " collides with the route '"
+                                                + pool.getValue().get(0)
+                                                + "': choose another range with --dns-svc-ip-range, or dnsSvcIpRange for a router"),
                         needsAdvice ? parts.resolver().status().advice().stream() : Stream.<String>empty(),
                         surroundings.filteredBridges().stream().map(MachineWatch::bridgeAdvice))
                 .flatMap(lines -> lines)
                 .toList();
         List<String> direct = surroundings.ownNetworks().stream()
                 .map(own -> own.network() + " is this machine's own network on " + own.link()
-                        + ", so programs reach it directly and not through a service. 'ownLan intercept' changes that")
+                        + ", so programs reach it directly and not through a service. '--own-lan intercept' changes that,"
+                        + " or 'ownLan: intercept' for a router")
                 .toList();
         if (!stopped) {
             publish(new MachineProblems(verdicts, general, passed, direct));
