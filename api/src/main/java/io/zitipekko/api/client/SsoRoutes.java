@@ -2,6 +2,7 @@ package io.zitipekko.api.client;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.controller.enrollment.EnrollmentException;
 import io.zitipekko.actors.controller.login.CertificateLogin;
 import io.zitipekko.actors.controller.login.LoginCheck;
 import io.zitipekko.actors.controller.work.BoundedWork;
@@ -171,6 +172,9 @@ final class SsoRoutes {
                         request.peer().certificates().leaf().orElseThrow().getPublicKey(),
                         token,
                         request.source())
+                // The refusal is already reported as a login, and the pipeline would add an enrollment.
+                .exceptionallyCompose(failure -> CompletableFuture.failedStage(
+                        Cause.of(failure) instanceof EnrollmentException refusal ? ApiErrors.of(refusal) : failure))
                 .thenCompose(done -> own.reportHost(device, request))
                 .thenApply(done -> login(device, request));
     }

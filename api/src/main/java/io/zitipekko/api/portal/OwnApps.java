@@ -110,6 +110,12 @@ final class OwnApps {
         OwnDevices.checkProvisioned(visit);
         ProviderPolicies.unmetInBrowser(visit.view(), visit.session().provider())
                 .ifPresent(unmet -> {
+                    context.sessions()
+                            .loginReports()
+                            .portal(
+                                    visit.person().id(),
+                                    visit.request().peer().remoteAddress(),
+                                    "no web app, because the provider's auth policy demands " + unmet);
                     throw Visit.refusal(
                             "Your provider's auth policy demands " + unmet
                                     + ", which a browser cannot show to a web app. Reach the service from a device, or ask an administrator.");

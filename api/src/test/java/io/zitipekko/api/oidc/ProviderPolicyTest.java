@@ -4,6 +4,9 @@ import static io.zitipekko.api.oidc.SsoNetwork.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.controller.event.Event;
+import io.zitipekko.actors.controller.event.access.AccessRefused;
+import io.zitipekko.actors.controller.event.access.AuthenticationEvent;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Samples;
@@ -22,10 +25,13 @@ import io.zitipekko.api.http.Json;
 import io.zitipekko.api.oidc.LoginClient.Answer;
 import io.zitipekko.api.oidc.SsoNetwork.Provider;
 import io.zitipekko.transport.identity.LoginNonce.Purpose;
+import io.zitipekko.transport.pki.KeyPairs;
+import java.security.KeyPair;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -180,6 +186,44 @@ final class ProviderPolicyTest {
             assertThat(portal(session, "GET", "me").json().at("/data/readOnly").asText())
                     .contains("TOTP");
         }
+    }
+
+    @Test
+    void aRefusedLoginToAWebAppIsReportedUnderItsPerson() {
+        Provider company = company();
+        net.idp.logins.user = claims -> claims.subject("fay");
+        String session = portalSession(company);
+        give(company, totp());
+        List<AuthenticationEvent> logins = new CopyOnWriteArrayList<>();
+        net.world.events.subscribe(AuthenticationEvent.class, logins::add);
+
+        assertThat(refusal(portal(session, "POST", "apps/wiki/login"))).contains("TOTP");
+
+        assertThat(logins).singleElement().satisfies(login -> {
+            assertThat(login.personId()).isEqualTo(company.person("fay").id());
+            assertThat(login.reason()).contains("web app", "TOTP");
+        });
+    }
+
+    @Test
+    void aRefusedRenewalIsReportedOnceAndNotAsAnEnrollment() {
+        Provider company = company();
+        KeyPair keys = KeyPairs.p256();
+        net.idp.logins.user = claims -> claims.subject("gil");
+        Answer joined = net.enroll(company.token(Purpose.JOIN, keys), keys);
+        net.idp.logins.user = claims -> claims.subject("hal");
+        String ofAnother = company.token(Purpose.RENEW, keys);
+        List<Event> reported = new CopyOnWriteArrayList<>();
+        net.world.events.subscribe(reported::add);
+
+        assertThat(refusal(net.renew(ofAnother, joined, keys)))
+                .startsWith("400")
+                .contains("INVALID_ENROLLMENT_TOKEN");
+
+        assertThat(reported)
+                .filteredOn(event -> event instanceof AuthenticationEvent || event instanceof AccessRefused)
+                .singleElement()
+                .isInstanceOf(AuthenticationEvent.class);
     }
 
     @Test

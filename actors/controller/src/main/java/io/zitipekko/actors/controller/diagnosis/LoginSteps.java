@@ -25,6 +25,7 @@ import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Mfas;
 import io.zitipekko.actors.model.type.people.Apps;
+import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.LoginPeriods;
 import java.security.cert.X509Certificate;
@@ -199,7 +200,10 @@ record LoginSteps(ModelView view, Identity identity, boolean connected, Instant 
         if (Mfas.demanded(view, identity) && totp.isEmpty()) {
             return MFA.failed("auth policy " + quoted(policy().name()) + " requires TOTP, but " + name()
                             + " has not set it up")
-                    .fix("Let the user set up MFA at the next login.");
+                    .fix(
+                            BrowserDevices.isOne(view, identity.id())
+                                    ? "A browser cannot give a code. Demand the second factor at the provider instead."
+                                    : "Let the user set up MFA at the next login.");
         }
         if (totp.filter(mfa -> mfa.paused(now)).isPresent() && !connected) {
             return MFA.failed(name() + " gave too many wrong TOTP codes, and must wait until "

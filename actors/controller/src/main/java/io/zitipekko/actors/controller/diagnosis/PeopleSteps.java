@@ -18,6 +18,7 @@ import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.GroupNames;
 import io.zitipekko.actors.model.type.people.LoginPeriods;
+import io.zitipekko.actors.model.type.people.ProviderPolicies;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.actors.model.type.people.Selection;
 import io.zitipekko.actors.model.type.people.Subject;
@@ -43,7 +44,10 @@ record PeopleSteps(ModelView view, FabricDirectory fabric, Selection who, Instan
      */
     record Checked(Identity device, Optional<Identity> stored, boolean inUse, boolean browser) {}
 
-    /** Each of the person's machines, a new one if none of them is in use, and for a web app the browser. */
+    /**
+     * Each of the person's machines, a new one if none of them is in use, and for a web app the browser. Next to a browser, the
+     * new one does not count.
+     */
     List<Checked> devices(Person person, boolean ofWebApp) {
         Subject subject = Subject.of(view, person);
         List<Checked> all = new ArrayList<>();
@@ -52,7 +56,7 @@ record PeopleSteps(ModelView view, FabricDirectory fabric, Selection who, Instan
                 .forEach(device -> all.add(new Checked(
                         device, Optional.of(device), isEnrolled(device) && !device.disabled(Instant.MAX), false)));
         if (all.stream().noneMatch(Checked::inUse)) {
-            all.add(new Checked(Subject.newDevice(person), Optional.empty(), true, false));
+            all.add(new Checked(Subject.newDevice(person), Optional.empty(), !ofWebApp, false));
         }
         if (ofWebApp) {
             Identity browser = subject.browserDevice(view);
@@ -69,11 +73,15 @@ record PeopleSteps(ModelView view, FabricDirectory fabric, Selection who, Instan
                 > 0;
     }
 
-    /** A browser whose login has expired logs in again by itself, so it counts as a new one. */
+    /** A browser whose login has expired, or has ended by the provider's auth policy, counts as a new one. */
     private boolean isReady(Identity device) {
         return isEnrolled(device)
                 && !device.disabled(now)
-                && !(BrowserDevices.isOne(view, device.id()) && LoginPeriods.isOver(view, device.id(), now));
+                && !(BrowserDevices.isOne(view, device.id())
+                        && (LoginPeriods.isOver(view, device.id(), now)
+                                || LoginPeriods.provider(view, device.id())
+                                        .flatMap(provider -> ProviderPolicies.unmetInBrowser(view, provider))
+                                        .isPresent()));
     }
 
     /** The device that stands for a group: the one that is least likely to fail for a reason of its own. */
@@ -143,9 +151,9 @@ record PeopleSteps(ModelView view, FabricDirectory fabric, Selection who, Instan
         }
         Diagnosis.add(steps, policies::bind);
         Diagnosis.add(steps, () -> policies.host(standIn, instance));
-        Diagnosis.add(
-                steps, () -> CLIENT.unknown("posture, path and server are checked only for a device that has joined")
-                        .fix("The policies allow it. The rest can be checked after the first login."));
+        Diagnosis.add(steps, () -> CLIENT.unknown(
+                        "posture, path and server are checked only for a device that has joined, or a browser that has opened a web app in its current login")
+                .fix("The policies allow it. Ask again once they have tried it."));
         return steps;
     }
 

@@ -7,6 +7,7 @@ import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.policy.WebAccess;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
+import io.zitipekko.actors.model.type.people.ProviderPolicies;
 import io.zitipekko.actors.model.type.people.Selection;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.web.WebApp;
@@ -14,6 +15,7 @@ import io.zitipekko.actors.model.type.web.WebApps;
 import io.zitipekko.actors.model.type.web.WebDomain;
 import io.zitipekko.actors.model.writer.Draft;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -52,6 +54,17 @@ record WebSteps(ModelView view, WebApps apps, Optional<WebDomain> domain, Functi
                 && SsoProviders.of(view, one.person()).isEmpty()) {
             return Step.Kind.WEB.failed(
                     who.described() + " has no SSO provider, and so cannot log in with a browser alone");
+        }
+        List<Optional<String>> unmet = who.people(view).stream()
+                .flatMap(person -> SsoProviders.of(view, person).stream())
+                .distinct()
+                .map(provider -> ProviderPolicies.unmetInBrowser(view, provider))
+                .toList();
+        if (!unmet.isEmpty() && unmet.stream().allMatch(Optional::isPresent)) {
+            return Step.Kind.WEB
+                    .failed("the provider's auth policy demands " + unmet.get(0).orElseThrow()
+                            + ", which a browser cannot show to a web app")
+                    .fix("Reach the service from a device, or demand the second factor at the provider instead.");
         }
         Optional<Identity> device = (who instanceof Selection.OfPerson one
                         ? BrowserDevices.of(view, one.person().id())

@@ -4,24 +4,36 @@ import static io.zitipekko.actors.model.Samples.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.SampleProviders;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.AccessRequest;
+import io.zitipekko.actors.model.entity.AuthPolicy;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.id.AccessRequestId;
+import io.zitipekko.actors.model.id.ConfigId;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.AuthPolicies;
+import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.AccessRequests;
 import io.zitipekko.actors.model.type.access.RequestPolicies;
+import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.Selection;
+import io.zitipekko.actors.model.type.people.SsoProviders;
+import io.zitipekko.actors.model.type.web.WebApps;
+import io.zitipekko.actors.model.type.web.WebDomain;
 import io.zitipekko.actors.model.writer.Draft;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -46,11 +58,12 @@ final class PeopleStepsTest {
         add(put(Samples.servicePolicy("p", PolicyType.DIAL, Semantic.ANY_OF, List.of(roles), List.of("@payroll"))));
     }
 
+    private PeopleSteps steps(Selection who) {
+        return new PeopleSteps(draft.view(), null, who, Samples.THEN);
+    }
+
     private String advice(Selection who) {
-        return new PeopleSteps(draft.view(), null, who, Samples.THEN)
-                .policies(payroll, Optional.empty(), "", false)
-                .get(0)
-                .advice();
+        return steps(who).policies(payroll, Optional.empty(), "", false).get(0).advice();
     }
 
     @Test
@@ -96,5 +109,45 @@ final class PeopleStepsTest {
                         null)));
 
         assertThat(advice(new Selection.OfPerson(gil))).contains("request r1 for 1h waits for an approver");
+    }
+
+    @Test
+    void noBrowserMeetsAProvidersDemandForTotpBeforeOrAfterItsFirstVisit() {
+        AuthPolicy usual =
+                draft.view().get(AuthPolicies.TYPE, AuthPolicies.DEFAULT).orElseThrow();
+        SsoProvider company = SampleProviders.named("company").withAuthPolicyId(usual.id());
+        add(
+                put(SsoProviders.TYPE, company),
+                put(Samples.config("web", WebApps.CONFIG_TYPE, "{\"name\": \"wiki\", \"target\": \"http://a:80\"}")),
+                put(Samples.service("wiki", "wiki", List.of(new ConfigId("web")))),
+                put(Samples.servicePolicy(
+                        "p", PolicyType.DIAL, Semantic.ANY_OF, List.of("#group:contractors"), List.of("@wiki"))));
+        BrowserDevices.login(draft.view(), gil, company, new IdentityId("browser"), Samples.THEN, Samples.THEN)
+                .forEach(draft::add);
+        add(put(Samples.certificate("key", "browser")));
+        List<Selection> all = List.of(new Selection.OfPerson(ben), new Selection.OfPerson(gil), contractors);
+        assertThat(all).allSatisfy(who -> assertThat(web(who)).startsWith("a browser may open"));
+
+        add(Samples.replace(AuthPolicies.TYPE, usual, usual.withSecondary(new AuthPolicy.SecondFactors(true, null))));
+
+        assertThat(all).allSatisfy(who -> assertThat(web(who)).contains("demands a TOTP code"));
+        assertThat(steps(new Selection.OfPerson(gil)).devices(gil, true))
+                .as("only the browser counts, and the step 'web' refuses it")
+                .filteredOn(PeopleSteps.Checked::inUse)
+                .singleElement()
+                .matches(checked -> checked.browser() && checked.stored().isEmpty());
+    }
+
+    private String web(Selection who) {
+        ModelView view = draft.view();
+        return new WebSteps(
+                        view, Optional.of(new WebDomain("net.example.com", 443, Set.of())), host -> Optional.empty())
+                .step(
+                        view.get(Services.TYPE, new ServiceId("wiki")).orElseThrow(),
+                        who,
+                        steps(who).standIn(),
+                        Samples.THEN)
+                .orElseThrow()
+                .text();
     }
 }

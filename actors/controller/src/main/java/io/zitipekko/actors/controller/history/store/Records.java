@@ -49,6 +49,7 @@ import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.ExposedParts;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Mfas;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.Grants;
@@ -156,7 +157,16 @@ final class Records {
                                 ? ""
                                 : " of " + Changes.quoted(subject.claim()))
                         + from(login.remoteAddress())
-                        + (login.success() ? "" : ": " + login.reason()));
+                        + (login.success() ? stillNeeded(login) : ": " + login.reason()));
+    }
+
+    /** The event of a success is about the first factor alone. */
+    private String stillNeeded(AuthenticationEvent login) {
+        return Optional.ofNullable(login.identityId())
+                .flatMap(id -> view.get(Identities.TYPE, id))
+                .filter(identity -> Mfas.demanded(view, identity))
+                .map(any -> "; a session also needs a TOTP code")
+                .orElse("");
     }
 
     /** With its fingerprint, so that two keys of one identity share no record. */

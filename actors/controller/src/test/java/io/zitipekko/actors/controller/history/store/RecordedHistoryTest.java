@@ -50,6 +50,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.AuthPolicies;
+import io.zitipekko.actors.model.type.Mfas;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.people.Devices;
@@ -463,6 +464,15 @@ class RecordedHistoryTest {
         for (String text : List.of("eri", "er_n", "%", "bob")) {
             assertThat(page(query().person(new Named("", text))).namesakes()).isEmpty();
         }
+    }
+
+    @Test
+    void aLoginSaysThatItsFirstFactorIsNotEnough() {
+        commit(put(Mfas.TYPE, Samples.mfa("m1", "bob")));
+
+        events.publish(login(true, "10.0.0.1:1"));
+
+        assertThat(only(query()).detail()).isEqualTo("password from 10.0.0.1; a session also needs a TOTP code");
     }
 
     @Test
