@@ -103,7 +103,14 @@ public final class DiagnosisRoutes {
         }
         return diagnosis
                 .explain(people.get(), identity -> question(request, identity, Optional.empty()))
-                .thenApply(answer -> ApiResponse.ok(json(name, required(request, "service"), answer)));
+                .thenApply(answer -> {
+                    ObjectNode out = json(name, required(request, "service"), answer);
+                    // One member's device does not speak for the others.
+                    if (people.get() instanceof Selection.OfGroup) {
+                        answer.devices().forEach(sample -> out.put("displayName", sample.displayName()));
+                    }
+                    return ApiResponse.ok(out);
+                });
     }
 
     private CompletionStage<ApiResponse> explainOwn(RequestContext request) {

@@ -4,22 +4,21 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PolicyType;
-import io.zitipekko.actors.model.entity.RoleExpression;
 import io.zitipekko.actors.model.entity.Service;
-import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.policy.PolicyIndex;
 import io.zitipekko.actors.model.policy.UnprovenDevices;
 import io.zitipekko.actors.model.type.Identities;
-import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.access.RequestPolicies;
 import io.zitipekko.actors.model.type.people.Apps;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.people.DeviceNames;
-import io.zitipekko.actors.model.type.people.ReservedAttributes;
+import io.zitipekko.actors.model.type.people.Subject;
 import io.zitipekko.actors.model.type.web.WebApps;
 import io.zitipekko.actors.model.type.web.WebDomain;
+import io.zitipekko.actors.model.writer.Draft;
 import io.zitipekko.api.dashboard.Names;
 import io.zitipekko.api.dashboard.Search.Found;
 import io.zitipekko.api.dashboard.ServiceAddresses;
@@ -32,9 +31,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What a person may reach, and may ask for. No row tells where a service is hosted, or who else may use it. */
@@ -60,39 +56,29 @@ final class OwnAccess {
 
     static Found<ServiceRow> services(Visit visit, Optional<WebDomain> domain) {
         ModelView view = visit.view();
-        List<Identity> devices = visit.devices().stream()
+        Subject subject = Subject.of(view, visit.person());
+        List<Identity> devices = subject.identities().stream()
                 .filter(device -> !BrowserDevices.isOne(view, device.id()))
                 .toList();
         UnprovenDevices unproven = new UnprovenDevices(view);
-        Set<ServiceId> ofBrowser = !WebApps.exist(view)
-                ? Set.of()
-                : ofAFirstDevice(visit, policy -> view.policies()
-                                .selectedPostureChecks(policy.id())
-                                .isEmpty())
-                        .collect(Collectors.toSet());
         Map<ServiceId, String> urls = new HashMap<>();
-        domain.ifPresent(own -> new WebApps(view, domain)
-                .served().stream()
-                        .filter(app -> ofBrowser.contains(app.service().id()))
-                        .forEach(app -> urls.put(app.service().id(), own.origin(app.name()))));
-        Stream<ServiceId> allowed = devices.isEmpty()
-                ? ofAFirstDevice(visit, policy -> true)
-                : devices.stream().flatMap(device -> view.policies().services(device.id(), PolicyType.DIAL).stream());
+        domain.filter(any -> WebApps.exist(view))
+                .ifPresent(own -> subject.browser(view, visit.now()).ifPresent(browser -> {
+                    PolicyIndex policies = Draft.having(view, browser).policies();
+                    new WebApps(view, domain)
+                            .served().stream()
+                                    .filter(app -> policies.allowsUnchecked(
+                                            browser.id(), app.service().id(), PolicyType.DIAL))
+                                    .forEach(app -> urls.put(app.service().id(), own.origin(app.name())));
+                }));
+        Stream<ServiceId> allowed = (devices.isEmpty() ? subject.newDevice().stream() : devices.stream())
+                .flatMap(device ->
+                        Draft.having(view, device).policies().services(device.id(), PolicyType.DIAL).stream());
         return visit.search()
                 .in(
                         byName(allowed.distinct().flatMap(id -> view.get(Services.TYPE, id).stream())),
                         service -> Stream.concat(Stream.of(service.name()), addresses(view, service)),
                         service -> row(visit, devices, service, unproven, urls.getOrDefault(service.id(), "")));
-    }
-
-    /** The policy index knows only identities. */
-    private static Stream<ServiceId> ofAFirstDevice(Visit visit, Predicate<ServicePolicy> counts) {
-        Set<String> attributes = ReservedAttributes.of(visit.person());
-        return visit.view().all(ServicePolicies.TYPE).stream()
-                .filter(policy -> policy.type() == PolicyType.DIAL
-                        && RoleExpression.selects(policy.identityRoles(), policy.semantic(), attributes))
-                .filter(counts)
-                .flatMap(policy -> visit.view().policies().selectedServices(policy.id()).stream());
     }
 
     private static ServiceRow row(

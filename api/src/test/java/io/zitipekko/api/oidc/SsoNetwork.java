@@ -27,14 +27,20 @@ final class SsoNetwork implements AutoCloseable {
     private static final String MANAGEMENT = "/edge/management/v1";
     private static final String JSON = "application/json";
 
-    final OidcWorld world = new OidcWorld();
+    final OidcWorld world;
     final FakeProvider idp = new FakeProvider();
-    final LoginClient nobody = new LoginClient(world.nobody(), world.port);
+    final LoginClient nobody;
 
     private final String session;
     private int providers;
 
     SsoNetwork() {
+        this(new OidcWorld());
+    }
+
+    SsoNetwork(OidcWorld world) {
+        this.world = world;
+        nobody = new LoginClient(world.nobody(), world.port);
         idp.keys.addEc("quick");
         idp.logins.clock = () -> Instant.now().plus(world.ahead);
         LoginClient root = new LoginClient(world.device("root"), world.port);

@@ -232,7 +232,9 @@ final class ExplainIT {
         CompletableFuture<Done> phone = connectNewDevice("ann", "eng");
         CompletableFuture<Done> mover = connectNewDevice("bob", "eng");
         assertThat(say("explain", "group:eng", "db").text())
-                .contains("has 2 members; this checks the device '", "accepted a trial connection");
+                .contains("has 2 members; this checks the device '", "accepted a trial connection")
+                .as("the verdict is about that device alone")
+                .containsPattern("(?s)this checks the device ('[^']+').*\\n\\1 can dial 'db'");
 
         run("update", "person", "bob", "--group", "");
         LocalNetwork.awaitUntil("the connection of the former member closes", mover::isDone);

@@ -9,7 +9,8 @@ import java.util.Map;
  * @param steps up to the first that fails
  * @param appData the app data that a tunneler would send with this dial; empty if the identity may not dial
  * @param connections those of the path, if there is one. The identity itself gets none, and asks about its circuit
- * @param devices the verdict for each device, if the question is about a person. The steps are those of the best one
+ * @param devices the verdict for each device, if the question is about a person. The steps are those of the best one.
+ *     For a group it has the one device that was checked, if any
  */
 public record Answer(
         List<Step> steps, Map<String, String> appData, List<Connection> connections, List<DeviceVerdict> devices) {

@@ -41,6 +41,7 @@ import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.type.people.DeviceNames;
 import io.zitipekko.actors.model.type.people.Selection;
 import io.zitipekko.actors.model.type.web.WebApps;
 import io.zitipekko.transport.control.PeerData;
@@ -295,7 +296,9 @@ public final class Diagnosis {
         return walk(question).thenApply(answer -> {
             steps.addAll(answer.steps());
             web.ifPresent(last -> add(steps, () -> last));
-            return new Answer(steps, answer.appData(), answer.connections());
+            Identity walked = question.identity();
+            DeviceVerdict verdict = new DeviceVerdict(walked.name(), DeviceNames.of(view, walked), true, steps);
+            return new Answer(steps, answer.appData(), answer.connections(), List.of(verdict));
         });
     }
 

@@ -3,17 +3,24 @@ package io.zitipekko.actors.controller.diagnosis;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.type.people.Subject;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -90,8 +97,19 @@ final class HiddenServices {
     Optional<Rival> of(Service service) {
         return rivals.getOrDefault(service.id(), List.of()).stream()
                 .filter(rival -> view.policies().identities(service.id(), PolicyType.DIAL).stream()
-                        .anyMatch(identity ->
-                                view.policies().allows(identity, rival.service().id(), PolicyType.DIAL)))
+                                .anyMatch(identity -> view.policies()
+                                        .allows(identity, rival.service().id(), PolicyType.DIAL))
+                        || !Collections.disjoint(newDevices(service), newDevices(rival.service())))
                 .findFirst();
+    }
+
+    /** The people whose next device may dial it. */
+    private Set<PersonId> newDevices(Service service) {
+        return view.policies().policiesOf(service.id()).stream()
+                .flatMap(id -> view.get(ServicePolicies.TYPE, id).stream())
+                .filter(policy -> policy.type() == PolicyType.DIAL)
+                .flatMap(policy -> Subject.newDevicesOf(view, policy))
+                .map(Person::id)
+                .collect(Collectors.toSet());
     }
 }
