@@ -1,6 +1,6 @@
 // What a change does. The types are those of a plan, in AccessChanges.java.
 import { data } from './api.js';
-import { count, el, state } from './dom.js';
+import { count, el, state, time } from './dom.js';
 
 /** @typedef {import('./dom.js').Child} Child */
 /** @typedef {{first: string[], count: number}} Who */
@@ -13,7 +13,7 @@ import { count, el, state } from './dom.js';
  * @property {{count: number, groups: {identityDisplayName: string | null, service: string, count: number}[]}} connections
  * @property {Effect} [lifted]
  * @property {Effect} [liftedByGrants]
- * @property {{items: {holder: string, service: string, ends: boolean, use?: Use[]}[], count: number}} [grants]
+ * @property {{items: {holder: string, service: string, ends: boolean, shortenedTo?: string, use?: Use[]}[], count: number}} [grants]
  * @property {Finding[]} [warnings]
  * @property {string} [warning]
  */
@@ -81,14 +81,15 @@ export function effects(report) {
   const { groups, count: closing } = report.connections;
   const unlisted = groups.reduce((left, group) => left - group.count, closing);
   // A grant that stays matters only beside a loss, which it may undo.
-  const grants = report.grants?.items.filter((grant) => grant.ends || report.access.loses.pairs > 0);
+  const grants = report.grants?.items.filter((grant) => grant.ends || grant.shortenedTo || report.access.loses.pairs > 0);
   const holders = new Map(grants?.map((grant) => [JSON.stringify([grant.holder, grant.service]), grant]));
   return [
     ...section('Warnings', warnings.map((text) => item('warn', text))),
     ...section('Access', [
       ...access(report),
-      ...[...holders.values()].map((grant) => item(grant.ends ? 'bad' : 'idle',
-        own(grant.holder.replace(/^person:/, '')), grant.ends ? ' loses the grant for ' : ' keeps a grant for ', own(grant.service), note(grant.use?.[0]))),
+      ...[...holders.values()].map((grant) => item(grant.ends || grant.shortenedTo ? 'bad' : 'idle',
+        own(grant.holder.replace(/^person:/, '')), grant.ends ? ' loses the grant for ' : ' keeps a grant for ', own(grant.service),
+        ...(grant.shortenedTo ? [' only until ', time(grant.shortenedTo)] : []), note(grant.use?.[0]))),
     ], 'Nobody gains or loses a service.'),
     ...section('Connections that will close', [
       ...groups.map((group) => item('bad', `${count(group.count)} from `, own(group.identityDisplayName ?? 'a router'), ' to ', own(group.service))),

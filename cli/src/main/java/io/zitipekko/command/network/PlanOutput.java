@@ -73,8 +73,11 @@ final class PlanOutput {
                     grant.path("ends").asBoolean()
                             ? "  - " + holder + " loses the grant for " + service
                                     + note(grant.path("use").path(0))
-                            : "    " + holder + " may dial " + service + " until "
-                                    + grant.path("expiresAt").asText());
+                            : grant.has("shortenedTo")
+                                    ? "  - " + holder + " keeps the grant for " + service + " only until "
+                                            + grant.path("shortenedTo").asText()
+                                    : "    " + holder + " may dial " + service + " until "
+                                            + grant.path("expiresAt").asText());
         }
         long unlisted = grants.path("count").asLong() - grants.path("items").size();
         if (unlisted > 0) {

@@ -9,15 +9,17 @@ import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.actors.model.type.people.Subject;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The grants that a plan leaves alone, and those that end with a service or an identity that it deletes. */
+/** The grants that a plan leaves alone, and those that it ends or shortens. */
 record PlannedGrants(ModelView before, ModelView after) {
     private static final int FEW = 10;
     private static final int MOST = 1000;
@@ -26,8 +28,10 @@ record PlannedGrants(ModelView before, ModelView after) {
     List<RecentUse.Loss> addTo(ObjectNode report, Predicate<String> concerned, boolean all) {
         List<Grant> grants = before.all(Grants.TYPE).stream()
                 .filter(grant -> !before.expiredGrants().containsKey(grant.id()))
-                .filter(grant -> !stays(grant) || concerned.test(Grants.serviceName(before, grant)))
-                .sorted(Comparator.comparing(this::stays).thenComparing(Grant::expiresAt))
+                .filter(grant -> !isUnchanged(grant) || concerned.test(Grants.serviceName(before, grant)))
+                .sorted(Comparator.comparing(this::stays)
+                        .thenComparing(this::isUnchanged)
+                        .thenComparing(Grant::expiresAt))
                 .toList();
         ArrayNode listed =
                 report.putObject("grants").put("count", grants.size()).putArray("items");
@@ -44,6 +48,9 @@ record PlannedGrants(ModelView before, ModelView after) {
                             "expiresAt",
                             grant.expiresAt().truncatedTo(ChronoUnit.SECONDS).toString())
                     .put("ends", !stays(grant));
+            shortenedTo(grant)
+                    .ifPresent(end -> out.put(
+                            "shortenedTo", end.truncatedTo(ChronoUnit.SECONDS).toString()));
             if (!stays(grant)) {
                 List<Affected> holders = Stream.concat(
                                 Stream.ofNullable(grant.personId())
@@ -61,5 +68,13 @@ record PlannedGrants(ModelView before, ModelView after) {
 
     private boolean stays(Grant grant) {
         return after.get(Grants.TYPE, grant.id()).isPresent();
+    }
+
+    private boolean isUnchanged(Grant grant) {
+        return stays(grant) && shortenedTo(grant).isEmpty();
+    }
+
+    private Optional<Instant> shortenedTo(Grant grant) {
+        return after.get(Grants.TYPE, grant.id()).map(Grant::expiresAt).filter(grant.expiresAt()::isAfter);
     }
 }

@@ -3,9 +3,18 @@ package io.zitipekko.api.management.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.Grant;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.api.management.ManagementWorld;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -121,5 +130,30 @@ class GrantsApiTest {
                         .asBoolean())
                 .isTrue();
         assertThat(world.get("grants").total()).isZero();
+    }
+
+    @Test
+    void aPlanListsTheRequestedGrantsThatAShorterLimitShortensOrEnds() {
+        String file = "{'requestPolicies': {'p': {'serviceRoles': '#all', 'requesterRoles': 'bob',"
+                + " 'approverRoles': 'db1', 'maxDuration': '%s'}}, 'expose': {'web': {'on': 'db1', 'to': 80}}}";
+        apply(file.formatted("8h"), "");
+        Instant approved = Instant.now().minusSeconds(7200).truncatedTo(ChronoUnit.SECONDS);
+        Grant grant = Samples.grant("g1", new IdentityId(id("identities", "bob")), id("services", "db"))
+                .withMeta(Entity.Meta.created(approved, Map.of()))
+                .withExpiresAt(approved.plusSeconds(8 * 3600))
+                .withRequestId("r1");
+        world.model
+                .propose(Samples.proposal(Grants.create(grant).toArray(Change[]::new)))
+                .toCompletableFuture()
+                .join();
+        Function<String, JsonNode> planned = limit -> post("network/plan", "{'file': " + file.formatted(limit) + "}")
+                .ok()
+                .data()
+                .at("/grants/items/0");
+
+        assertThat(planned.apply("9h")).isEmpty();
+        assertThat(planned.apply("1h").path("ends").asBoolean()).isTrue();
+        assertThat(planned.apply("3h").path("shortenedTo").asText())
+                .isEqualTo(approved.plusSeconds(3 * 3600).toString());
     }
 }
