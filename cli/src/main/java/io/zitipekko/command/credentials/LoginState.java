@@ -1,13 +1,18 @@
 package io.zitipekko.command.credentials;
 
 import io.zitipekko.command.Launcher;
+import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.sdk.enroll.NetworkUrl;
+import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.LoginRefusal;
 import io.zitipekko.transport.identity.LoginRefusal.Reason;
 import io.zitipekko.transport.text.ConnectionFailure;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -56,14 +61,15 @@ public record LoginState(Optional<PersonLogin> login, Optional<LoginRefusal> ref
      *
      * @param up the command {@code up} for this identity's state directory
      */
-    public Optional<String> describe(Instant now, String up) {
-        return login.map(known -> known.describe(now, up)).or(() -> refusal.map(told -> advise(told, up)));
+    public Optional<String> describe(Instant now, String up, Path file) {
+        return login.map(known -> known.describe(now, up)).or(() -> refusal.map(told -> advise(told, up, file)));
     }
 
     /** The reason, and the way out. */
-    public static String advise(LoginRefusal refusal, String up) {
+    public static String advise(LoginRefusal refusal, String up, Path file) {
         String program = Launcher.typed();
-        String again = "run '" + up + " URL', or '" + up + " TOKEN' with a new token from an administrator";
+        String withUrl = "run '" + up + " " + url(file) + "'";
+        String again = withUrl + ", or '" + up + " TOKEN' with a new token from an administrator";
         String advice =
                 switch (refusal.reason()) {
                     case LOGIN_EXPIRED -> "Run '" + up + "' to log in again";
@@ -71,14 +77,34 @@ public record LoginState(Optional<PersonLogin> login, Optional<LoginRefusal> ref
                         "Ask an administrator, who can undo that with '" + program + " revoke --undo'";
                     case PERSON_DEACTIVATED -> "Ask an administrator to activate the account at the SSO provider";
                     case AUTH_POLICY -> "Ask an administrator, whom '" + program + " explain' shows the fix";
-                    case IDENTITY_DELETED -> "To join again, " + again;
+                    case IDENTITY_DELETED ->
+                        "To join again, " + (network(file).isEmpty() ? again : "run '" + up + "' at a terminal");
                     case UNTRUSTED_CONTROLLER ->
                         "A proxy or a captive portal may be in the way. If the server was reinstalled, run '" + up
                                 + "' with its new URL, which ends in #ca=PIN, or with a new token. For a URL without a"
                                 + " pin, run '" + program + " down --forget' first";
-                    case APPS_FORBIDDEN -> "To join again, run '" + up + " URL'";
+                    case APPS_FORBIDDEN -> "To join again, " + withUrl;
                     case CERTIFICATE_DATES -> "To get a new one, run '" + program + " down --forget'. Then " + again;
                 };
         return "This device cannot log in: " + refusal.text() + ". " + advice + ".";
+    }
+
+    /** The part of a file's name that stands for the URL at which {@code up} has joined; empty after a token. */
+    public static String network(Path file) {
+        String name = String.valueOf(file.getFileName());
+        return name.substring(0, Math.max(0, name.indexOf('+')));
+    }
+
+    /** The identity's first controller with the pin of its root CAs, or a placeholder if the file does not tell. */
+    private static String url(Path file) {
+        try {
+            ZitiIdentityFile identity = ZitiIdentityFile.read(file);
+            List<X509Certificate> roots = identity.trust().certificates().stream()
+                    .filter(ca -> ca.getSubjectX500Principal().equals(ca.getIssuerX500Principal()))
+                    .toList();
+            return NetworkUrl.pinned(identity.controllers().get(0), roots).toString();
+        } catch (IOException | IllegalArgumentException | InvalidIdentityException unreadable) {
+            return "URL";
+        }
     }
 }

@@ -131,7 +131,7 @@ public record PersonLogin(
     /** @param command logs in again */
     public String describe(Instant now, String command) {
         if (obstacle.isPresent()) {
-            return LoginState.advise(obstacle.get(), command);
+            return LoginState.advise(obstacle.get(), command, file);
         }
         String at = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm z", Locale.ROOT)
                 .format(expiresAt.atZone(ZoneId.systemDefault()));

@@ -86,7 +86,7 @@ final class IdentityDirectory implements AutoCloseable {
         }
         CompletionStage<?> login = logins.add(file).whenComplete((ziti, failure) -> {
             if (failure != null && Files.exists(file)) {
-                LOG.warn("skipping {} until it changes: {}", file, logins.explained(failure));
+                LOG.warn("skipping {} until it changes: {}", file, logins.explained(failure, file));
             }
         });
         known.put(file, new Attempt(written, login.toCompletableFuture()));

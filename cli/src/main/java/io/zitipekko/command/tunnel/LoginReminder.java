@@ -92,7 +92,7 @@ public final class LoginReminder {
                 LoginState state = current.state();
                 if (state.isRefused(now)
                         || state.login().filter(login -> login.isDue(now)).isPresent()) {
-                    state.describe(now, command(home.path()))
+                    state.describe(now, command(home.path()), file)
                             .ifPresent(text -> current.warning().log(LOG::warn, text));
                 }
             }
@@ -154,7 +154,7 @@ public final class LoginReminder {
     }
 
     private Optional<State> row(Path file, LoginState state, Instant now) {
-        return state.describe(now, command(home.path()))
+        return state.describe(now, command(home.path()), file)
                 .map(text -> new State(
                         file.toAbsolutePath().normalize().toString(),
                         state.login().map(PersonLogin::person).orElse(""),

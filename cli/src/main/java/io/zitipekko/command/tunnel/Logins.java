@@ -130,14 +130,14 @@ final class Logins {
             TunnelerView.of(ziti).onLimitQuestion(question -> engine.blocked(key, question));
             engine.add(key, SdkOverlay.following(system, ziti));
         } else if (failure != null) {
-            engine.add(key, Overlay.unavailable(explained(failure)));
+            engine.add(key, Overlay.unavailable(explained(failure, Path.of(key))));
         }
     }
 
     /** Why a login has failed. The user of {@code up} also learns the way out. */
-    String explained(Throwable failure) {
+    String explained(Throwable failure, Path file) {
         return home.flatMap(folder -> ApiAnswers.loginRefusal(failure)
-                        .map(refusal -> LoginState.advise(refusal, LoginReminder.command(folder))))
+                        .map(refusal -> LoginState.advise(refusal, LoginReminder.command(folder), file)))
                 .orElseGet(() -> Explanation.of(failure));
     }
 

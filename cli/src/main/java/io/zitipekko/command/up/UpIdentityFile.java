@@ -2,6 +2,7 @@ package io.zitipekko.command.up;
 
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.credentials.DeviceCalls;
+import io.zitipekko.command.credentials.LoginState;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.json.JsonText;
@@ -31,8 +32,7 @@ record UpIdentityFile(Path path) {
 
     /** The part of the name that stands for the URL at which it has joined; empty if it has joined with a token. */
     String network() {
-        String name = String.valueOf(path.getFileName());
-        return name.substring(0, Math.max(0, name.indexOf('+')));
+        return LoginState.network(path);
     }
 
     /** What is wrong with the file, and the way out. */

@@ -63,7 +63,7 @@ record UpNetwork(UpHome home, NetworkUrl url) {
                 return search(controller(), own);
             } catch (ZitiException unreachable) {
                 if (isUntrusted(failure)) {
-                    throw anotherNetwork(failure);
+                    throw anotherNetwork(failure, own);
                 }
                 throw failure;
             }
@@ -84,7 +84,7 @@ record UpNetwork(UpHome home, NetworkUrl url) {
                     throw e;
                 }
                 if (!isPinned()) {
-                    throw anotherNetwork(e);
+                    throw anotherNetwork(e, own);
                 }
                 return Found.NEW;
             }
@@ -130,9 +130,10 @@ record UpNetwork(UpHome home, NetworkUrl url) {
         return LoginState.untrusted(failure).isPresent();
     }
 
-    private CommandFailure anotherNetwork(IOException failure) {
+    private CommandFailure anotherNetwork(IOException failure, UpIdentityFile own) {
         return new CommandFailure(
-                LoginState.advise(LoginState.untrusted(failure).orElseThrow(), LoginReminder.command(home.folder())),
+                LoginState.advise(
+                        LoginState.untrusted(failure).orElseThrow(), LoginReminder.command(home.folder()), own.path()),
                 failure);
     }
 }

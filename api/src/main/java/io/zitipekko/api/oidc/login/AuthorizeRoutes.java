@@ -109,11 +109,14 @@ public final class AuthorizeRoutes {
                 .lockout(
                         request.peer().certificates(),
                         request.peer().remote().getAddress().getHostAddress())
-                .map(why -> switch (why) {
-                    case EXPIRED -> "This device's login has ended. Renew it at " + context.portalUrl();
-                    case FORBIDDEN -> "This network does not allow OpenZiti's apps. See " + context.portalUrl();
-                    case OTHER -> "This device may not log in. Ask an administrator";
-                })
+                .map(failed -> Optional.ofNullable(failed.told())
+                        .map(told -> switch (told.reason()) {
+                            case LOGIN_EXPIRED -> "This device's login has ended. Renew it at " + context.portalUrl();
+                            case APPS_FORBIDDEN ->
+                                "This network does not allow OpenZiti's apps. See " + context.portalUrl();
+                            default -> null;
+                        })
+                        .orElse("This device may not log in. Ask an administrator"))
                 .map(text -> Answers.text(401, text).withHeader(ApiResponse.REASON_PHRASE, text));
     }
 

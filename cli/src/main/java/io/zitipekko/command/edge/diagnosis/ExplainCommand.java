@@ -172,7 +172,7 @@ public final class ExplainCommand implements Callable<Integer> {
         try {
             Instant now = Instant.now();
             LoginState state = LoginState.of(identity);
-            return state.describe(now, ProgramName.typed() + " up")
+            return state.describe(now, ProgramName.typed() + " up", identity)
                     .filter(any -> state.isRefused(now))
                     .map(advice -> new CommandFailure(advice, failure))
                     .orElse(failure);

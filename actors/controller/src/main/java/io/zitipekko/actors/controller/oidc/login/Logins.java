@@ -23,7 +23,6 @@ import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.people.Apps;
 import io.zitipekko.actors.model.type.people.Devices;
-import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import io.zitipekko.transport.text.Cause;
@@ -105,15 +104,8 @@ public final class Logins {
         return admit(request, check, Method.CERTIFICATE, TokenLogins.CERTIFICATE, by);
     }
 
-    /** Why a person's app may not log in now. */
-    public enum Lockout {
-        EXPIRED,
-        FORBIDDEN,
-        OTHER
-    }
-
     /** Refuses an app of a person before its login begins, if {@link #byCertificate} would refuse it. Empty for all others. */
-    public Optional<Lockout> lockout(PresentedCertificates presented, String remoteAddress) {
+    public Optional<LoginCheck.Failed> lockout(PresentedCertificates presented, String remoteAddress) {
         ModelView view = model.view();
         Identity app = presented
                 .leaf()
@@ -130,11 +122,7 @@ public final class Logins {
             return Optional.empty();
         }
         reports.failed(failed, Method.CERTIFICATE, remoteAddress);
-        if (Apps.forbiddenBy(view, app.id()).isPresent()) {
-            return Optional.of(Lockout.FORBIDDEN);
-        }
-        return Optional.of(
-                !app.disabled(now) && LoginPeriods.isOver(view, app.id(), now) ? Lockout.EXPIRED : Lockout.OTHER);
+        return Optional.of(failed);
     }
 
     /** Takes a user name and password as the first factor. */

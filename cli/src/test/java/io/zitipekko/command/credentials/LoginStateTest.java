@@ -1,0 +1,61 @@
+package io.zitipekko.command.credentials;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.sdk.enroll.NetworkUrl;
+import io.zitipekko.transport.identity.LoginRefusal;
+import io.zitipekko.transport.identity.LoginRefusal.Reason;
+import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.pki.CertificateAuthority;
+import io.zitipekko.transport.pki.CertificateSubject;
+import io.zitipekko.transport.pki.KeyPairs;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class LoginStateTest {
+    private static final X509Certificate ROOT = CertificateAuthority.selfSignedRoot(
+                    CertificateSubject.commonName("root"), KeyPairs.p256(), "test", Duration.ofDays(1))
+            .certificate();
+    private static final String URL = NetworkUrl.pinned(URI.create("https://net.test:1280"), List.of(ROOT))
+            .toString();
+
+    @TempDir
+    Path folder;
+
+    private String advice(Reason reason, String name) throws IOException {
+        List<URI> controllers = List.of(URI.create("https://net.test:1280/edge/client/v1"));
+        Path file = Files.writeString(
+                folder.resolve(name),
+                new ZitiIdentityFile(controllers, List.of(), null, null, "pem:" + Pem.write(ROOT)).toJson());
+        return LoginState.advise(new LoginRefusal(reason, "no"), "up", file);
+    }
+
+    @Test
+    void aDeletedDeviceThatHasJoinedBySsoNeedsNoUrl() throws IOException {
+        assertThat(advice(Reason.IDENTITY_DELETED, "net.test+0a1b2c3d.json"))
+                .endsWith("To join again, run 'up' at a terminal.");
+    }
+
+    @Test
+    void anyOtherIsToldItsNetworksUrlWithThePin() throws IOException {
+        for (Reason reason : List.of(Reason.IDENTITY_DELETED, Reason.APPS_FORBIDDEN, Reason.CERTIFICATE_DATES)) {
+            assertThat(advice(reason, "laptop.json"))
+                    .contains("'up " + URL + "'")
+                    .doesNotContain("up URL");
+        }
+    }
+
+    @Test
+    void anUnreadableFileLeavesThePlaceholder() {
+        assertThat(LoginState.advise(new LoginRefusal(Reason.IDENTITY_DELETED, "no"), "up", folder.resolve("gone")))
+                .contains("'up URL'");
+    }
+}
