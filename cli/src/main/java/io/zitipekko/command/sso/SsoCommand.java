@@ -205,6 +205,11 @@ public final class SsoCommand {
                             + (options.hasRule()
                                     ? " Who may join, from each next login: " + TerminalText.line(rule(changed)) + "."
                                     : ""));
+            if (options.hasRule() && !changed.path("anyone").asBoolean()) {
+                Invocation.out()
+                        .println("Devices and browsers that are logged in keep their access until then. To end it now,"
+                                + " run 'revoke person:NAME' for each person who may no longer join.");
+            }
             if (body.has("loginPeriodSeconds")) {
                 Invocation.out()
                         .println("The period counts from each device's last login, also for its open connections."

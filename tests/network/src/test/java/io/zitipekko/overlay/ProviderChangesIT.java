@@ -43,6 +43,14 @@ final class ProviderChangesIT {
     }
 
     @Test
+    @Order(0)
+    void aNewRuleOnWhoMayJoinSaysThatPresentLoginsLastAndHowToEndThem() {
+        assertThat(net.cli.run("sso", "update", "company", "--domain", "example.com"))
+                .contains("from each next login", "Devices and browsers", "revoke person:NAME");
+        assertThat(net.cli.run("sso", "update", "company", "--anyone")).doesNotContain("revoke");
+    }
+
+    @Test
     @Order(1)
     void aPolicyWithTotpClosesEarlierDevicesAndBrowsersAndTellsBrowsersWhy() throws IOException {
         WebClient browser = net.visitor("wiki", "ann");
