@@ -11,7 +11,7 @@ public interface ClusterMembership {
     List<ListedMember> members();
 
     /** Adds the controller at a control address, such as {@code tls:ctrl2.example.net:1280}. Its log must be empty. */
-    CompletionStage<Void> add(String controlAddress, boolean voter);
+    CompletionStage<Void> add(String controlAddress, boolean voter, Proposal.Author author);
 
     /** Goes on with the handover of a member's history for some seconds. Repeat it until that is done, before a removal. */
     CompletionStage<HistoryHandover.Progress> handOver(String id);

@@ -80,7 +80,7 @@ final class ClusterRoutes {
         // A new member may need a minute for a large model, but clients wait only some seconds. The list of members
         // shows
         // how it goes on.
-        return done(members.add(address, voter))
+        return done(members.add(address, voter, request.author()))
                 .toCompletableFuture()
                 .copy()
                 .completeOnTimeout(ApiResponse.empty(), LONGEST_ANSWER.toMillis(), TimeUnit.MILLISECONDS);

@@ -71,7 +71,7 @@ class ConnectedPeersTest {
     /** Controllers that never change. */
     private record Listed(List<ListedMember> members) implements ClusterMembership {
         @Override
-        public CompletionStage<Void> add(String controlAddress, boolean voter) {
+        public CompletionStage<Void> add(String controlAddress, boolean voter, Proposal.Author author) {
             throw new UnsupportedOperationException();
         }
 

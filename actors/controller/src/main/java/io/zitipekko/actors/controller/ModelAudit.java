@@ -73,7 +73,12 @@ record ModelAudit(EventBus events, InstantSource clock, ControllerCluster cluste
                 continue;
             }
             String what = before.isEmpty() ? "created" : after.isEmpty() ? "deleted" : "updated";
-            if (session(before.orElse(null), after.orElse(null), what, publish)) {
+            if (session(
+                    before.orElse(null),
+                    after.orElse(null),
+                    what,
+                    commit.changeSet().author(),
+                    publish)) {
                 continue;
             }
             if (change.type() == Devices.TYPE && !what.equals("updated")) {
@@ -187,11 +192,16 @@ record ModelAudit(EventBus events, InstantSource clock, ControllerCluster cluste
      *
      * @return whether the entity belongs to a session
      */
-    private boolean session(@Nullable Entity before, @Nullable Entity after, String what, Consumer<Event> publish) {
+    private boolean session(
+            @Nullable Entity before,
+            @Nullable Entity after,
+            String what,
+            Proposal.Author author,
+            Consumer<Event> publish) {
         Entity entity = after == null ? before : after;
         if (entity instanceof ApiSession apiSession) {
             if (!what.equals("updated")) {
-                publish.accept(new ApiSessionEvent(clock.instant(), what, apiSession));
+                publish.accept(new ApiSessionEvent(clock.instant(), what, apiSession, author));
             }
             return true;
         }

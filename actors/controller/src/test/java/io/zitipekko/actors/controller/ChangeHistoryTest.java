@@ -40,10 +40,12 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RevocationId;
 import io.zitipekko.actors.model.id.ServicePolicyId;
 import io.zitipekko.actors.model.policy.AutoVerification;
+import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.ConfigTypes;
 import io.zitipekko.actors.model.type.Configs;
+import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.Enrollments;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.Identities;
@@ -264,6 +266,32 @@ class ChangeHistoryTest {
                 .extracting(HistoryRecord::detail)
                 .contains("invited a device of 'erin'")
                 .noneMatch(detail -> detail.startsWith("new device") || detail.contains("secret"));
+    }
+
+    @Test
+    void anApiSessionThatAnAdministratorDeletesIsRecordedButNoLogout() {
+        commit(
+                CLIENT,
+                put(Samples.certificate("a1", "bob")),
+                put(Samples.apiSession("s1", "bob", "a1")),
+                put(Samples.apiSession("s2", "bob", "a1")));
+        commit(by("identity", "root", "DELETE /edge/management/v1/api-sessions/s1"), delete(ApiSessions.TYPE, "s1"));
+        commit(
+                by("identity", "root", "DELETE /edge/management/v1/current-api-session"),
+                delete(ApiSessions.TYPE, "s2"));
+
+        assertThat(details(query().device(new Named("root", "")))).containsExactly("deleted API session 's1' of 'bob'");
+        assertThat(details(query().device(new Named("bob", "")))).contains("deleted API session 's1' of 'bob'");
+    }
+
+    @Test
+    void aControllersAdditionIsRecordedUnderItsAdministrator() {
+        commit(Author.CONTROLLER, put(Controllers.TYPE, Samples.controller("ctrl2")));
+        commit(
+                by("identity", "root", "POST /fabric/v1/cluster/add-member"),
+                Controllers.addition(model.view(), "ctrl2", THEN.plusSeconds(1)).orElseThrow());
+
+        assertThat(details(query().device(new Named("root", "")))).containsExactly("added controller 'ctrl2'");
     }
 
     @Test

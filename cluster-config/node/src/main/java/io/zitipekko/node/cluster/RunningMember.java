@@ -7,6 +7,7 @@ import io.zitipekko.actors.controller.ControllerContext;
 import io.zitipekko.actors.controller.cluster.ClusterMember;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.history.exchange.HistoryHandover;
+import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.Controller;
@@ -20,11 +21,13 @@ import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.pattern.Patterns;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -96,12 +99,9 @@ public final class RunningMember implements ClusterMembership, MemberCalls {
     }
 
     @Override
-    public CompletionStage<Void> add(String controlAddress, boolean voter) {
-        return add(controlAddress, voter, true);
-    }
-
-    /** @param onPurpose whether an administrator of this network asks for it, and not the new controller itself */
-    private CompletionStage<Void> add(String controlAddress, boolean voter, boolean onPurpose) {
+    public CompletionStage<Void> add(String controlAddress, boolean voter, Proposal.Author author) {
+        // Otherwise the new controller itself asks, and no administrator of this network.
+        boolean onPurpose = !author.equals(Proposal.Author.CONTROLLER);
         TransportAddress address;
         try {
             address = TransportAddress.parse(controlAddress);
@@ -129,11 +129,17 @@ public final class RunningMember implements ClusterMembership, MemberCalls {
                                 "address",
                                 controlAddress);
                     }
+                    boolean isNew = presentVote(met.id()).isEmpty();
                     return (onPurpose ? cluster.admit(met.id()) : CompletableFuture.<Void>completedFuture(null))
                             .thenCompose(admitted -> cluster.add(
                                     met.id(),
                                     met.address(),
-                                    onPurpose ? voter : presentVote(met.id()).orElse(voter)));
+                                    onPurpose ? voter : presentVote(met.id()).orElse(voter)))
+                            .thenRun(() -> {
+                                if (onPurpose && isNew) {
+                                    recordAddition(met.id(), author);
+                                }
+                            });
                 })
                 .whenComplete((done, failure) -> {
                     // A controller that asks again and again logs the reason itself.
@@ -143,6 +149,28 @@ public final class RunningMember implements ClusterMembership, MemberCalls {
                                 "could not add the controller at {}: {}",
                                 controlAddress,
                                 Explanation.of(Cause.of(failure)));
+                    }
+                });
+    }
+
+    /** The new member writes its own entry a moment after it has joined, so this retries. */
+    private void recordAddition(String id, Proposal.Author author) {
+        Model model = context.model();
+        Patterns.retry(
+                        () -> Controllers.addition(model.view(), id, Instant.now())
+                                .map(change -> model.propose(new Proposal(List.of(change), author)))
+                                .orElseGet(
+                                        () -> CompletableFuture.failedFuture(new NodeException("it has no entry yet"))),
+                        60,
+                        Duration.ofSeconds(1),
+                        system)
+                .whenComplete((done, failure) -> {
+                    if (failure != null) {
+                        LOG.warn(
+                                "the history lacks that '{}' has added controller '{}': {}",
+                                author.name(),
+                                id,
+                                Explanation.of(failure));
                     }
                 });
     }
@@ -187,7 +215,7 @@ public final class RunningMember implements ClusterMembership, MemberCalls {
     /** Answers other controllers. None of them can bring a removed controller back. */
     private CompletionStage<JsonNode> answerController(MemberCall call) {
         return call instanceof MemberCall.Add add
-                ? add(add.address(), add.voter(), false).thenApply(done -> CallLine.object())
+                ? add(add.address(), add.voter(), Proposal.Author.CONTROLLER).thenApply(done -> CallLine.object())
                 : answer(call, Proposal.Author.CONTROLLER);
     }
 
@@ -228,7 +256,7 @@ public final class RunningMember implements ClusterMembership, MemberCalls {
         }
         CompletionStage<Void> work;
         if (call instanceof MemberCall.Add add) {
-            return add(add.address(), add.voter()).thenApply(done -> withNote(votesWithout("")));
+            return add(add.address(), add.voter(), author).thenApply(done -> withNote(votesWithout("")));
         } else if (call instanceof MemberCall.Remove remove) {
             // A controller that removes itself knows no members afterwards.
             long votes = votesWithout(remove.id());

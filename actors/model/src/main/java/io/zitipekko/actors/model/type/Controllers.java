@@ -1,5 +1,6 @@
 package io.zitipekko.actors.model.type;
 
+import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.EntityType.Key;
@@ -9,6 +10,8 @@ import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.pem.Pem;
+import java.time.Instant;
+import java.util.Optional;
 
 /** The entity type of controllers (protocol/06 section 6.16). */
 public final class Controllers {
@@ -38,6 +41,12 @@ public final class Controllers {
         return entities.get(TYPE, new ControllerId(nodeId))
                 .filter(controller -> controller.has(level))
                 .isPresent();
+    }
+
+    /** Changes only the time of a new member's entry, so that the history names who has added it. Empty until it has one. */
+    public static Optional<Change> addition(Entities entities, String nodeId, Instant now) {
+        return entities.get(TYPE, new ControllerId(nodeId))
+                .map(entry -> new Change.Put<>(TYPE, entry.withMeta(entry.meta().touched(now)), entry));
     }
 
     public static boolean allHave(Entities entities, CapabilityLevel level) {

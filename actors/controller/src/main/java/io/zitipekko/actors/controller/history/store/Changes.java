@@ -54,8 +54,7 @@ final class Changes {
     static boolean isRecorded(EntityChangeEvent change) {
         Entity entity = entity(change);
         if (entity instanceof Revocation) {
-            Proposal.Source source = change.author().source();
-            return source != null && REVOKING.matcher(source.method()).lookingAt();
+            return isRevoking(change.author());
         }
         return !(entity instanceof Grant
                         || entity instanceof AccessRequest
@@ -63,6 +62,11 @@ final class Changes {
                         || entity instanceof SpentToken
                         || (entity instanceof ServicePolicy policy && Grants.owns(policy)))
                 && (isAdministrator(change.author()) || changesAccess(change));
+    }
+
+    static boolean isRevoking(Proposal.Author author) {
+        Proposal.Source source = author.source();
+        return source != null && REVOKING.matcher(source.method()).lookingAt();
     }
 
     static boolean isAdministrator(Proposal.Author author) {
@@ -156,6 +160,11 @@ final class Changes {
         }
         if (entity instanceof RemovedController removed) {
             return (removed.beingAdded() ? "admitted" : "removed") + " controller " + quoted(change.entityId());
+        }
+        if (entity instanceof Controller
+                && change.eventType().equals("updated")
+                && fields(change).isEmpty()) {
+            return "added controller " + quoted(change.entityId());
         }
         String type = WORD.matcher(entity.getClass().getSimpleName()).replaceAll(" ");
         String what = change.eventType() + " " + type.toLowerCase(Locale.ROOT) + " "

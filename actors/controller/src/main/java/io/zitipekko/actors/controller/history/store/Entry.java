@@ -5,6 +5,7 @@ import io.zitipekko.actors.controller.event.EntityChangeEvent;
 import io.zitipekko.actors.controller.event.Event;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
 import io.zitipekko.actors.controller.event.access.AccessRequestEvent;
+import io.zitipekko.actors.controller.event.access.ApiSessionEvent;
 import io.zitipekko.actors.controller.event.access.AuthenticationEvent;
 import io.zitipekko.actors.controller.event.access.BrowserEvent;
 import io.zitipekko.actors.controller.event.access.DeviceEvent;
@@ -74,6 +75,11 @@ record Entry(Instant at, String account, Event event, ModelView view, Model.@Nul
                     change.entityId().isEmpty() ? Liftings.mayFollow(change.kinds()) : Changes.isRecorded(change);
             return recorded ? "changes by " + change.author().id() : null;
         }
+        if (event instanceof ApiSessionEvent session) {
+            return Changes.isRevoking(session.author())
+                    ? "changes by " + session.author().id()
+                    : null;
+        }
         if (event instanceof AlertEvent alert) {
             return Records.isRefusal(alert) ? "reports of " + alert.sourceId() : null;
         }
@@ -90,6 +96,9 @@ record Entry(Instant at, String account, Event event, ModelView view, Model.@Nul
         }
         if (event instanceof GrantEvent grant) {
             return grant.grant().id().value();
+        }
+        if (event instanceof ApiSessionEvent session) {
+            return session.session().id().value();
         }
         return event instanceof AccessRequestEvent request
                 ? request.request().id().value()

@@ -5,6 +5,7 @@ import io.zitipekko.actors.controller.event.EntityChangeEvent;
 import io.zitipekko.actors.controller.event.Event;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
 import io.zitipekko.actors.controller.event.access.AccessRequestEvent;
+import io.zitipekko.actors.controller.event.access.ApiSessionEvent;
 import io.zitipekko.actors.controller.event.access.AuthenticationEvent;
 import io.zitipekko.actors.controller.event.access.BrowserEvent;
 import io.zitipekko.actors.controller.event.access.DeviceEvent;
@@ -135,6 +136,14 @@ final class Records {
         }
         if (event instanceof EntityChangeEvent change) {
             return of(change);
+        }
+        if (event instanceof ApiSessionEvent ended) {
+            HistoryRecordBuilder record =
+                    other(by(ended.author()), ended.session().identityId().value());
+            String what =
+                    "deleted API session " + Changes.quoted(ended.session().id()) + " of "
+                            + Changes.quoted(record.otherDevice().name());
+            return said(record.detail(what), what);
         }
         return of((AlertEvent) event);
     }

@@ -331,7 +331,10 @@ class EventOutputTest {
                         StandardCharsets.UTF_8))
                 .reduce("", String::concat);
         String session = new String(
-                json.line(new ApiSessionEvent(NOW, "created", Samples.apiSession("as1", "i1", "a1")), "apiSession"),
+                json.line(
+                        new ApiSessionEvent(
+                                NOW, "created", Samples.apiSession("as1", "i1", "a1"), Proposal.Author.CONTROLLER),
+                        "apiSession"),
                 StandardCharsets.UTF_8);
 
         assertThat(written)
