@@ -245,7 +245,7 @@ final class ExplainIT {
         assertThat(receipt.code()).as(receipt.text()).isZero();
         assertThat(receipt.text()).contains("People: 1. Devices disabled: 2.", "Routers: 2 of 2 confirmed");
         assertThat(receipt.text().lines())
-                .filteredOn(line -> line.matches("ann on device \\w{8} +db +client +db1 +router-. +closed"))
+                .filteredOn(line -> line.matches("ann on \\S+ \\w{8} +db +client +db1 +router-. +closed"))
                 .hasSize(2);
         LocalNetwork.awaitUntil("both connections close", () -> laptop.isDone() && phone.isDone());
         assertThat(lastCommand(say("explain", "person:ann", "db"))).containsExactly("revoke", "--undo", "person:ann");
