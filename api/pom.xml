@@ -26,6 +26,20 @@
     <dependency><groupId>software.amazon.cryptools</groupId><artifactId>AmazonCorrettoCryptoProvider</artifactId><classifier>${corretto.crypto.platform}</classifier><scope>test</scope></dependency>
   </dependencies>
   <build>
+    <!-- This list replaces the parent's, so it repeats the parent's two entries. -->
+    <resources>
+      <resource><directory>src/main/resources</directory></resource>
+      <resource>
+        <directory>${maven.multiModuleProjectDirectory}</directory>
+        <targetPath>META-INF</targetPath>
+        <includes><include>LICENSE</include><include>NOTICE</include></includes>
+      </resource>
+      <resource>
+        <!-- PageFiles serves the dashboard and the portal from here. -->
+        <directory>../web</directory>
+        <targetPath>io/zitipekko/api</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.antlr</groupId><artifactId>antlr4-maven-plugin</artifactId>

@@ -9,6 +9,7 @@ export default [
       'eqeqeq': 'error',
       'prefer-const': 'error',
       'no-shadow': 'error',
+      'no-restricted-imports': ['error', { patterns: [{ regex: '^[.][.]/(?!shared/)', message: 'Move what both pages use to web/shared.' }] }],
     },
   },
 ];

@@ -50,6 +50,7 @@ class LauncherTest {
             Files.createDirectories(folder.resolve("tree").resolve(module).resolve("src/main"));
             Files.createFile(folder.resolve("tree").resolve(module).resolve("pom.xml"));
         }
+        Files.createDirectories(folder.resolve("tree/web"));
         program(
                 "mvn",
                 """
@@ -89,6 +90,15 @@ class LauncherTest {
             assertThat(start.waitFor()).isZero();
         }
         assertThat(Files.readAllLines(folder.resolve("calls"))).containsOnlyOnce("build");
+    }
+
+    @Test
+    void buildsAgainWhenAPageHasChanged() throws Exception {
+        assertThat(start("ZITI_PEKKO_NO_TRAINING").waitFor()).isZero();
+        Files.createFile(folder.resolve("tree/web/main.js"));
+
+        assertThat(start("ZITI_PEKKO_NO_TRAINING").waitFor()).isZero();
+        assertThat(Files.readAllLines(folder.resolve("calls"))).containsExactly("build", "slow", "build", "slow");
     }
 
     /** A home folder on NFS. */

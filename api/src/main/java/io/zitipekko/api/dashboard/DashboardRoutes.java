@@ -62,7 +62,7 @@ public final class DashboardRoutes {
     public static ApiRoutes routes(
             ApiContext api, FabricDirectory fabric, Diagnosis diagnosis, UseHistory use, Duration unmeasured) {
         AccessPreview access = new AccessPreview(fabric, use, api.handlers());
-        return PageFiles.under(PATH, DashboardRoutes.class)
+        return PageFiles.under(PATH)
                 // Old messages in Slack link here. The browser keeps the fragment, which names the request.
                 .open(
                         "GET",

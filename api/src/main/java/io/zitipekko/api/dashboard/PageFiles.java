@@ -12,8 +12,16 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A page's files, from the resources of one package. Everybody may read them, because they say nothing about the network. */
+/**
+ * A page's files, from the project's folder {@code web}. Everybody may read them, because they say nothing about the network.
+ *
+ * <p>A page serves its own folder as {@code files/}, and {@code web/shared} beside it. So an import of {@code ../shared/}
+ * works both in the sources and in the browser, and no further top-level path is taken from an operator's own pages.
+ */
 public final class PageFiles {
+    /** The build copies the folder {@code web} here. */
+    private static final String RESOURCES = "/io/zitipekko/api/";
+
     private static final String INDEX = "index.html";
 
     /** With Trusted Types and no policy, the browser refuses to parse any string as HTML. */
@@ -30,18 +38,26 @@ public final class PageFiles {
 
     private final Map<String, ApiResponse> read = new ConcurrentHashMap<>();
 
-    private final Class<?> beside;
+    private final String folder;
 
-    private PageFiles(Class<?> beside) {
-        this.beside = beside;
+    private PageFiles(String folder) {
+        this.folder = folder;
     }
 
-    /** The routes of the files in the package of this class. */
-    public static ApiRoutes.Builder under(String path, Class<?> beside) {
-        PageFiles files = new PageFiles(beside);
-        return ApiRoutes.under("/" + path)
-                .open("GET", "", ApiHandler.direct(request -> files.answer(request, INDEX)))
-                .open("GET", "{file}", ApiHandler.direct(request -> files.answer(request, request.variable("file"))));
+    /** @param page the first segment of the page's paths, and its folder in {@code web} */
+    public static ApiRoutes.Builder under(String page) {
+        PageFiles own = new PageFiles(page);
+        PageFiles shared = new PageFiles("shared");
+        ApiHandler index = ApiHandler.direct(request -> own.answer(request, INDEX));
+        return ApiRoutes.under("/" + page)
+                .open("GET", "", index)
+                .open("GET", INDEX, index)
+                .open("GET", "files/{file}", own.byName())
+                .open("GET", "shared/{file}", shared.byName());
+    }
+
+    private ApiHandler byName() {
+        return ApiHandler.direct(request -> answer(request, request.variable("file")));
     }
 
     private ApiResponse answer(RequestContext request, String name) {
@@ -56,7 +72,7 @@ public final class PageFiles {
         if (type == null || !name.matches("[a-z][a-z.]{0,60}")) {
             throw ApiErrors.notFound();
         }
-        try (InputStream in = beside.getResourceAsStream(name)) {
+        try (InputStream in = PageFiles.class.getResourceAsStream(RESOURCES + folder + "/" + name)) {
             if (in == null) {
                 throw ApiErrors.notFound();
             }

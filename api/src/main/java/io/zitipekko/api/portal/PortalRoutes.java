@@ -59,7 +59,7 @@ public final class PortalRoutes {
     private ApiRoutes routes() {
         OwnRequests requests = new OwnRequests(new RequestChanges(context.api().model()));
         OwnDevices devices = new OwnDevices(context);
-        return PageFiles.under(PATH, PortalRoutes.class)
+        return PageFiles.under(PATH)
                 .post("data/session", OWN_CHECK, this::logIn)
                 .get("data/me", OWN_CHECK, reading(visit -> Me.of(visit, context)))
                 .get(

@@ -41,7 +41,7 @@ final class TimeLimitTest {
 
     @Test
     void theDashboardWaitsLongerThanAPlanMayTake() throws IOException {
-        try (InputStream script = TimeLimit.class.getResourceAsStream("/io/zitipekko/api/dashboard/api.js")) {
+        try (InputStream script = TimeLimit.class.getResourceAsStream("/io/zitipekko/api/shared/http.js")) {
             Matcher timeout =
                     Pattern.compile("TIMEOUT_MILLIS = ([\\d_]+)").matcher(new String(script.readAllBytes(), UTF_8));
 

@@ -501,7 +501,7 @@ public final class ControllerNode {
                 && web.pages().stream().noneMatch(page -> page.path().equals(DashboardRoutes.PATH));
     }
 
-    /** The portal uses the dashboard's scripts, and its redirect URI. */
+    /** The portal uses the dashboard's redirect URI. */
     private static boolean servesPortal(ControllerConfig.WebServer web) {
         return servesDashboard(web)
                 && web.pages().stream().noneMatch(page -> page.path().equals(PortalRoutes.PATH));

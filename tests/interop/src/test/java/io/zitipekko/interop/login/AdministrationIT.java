@@ -343,7 +343,7 @@ final class AdministrationIT {
         assertThat(Files.readString(file))
                 .isEqualTo(commands.run("history", "--csv", "--person", "bob", "--kind", "grant"));
         assertThat(browser.run(
-                                "return import('/dashboard/csv.js').then(({line}) => line({allowedBy: [], at: '@a', kind: '007', result: ' =b'}))")
+                                "return import('/dashboard/files/csv.js').then(({line}) => line({allowedBy: [], at: '@a', kind: '007', result: ' =b'}))")
                         .asText())
                 .startsWith("'@a,'007,' =b,");
 

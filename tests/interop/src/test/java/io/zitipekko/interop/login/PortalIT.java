@@ -517,7 +517,7 @@ final class PortalIT {
                 history.replaceState(null, '', '?state=s&code=c');
                 const statuses = [429, 400];
                 window.fetch = async () => Response.json({error_description: statuses[0]}, {status: statuses.shift()});
-                return import('/dashboard/sso.js').then(sso => sso.finish()).catch(error => error.message)
+                return import('/portal/shared/sso.js').then(sso => sso.finish()).catch(error => error.message)
                 """);
 
         assertThat(asked.asText()).isEqualTo("The login failed: 400");

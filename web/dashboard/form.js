@@ -1,0 +1,179 @@
+// The frame of each change: its fields, then its preview, then its result.
+import { address, button, el, update } from '../shared/dom.js';
+import { MANAGEMENT, Refused, describe, hasStatus } from '../shared/http.js';
+import { refreshNow } from '../shared/table.js';
+import { get, session } from './api.js';
+import { effects, item, own, section, sentences } from './preview.js';
+
+/** @typedef {import('../shared/dom.js').Child} Child */
+/** @typedef {import('../shared/table.js').Part} Part */
+/** @typedef {{title: string, kind?: string, tab: string, parts: Part[]}} Page */
+
+/**
+ * A change that is ready to be made.
+ * @typedef {object} Prepared
+ * @property {import('./preview.js').Report} report
+ * @property {Child[]} [about] paragraphs that say what it is
+ * @property {string} command does the same
+ * @property {string} verb on its button
+ * @property {boolean} [urgent] whether it is made even if its preview is outdated
+ * @property {() => Promise<Child[]>} make returns the paragraphs of its result
+ */
+
+/**
+ * Links to forms. A read-only administrator gets none.
+ * @type {(...links: [text: string, page: string, parameters?: Record<string, string>, spoken?: string][]) => HTMLElement}
+ */
+export const actions = (...links) => el('div', { class: 'actions' }, ...(session()?.admin ? links : [])
+  .map(([text, page, parameters, spoken]) => el('a', { class: 'action', href: address(page, parameters), ...(spoken && { 'aria-label': spoken }) }, text)));
+
+/**
+ * A table's column for them.
+ * @type {<R>(cell: (row: R) => HTMLElement) => import('../shared/table.js').Column<R>[]}
+ */
+export const actionColumn = (cell) => (session()?.admin ? [['Change', cell, 'end']] : []);
+
+/** @type {(word: string) => string} */
+const quoted = (word) => (/^[\w./:,@=+-]+$/.test(word) ? word : `'${word.replaceAll('\'', '\'\\\'\'')}'`);
+
+/**
+ * A command line that is safe to paste into a shell. No name can become an option.
+ * @param {string} name
+ * @param {string[]} parameters
+ * @param {Record<string, string | boolean | undefined>} [options] true for a flag
+ */
+export function command(name, parameters, options = {}) {
+  const given = Object.entries(options).flatMap(([option, value]) => {
+    if (typeof value !== 'string') return value ? [`--${option}`] : [];
+    return value.startsWith('-') ? [`--${option}=${value}`] : [`--${option}`, value];
+  });
+  const words = parameters.some((word) => word.startsWith('-')) ? [...given, '--', ...parameters] : [...parameters, ...given];
+  return ['ziti-pekko', name, ...words].map(quoted).join(' ');
+}
+
+/** @type {(name: string, attributes?: Record<string, string>) => HTMLInputElement} */
+export const input = (name, attributes) => el('input', { name, autocapitalize: 'none', autocomplete: 'off', spellcheck: 'false', ...attributes });
+
+/** @type {(name: string) => HTMLTextAreaElement} */
+export const list = (name) => el('textarea', { name, rows: '2', autocapitalize: 'none', spellcheck: 'false' });
+
+/**
+ * Commas separate too, as in a command.
+ * @type {(field: HTMLTextAreaElement, whole?: string[]) => string[]}
+ */
+export const entries = (field, whole = []) => field.value.split('\n').flatMap((line) => (whole.includes(line) ? line : line.split(','))).map((line) => line.trim()).filter(Boolean);
+
+/** @type {(text: string, control: HTMLElement, hint?: string) => HTMLElement} */
+export const field = (text, control, hint) => el('label', {}, text, ...(hint ? [el('span', { class: 'note' }, hint)] : []), control);
+
+/** @type {(...children: Child[]) => HTMLElement} */
+export const p = (...children) => el('p', {}, ...children);
+
+/**
+ * What an administrator has read, each as a text and as the key to compare. A time is shown only to the minute.
+ * @type {(prepared: Prepared) => Map<string, string>}
+ */
+const read = ({ about = [], report }) => new Map([...about, ...sentences(report)].map((part) => {
+  const text = typeof part === 'string' ? part : part.textContent ?? '';
+  const times = part instanceof HTMLElement ? [...part.querySelectorAll('time')].map((each) => each.dateTime) : [];
+  return [JSON.stringify([text, times]), text];
+}));
+
+/**
+ * The sentences that only one of two previews has.
+ * @type {(seen: Prepared, now: Prepared) => HTMLElement[]}
+ */
+function differences(seen, now) {
+  const [before, after] = [read(seen), read(now)];
+  return [
+    ...[...before].filter(([key]) => !after.has(key)).map(([, text]) => item('idle', 'Before: ', own(text))),
+    ...[...after].filter(([key]) => !before.has(key)).map(([, text]) => item('warn', 'Now: ', own(text))),
+  ];
+}
+
+/**
+ * @param {HTMLElement[]} fields if none is required, the preview comes at once
+ * @param {() => Promise<Prepared>} prepare changes nothing
+ * @param {() => Promise<void>} [load] fills the fields
+ * @returns {Part}
+ */
+export function change(fields, prepare, load) {
+  if (!session()?.admin) return { element: el('p', { class: 'card form' }, 'Your login may only read.') };
+  const problem = el('p', { class: 'error', role: 'alert' });
+  const form = el('form', { class: 'card form', hidden: '' }, ...fields, el('div', {}, el('button', { type: 'submit' }, 'Preview')));
+  const outcome = el('section', { class: 'card form', hidden: '' });
+  // A disabled button would drop the keyboard's focus.
+  let busy = false;
+  let edits = 0;
+
+  /** @param {() => Promise<unknown>} step */
+  async function run(step) {
+    if (busy) return;
+    busy = true;
+    update(problem);
+    try {
+      await step();
+    } catch (error) {
+      update(problem, error instanceof Refused && error.status < 500 ? `Refused: ${error.reason}` : describe(error));
+      problem.scrollIntoView({ block: 'nearest' });
+      if (hasStatus(error, 401)) refreshNow();
+    }
+    busy = false;
+  }
+
+  /** @type {(title: string, children: Child[]) => void} */
+  function show(title, children) {
+    const heading = el('h2', { tabindex: '-1' }, title);
+    outcome.replaceChildren(heading, ...children);
+    outcome.hidden = false;
+    heading.focus({ preventScroll: true });
+    outcome.scrollIntoView({ block: 'nearest' });
+  }
+
+  /**
+   * @param {Prepared} prepared
+   * @param {HTMLElement[]} changed since the last preview
+   */
+  function preview(prepared, changed = []) {
+    const confirm = button(prepared.verb, () => void run(() => make(prepared)));
+    confirm.classList.add('primary');
+    show('Preview', [...prepared.about ?? [], ...section('Changed since your last preview', changed), ...effects(prepared.report), el('h3', {}, 'The same as a command'), el('pre', {}, prepared.command),
+      el('div', { class: 'actions' }, confirm, button('Cancel', () => history.back()))]);
+  }
+
+  async function ask() {
+    const asked = edits;
+    outcome.hidden = true;
+    const prepared = await prepare();
+    if (asked === edits) preview(prepared);
+  }
+
+  /** @param {Prepared} seen */
+  async function make(seen) {
+    const now = seen.urgent ? seen : await prepare();
+    const changed = differences(seen, now);
+    if (changed.length > 0) {
+      preview(now, changed);
+      throw new Error('The preview was outdated, so nothing was changed. Check the new preview.');
+    }
+    const result = await now.make();
+    form.hidden = true;
+    show('Done', result);
+  }
+
+  form.addEventListener('input', () => {
+    edits++;
+    outcome.hidden = true;
+  });
+  form.addEventListener('submit', (event) => {
+    event.preventDefault();
+    void run(ask);
+  });
+  void run(async () => {
+    await load?.();
+    form.hidden = fields.length === 0;
+    if (!form.querySelector('[required]')) await ask();
+  });
+  // The poll notices an ended session.
+  return { element: el('div', { class: 'change' }, form, outcome, problem), refresh: () => get(`${MANAGEMENT}/current-api-session`, {}) };
+}

@@ -1,0 +1,109 @@
+// The login: a password or an SSO provider, then a TOTP code if the identity has enrolled for MFA.
+import { button, el } from '../shared/dom.js';
+import { MANAGEMENT, call, describe, hasStatus } from '../shared/http.js';
+import * as sso from '../shared/sso.js';
+import { end, keep } from './api.js';
+
+/** @typedef {import('./api.js').Session} Session */
+
+/**
+ * Shows a form, and shows the failure of `submit` in it.
+ * @param {HTMLElement} parent
+ * @param {string} message
+ * @param {Record<string, Record<string, string>>} fields attributes by label
+ * @param {(values: string[]) => Promise<void>} submit
+ */
+function ask(parent, message, fields, submit) {
+  const inputs = Object.values(fields).map((attributes) => el('input', { required: '', ...attributes }));
+  const problem = el('p', { class: 'error', role: 'alert' });
+  const go = el('button', { type: 'submit' }, 'Log in');
+  const labels = Object.keys(fields).map((text, i) => el('label', {}, text, inputs[i]));
+  const form = el('form', { class: 'card login' }, el('h1', {}, 'Log in'), el('p', { class: 'muted' }, message), ...labels, go);
+  form.addEventListener('submit', (event) => {
+    event.preventDefault();
+    go.disabled = true;
+    submit(inputs.map((input) => input.value))
+      .catch((error) => {
+        problem.textContent = describe(error);
+        go.before(problem);
+        inputs.at(-1)?.select();
+      })
+      .finally(() => (go.disabled = false));
+  });
+  parent.replaceChildren(form);
+  inputs[0].focus();
+  return form;
+}
+
+/** @type {(message: string, ...statuses: number[]) => (error: unknown) => never} */
+const reword = (message, ...statuses) => (error) => {
+  throw hasStatus(error, ...statuses) ? new Error(message, { cause: error }) : error;
+};
+
+/**
+ * @param {HTMLElement} parent
+ * @param {string} message why the login is needed
+ * @param {() => void} done called once an administrator is logged in
+ */
+export function logIn(parent, message, done) {
+  /** @type {(session: Session, reason: string) => Promise<void>} */
+  const giveUp = (session, reason) => end(session.token).finally(() => logIn(parent, reason, done));
+
+  /** @param {Session} session */
+  async function finish(session) {
+    try {
+      await call('GET', '/dashboard/data/controllers?offset=0&limit=1', session.token);
+    } catch (error) {
+      if (!hasStatus(error, 401)) throw error;
+      return giveUp(session, 'The dashboard is only for administrators.');
+    }
+    keep({ ...session, admin: (await call('GET', `${MANAGEMENT}/current-identity`, session.token)).isAdmin });
+    done();
+  }
+
+  /** @param {Session} session */
+  function askCode(session) {
+    const field = { name: 'code', autocomplete: 'one-time-code', autocapitalize: 'none' };
+    ask(parent, 'Enter the code from your authenticator app, or a recovery code.', { Code: field }, async ([code]) => {
+      await call('POST', `${MANAGEMENT}/authenticate/mfa`, session.token, { code: code.replaceAll(' ', '') })
+        .catch(reword('That code did not work.', 400, 401));
+      await finish(session);
+    }).append(button('Cancel', () => void giveUp(session, message)));
+  }
+
+  /** @param {any} answer the new API session */
+  async function opened(answer) {
+    const session = { token: answer.token, name: answer.identity.name, timeoutSeconds: answer.expirationSeconds };
+    /** @type {{typeId: string, isTotpEnrolled?: boolean}[]} */
+    const factors = answer.authQueries ?? [];
+    if (factors.some((factor) => factor.typeId !== 'MFA')) {
+      await giveUp(session, 'Your auth policy requires an external JWT, which the dashboard does not support.');
+    } else if (factors.some((factor) => !factor.isTotpEnrolled)) {
+      await giveUp(session, 'Your auth policy requires TOTP. Enroll for MFA first.');
+    } else if (factors.length > 0) {
+      askCode(session);
+    } else {
+      await finish(session);
+    }
+  }
+
+  const fields = {
+    Username: { name: 'username', autocomplete: 'username', autocapitalize: 'none' },
+    Password: { name: 'password', autocomplete: 'current-password', type: 'password' },
+  };
+  const form = ask(parent, message, fields, ([username, password]) =>
+    call('POST', `${MANAGEMENT}/authenticate?method=password`, undefined, { username, password })
+      .catch(reword('Login failed. Check the username and password.', 400, 401))
+      .then(opened));
+  /** @type {(error: unknown) => void} */
+  const report = (error) => form.append(el('p', { class: 'error', role: 'alert' }, describe(error)));
+  /** @type {(provider: sso.Provider) => HTMLElement} */
+  const offer = (provider) => button(`Log in with ${provider.name}`, () => void sso.begin(provider, 'administer').catch(report));
+  const portal = el('p', { class: 'muted' }, 'Not an administrator? ', el('a', { href: '/portal/' }, 'Open the portal'));
+  // A controller that does not answer is reported when the form is sent.
+  void sso.providers().then((all) => {
+    form.append(...all.filter((provider) => provider.sso.hasAdminGroup).map(offer), ...(all.length > 0 ? [portal] : []));
+  }, () => {});
+  sso.finish((token) => call('POST', `${MANAGEMENT}/authenticate?method=ext-jwt`, undefined, {}, { authorization: `Bearer ${token}` }).then(opened))
+    .catch(report);
+}

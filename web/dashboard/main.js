@@ -1,0 +1,114 @@
+// Shows the page that the address names, polls for it, and ends the session.
+import { named } from '../shared/cells.js';
+import { address, el, plain, update } from '../shared/dom.js';
+import { describe, hasStatus } from '../shared/http.js';
+import { chooseNext, passOn } from '../shared/sso.js';
+import { end, forget, session } from './api.js';
+import { logIn } from './login.js';
+import { page } from './pages.js';
+
+const POLL_MILLIS = 3000;
+
+const [main, nav, account, user, logout, notice] = ['main', 'nav', '#account', '#user', '#logout', '#notice']
+  .map((selector) => /** @type {HTMLElement} */ (document.querySelector(selector)));
+
+/** @type {import('../shared/table.js').Part[]} */
+let parts = [];
+let timer = 0;
+/** Only the latest poll may report its result and schedule the next. */
+let polls = 0;
+let lastInput = Date.now();
+
+/**
+ * @param {string} problem empty if there is none
+ * @param {boolean} [missing] whether the page's entity does not exist
+ */
+function report(problem, missing = false) {
+  update(notice, ...(problem ? [problem] : []));
+  main.classList.toggle('missing', missing);
+}
+
+function clear() {
+  polls++;
+  clearTimeout(timer);
+  parts.forEach((part) => part.close?.());
+  parts = [];
+  report('');
+}
+
+/** @param {string} message */
+function askAgain(message) {
+  clear();
+  forget();
+  nav.hidden = account.hidden = true;
+  document.title = 'ziti-pekko';
+  logIn(main, message, show);
+}
+
+/** @param {string} message */
+function logOut(message) {
+  const token = session()?.token ?? '';
+  askAgain(message);
+  end(token).catch((error) => {
+    if (!hasStatus(error, 401)) report(`The session stays valid until it expires. ${describe(error)}`);
+  });
+}
+
+/** Each poll extends the session. So the page itself applies the timeout, to the user's input. */
+function logOutIfIdle() {
+  const current = session();
+  if (current && Date.now() - lastInput > current.timeoutSeconds * 1000) logOut('You were logged out for inactivity.');
+}
+
+async function poll() {
+  logOutIfIdle();
+  if (!session()) return;
+  const mine = ++polls;
+  clearTimeout(timer);
+  try {
+    if (!document.hidden) await Promise.all(parts.map((part) => part.refresh?.()));
+    if (mine === polls) report('');
+  } catch (error) {
+    if (mine !== polls) return;
+    if (hasStatus(error, 401)) askAgain('Your session has ended. Log in again.');
+    else if (hasStatus(error, 404)) report(describe(error), true);
+    else report(`This page is not up to date. ${describe(error)}`);
+  }
+  if (mine === polls) timer = setTimeout(poll, POLL_MILLIS);
+}
+
+function show() {
+  const current = session();
+  if (!current) return;
+  clear();
+  const [name, query] = location.hash.slice(2).split(/\?(.*)/s);
+  const next = page(name, new URLSearchParams(query));
+  const heading = el('h1', { tabindex: '-1' }, ...(next.kind ? [el('small', {}, next.kind)] : []), named(next.title));
+  parts = next.parts;
+  document.title = `${plain(next.title)} · ziti-pekko`;
+  update(user, current.name);
+  nav.hidden = account.hidden = false;
+  nav.querySelectorAll('a').forEach((tab) => (tab.ariaCurrent = tab.hash === address(next.tab) ? 'page' : null));
+  main.replaceChildren(heading, ...parts.map((part) => part.element));
+  heading.focus();
+  void poll();
+}
+
+for (const type of ['pointerdown', 'pointermove', 'keydown', 'input', 'wheel']) {
+  addEventListener(type, () => {
+    logOutIfIdle();
+    lastInput = Date.now();
+  }, { capture: true, passive: true });
+}
+addEventListener('hashchange', show);
+addEventListener('refresh', poll);
+document.addEventListener('visibilitychange', poll);
+logout.addEventListener('click', () => {
+  chooseNext();
+  logOut('You are logged out.');
+});
+
+if (!passOn()) {
+  if (session()) show();
+  else askAgain('Use an administrator’s account.');
+}

@@ -1,0 +1,134 @@
+// The first page, and which page an address names.
+import { named } from '../shared/cells.js';
+import { address, count, el, label, link, muted, state, time, update } from '../shared/dom.js';
+import { grants } from './access.js';
+import { data } from './api.js';
+import { to } from './cells.js';
+import { answer, question } from './explain.js';
+import { expose, unexpose } from './expose.js';
+import { actions } from './form.js';
+import { decide, end, extend, grant } from './grants.js';
+import { wholeHistory } from './history.js';
+import { inviteMachine, invitePerson } from './invite.js';
+import { links, network } from './network.js';
+import { groups, identities, oneIdentity, onePerson, people } from './people.js';
+import { pendingRequests } from './requests.js';
+import { revoke } from './revoke.js';
+import { oneService, services } from './services.js';
+import { table } from './views.js';
+
+/** @typedef {import('../shared/table.js').Part} Part */
+/**
+ * @template R
+ * @typedef {import('../shared/table.js').Column<R>} Column
+ */
+
+const FEW_ROWS = 8;
+const ROWS = 25;
+
+/** @type {(title: string, target: string, value: number, total?: number) => HTMLElement} */
+const tile = (title, target, value, total) => el('a', { class: 'card tile', href: address(target) },
+  title, el('span', {}, el('b', {}, count(value)), total === undefined ? '' : ` of ${count(total)}`));
+
+/** @type {Record<string, Parameters<typeof actions>[0]>} */
+const ADD = { service: ['Expose a service', 'expose'], machine: ['Invite a machine', 'invite-machine'], person: ['Invite a person', 'invite-person'] };
+
+/**
+ * What a new network still lacks.
+ * @type {(counts: Record<string, number>) => HTMLElement[]}
+ */
+function nextStep({ routers, invited, services: exposed, people: known }) {
+  /** @type {(text: string, ...links: Parameters<typeof actions>) => HTMLElement[]} */
+  const step = (text, ...forms) => [el('div', { class: 'card bar' }, el('p', {}, el('b', {}, 'Next: '), text), actions(...forms))];
+  if (routers === 0) return step('add a router, with ziti-pekko invite NAME --router.');
+  if (exposed === 0) {
+    return invited === 0 ? step('invite the machine that runs your first service.', ADD.machine) : step('expose a service, and say who may reach it.', ADD.service);
+  }
+  return known === 0 && invited < 2 ? step('invite a person who needs the service.', ADD.person) : [];
+}
+
+/** @returns {Part[]} */
+function overview() {
+  const next = el('div', { class: 'about' });
+  const tiles = el('div', { class: 'tiles' });
+  const choices = [people(FEW_ROWS), identities(FEW_ROWS)];
+  const who = el('div');
+
+  async function refresh() {
+    /** @type {Record<string, number>} */
+    const counts = await data('counts', {});
+    update(next, ...nextStep(counts));
+    update(tiles,
+      tile('Services hosted', 'services', counts.servicesHosted, counts.services),
+      counts.people > 0
+        ? tile('People online', 'people', counts.peopleOnline, counts.people)
+        : tile('Identities online', 'identities', counts.identitiesOnline, counts.identities),
+      tile('Routers online', 'network', counts.routersOnline, counts.routers),
+      tile('Open circuits', 'services', counts.circuits));
+    const chosen = choices[counts.people > 0 ? 0 : 1];
+    if (!who.contains(chosen.element)) who.replaceChildren(chosen.element);
+    await chosen.refresh?.();
+  }
+
+  /** @type {Column<{kind: string, name: string, text: string}>[]} */
+  const columns = [
+    ['Name', (row) => (row.kind === 'service' ? to('service', row.name) : named(row.name))],
+    ['Kind', (row) => label(row.kind)],
+    ['Problem', (row) => state('bad', label(row.text))],
+  ];
+  return [
+    { element: next },
+    { element: tiles },
+    table({ title: 'Needs attention', source: 'problems', limit: 5, columns }),
+    pendingRequests(),
+    services(FEW_ROWS),
+    { element: who, refresh, close: () => choices.forEach((part) => part.close?.()) },
+  ];
+}
+
+function refusals() {
+  /** @type {Column<{identity: string, displayName: string, service: string, reason: string, at: string}>[]} */
+  const columns = [
+    ['Time', (row) => time(row.at, true)],
+    ['Identity', (row) => to('identity', row.identity, row.displayName)],
+    ['Service', (row) => (row.service ? to('service', row.service) : muted('Login'))],
+    ['Reason', (row) => row.reason],
+    ['Why', ({ identity, service }) => link('Explain', 'explain', { identity, service }), 'end'],
+  ];
+  return table({ title: 'Recent refusals', source: 'refusals', hint: 'Search by name or reason', empty: 'This controller has seen no refusal since it started.', columns });
+}
+
+/**
+ * @param {string} name
+ * @param {URLSearchParams} parameters
+ * @returns {import('./form.js').Page} with the `kind` if the title is an entity's name
+ */
+export function page(name, parameters) {
+  const [router, service, identity, title, who, id] = ['router', 'service', 'identity', 'name', 'who', 'id'].map((key) => parameters.get(key) ?? '');
+  switch (name) {
+    case 'services': return { title: 'Services', tab: name, parts: [{ element: actions(ADD.service) }, services(ROWS)] };
+    case 'service': return { title, kind: 'Service', tab: 'services', parts: oneService(title) };
+    case 'people': return { title: 'People', tab: name, parts: [{ element: actions(ADD.person) }, people(ROWS)] };
+    case 'person': return { title, kind: 'Person', tab: 'people', parts: onePerson(title) };
+    case 'identities': return { title: 'Identities', tab: name, parts: [{ element: actions(ADD.machine) }, identities(ROWS)] };
+    case 'identity': return { title, kind: 'Identity', tab: 'identities', parts: oneIdentity(title) };
+    case 'groups': return { title: 'Groups', tab: name, parts: [groups()] };
+    case 'group': return { title, kind: 'Group', tab: 'groups', parts: [people(ROWS, title)] };
+    case 'grants': return { title: 'Grants', tab: name, parts: [{ element: actions(['Grant access', 'grant']) }, pendingRequests(), grants({}, 'No grants.')] };
+    case 'history': return { title: 'History', tab: name, parts: wholeHistory(parameters) };
+    case 'expose': return expose(service);
+    case 'unexpose': return unexpose(service);
+    case 'invite-machine': return inviteMachine(title);
+    case 'invite-person': return invitePerson(title);
+    case 'grant': return grant(who, service);
+    case 'extend': return extend(who, service);
+    case 'end': return end(who, service);
+    case 'approve': case 'deny': return decide(name, id);
+    case 'revoke': case 'restore': return revoke(who, name === 'restore');
+    case 'refusals': return { title: 'Refusals', tab: name, parts: [question(), refusals()] };
+    case 'explain': return { title: 'Explain', tab: 'refusals', parts: [question(identity, service), answer(identity, service)] };
+    case 'network': case 'routers': return { title: 'Network', tab: 'network', parts: network() };
+    case 'links': return { title: router || 'Links', kind: router && 'Router', tab: 'network', parts: links(router) };
+    default: return { title: 'Overview', tab: '', parts: overview() };
+  }
+}

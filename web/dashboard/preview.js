@@ -1,0 +1,105 @@
+// What a change does. The types are those of a plan, in AccessChanges.java.
+import { count, el, state, time } from '../shared/dom.js';
+import { data } from './api.js';
+
+/** @typedef {import('../shared/dom.js').Child} Child */
+/** @typedef {{first: string[], count: number}} Who */
+/** @typedef {{who: Who, text?: string}} Use */
+/** @typedef {{pairs: number, groups: {type: string, who?: Who, identities: string[], identityCount: number, services: string[], serviceCount: number, use?: Use[]}[]}} Effect */
+/** @typedef {{pointer: string, message: string}} Finding */
+/**
+ * @typedef {object} Report
+ * @property {Record<string, Effect>} access
+ * @property {{count: number, groups: {identityDisplayName: string | null, service: string, count: number}[]}} connections
+ * @property {Effect} [lifted]
+ * @property {Effect} [liftedByGrants]
+ * @property {{items: {holder: string, service: string, ends: boolean, shortenedTo?: string, use?: Use[]}[], count: number}} [grants]
+ * @property {Finding[]} [warnings]
+ * @property {string} [warning]
+ */
+/** @typedef {Report & {who: string, personId?: string, identityId?: string, serviceId: string}} Resolved */
+
+/** @type {[effect: string, tone: 'good' | 'warn' | 'bad', before: string, after: string][]} */
+const EFFECTS = [
+  ['loses', 'bad', 'may no longer', ''],
+  ['gains', 'good', 'may', ''],
+  ['needsPosture', 'warn', 'must now pass a posture check to', ''],
+  ['skipsPosture', 'warn', 'may now', ' without a posture check'],
+  ['lacksRouter', 'warn', 'cannot', ' yet: no router in common'],
+  ['lifted', 'warn', 'may', ' without proof, which lifts its verification'],
+  ['liftedByGrants', 'warn', 'may', ' without proof, which lifts its verification until a grant ends'],
+];
+
+/** @type {(text: string) => HTMLElement} */
+export const own = (text) => el('bdi', {}, text);
+
+/** @type {(first: string[], total: number) => Child[]} */
+const names = (first, total) => [...first.flatMap((name) => [', ', own(name)]).slice(1), total > first.length ? ` and ${count(total - first.length)} more` : ''];
+
+/** @type {(tone: 'good' | 'warn' | 'bad' | 'idle', ...text: Child[]) => HTMLElement} */
+export function item(tone, ...text) {
+  const marked = state(tone, '');
+  marked.append(el('span', {}, ...text));
+  return el('li', {}, marked);
+}
+
+/** @type {(title: string, items: HTMLElement[], none?: string) => HTMLElement[]} */
+export function section(title, items, none) {
+  if (items.length === 0 && !none) return [];
+  return [el('h3', {}, title), items.length > 0 ? el('ul', {}, ...items) : el('p', {}, none ?? '')];
+}
+
+/** @type {(use?: Use) => string} */
+const note = (use) => (use?.text ? ` (${use.text})` : '');
+
+/** @param {Report} report */
+function access(report) {
+  return EFFECTS.flatMap(([name, tone, before, after]) => {
+    const { pairs, groups } = (name === 'lifted' || name === 'liftedByGrants' ? report[name] : report.access[name]) ?? { pairs: 0, groups: [] };
+    const unlisted = groups.reduce((left, group) => left - group.identityCount * group.serviceCount, pairs);
+    return [
+      ...groups.flatMap((group) => (group.use ?? [{ who: group.who ?? { first: group.identities, count: group.identityCount } }]).map((part) => item(tone, ...names(part.who.first, part.who.count),
+        ` ${before} ${group.type === 'Dial' ? 'dial' : 'host'} `, ...names(group.services, group.serviceCount), after, note(part)))),
+      ...(unlisted > 0 ? [item(tone, `And likewise ${count(unlisted)} more pairs of identity and service`)] : []),
+    ];
+  });
+}
+
+/**
+ * The sentences of a preview that an administrator agrees to. Connections and use are left out, because they change all the time.
+ * @param {Report} report
+ */
+export function sentences(report) {
+  const lasting = JSON.parse(JSON.stringify(report, (key, value) => (key === 'use' ? undefined : value)));
+  return effects({ ...lasting, connections: { count: 0, groups: [] } })
+    .flatMap((part) => [...part.querySelectorAll('li')]);
+}
+
+/** @param {Report} report */
+export function effects(report) {
+  const warnings = [...new Set([...(report.warnings ?? []).map(({ message }) => message), report.warning ?? ''])].filter(Boolean);
+  const { groups, count: closing } = report.connections;
+  const unlisted = groups.reduce((left, group) => left - group.count, closing);
+  // A grant that stays matters only beside a loss, which it may undo.
+  const grants = report.grants?.items.filter((grant) => grant.ends || grant.shortenedTo || report.access.loses.pairs > 0);
+  const holders = new Map(grants?.map((grant) => [JSON.stringify([grant.holder, grant.service]), grant]));
+  return [
+    ...section('Warnings', warnings.map((text) => item('warn', text))),
+    ...section('Access', [
+      ...access(report),
+      ...[...holders.values()].map((grant) => item(grant.ends || grant.shortenedTo ? 'bad' : 'idle',
+        own(grant.holder.replace(/^person:/, '')), grant.ends ? ' loses the grant for ' : ' keeps a grant for ', own(grant.service),
+        ...(grant.shortenedTo ? [' only until ', time(grant.shortenedTo)] : []), note(grant.use?.[0]))),
+    ], 'Nobody gains or loses a service.'),
+    ...section('Connections that will close', [
+      ...groups.map((group) => item('bad', `${count(group.count)} from `, own(group.identityDisplayName ?? 'a router'), ' to ', own(group.service))),
+      ...(unlisted > 0 ? [item('bad', `And ${count(unlisted)} more`)] : []),
+    ], 'None.'),
+  ];
+}
+
+/**
+ * The preview of a change that is no plan, from Previews.java.
+ * @type {(action: string, parameters: Record<string, string | string[]>) => Promise<Resolved & {held: {id: string, expiresAt: string}[], request: import('../shared/rows.js').Request}>}
+ */
+export const previewOf = (action, parameters) => data('preview', { action, ...parameters });

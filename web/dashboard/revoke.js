@@ -1,0 +1,51 @@
+// The forms of `revoke`. The receipt's types are those of RevocationReceipt.java.
+import { link } from '../shared/dom.js';
+import { manage } from './api.js';
+import { change, command, p } from './form.js';
+import { item, own, previewOf, section } from './preview.js';
+
+/** @typedef {{name: string, state: string, reason: string}} Confirmation */
+/** @typedef {{complete: boolean, connections: {identityDisplayName: string, service: string, closed: boolean}[], routers: Confirmation[], controllers: Confirmation[], provider?: string, person?: string}} Receipt */
+
+const MOST_CONNECTIONS = 100;
+
+/** @type {(kind: string, all: Confirmation[]) => HTMLElement[]} */
+function nodes(kind, all) {
+  const others = all.filter(({ state }) => state !== 'confirmed');
+  return all.length === 0 ? [] : [
+    item(others.some(({ state }) => state === 'unconfirmed') ? 'bad' : 'good', `${kind}: ${all.length - others.length} of ${all.length} confirmed`),
+    ...others.map(({ name, state, reason }) => item(state === 'unconfirmed' ? 'bad' : 'idle', own(name), `: ${state}`, reason && `, ${reason}`)),
+  ];
+}
+
+/** @param {Receipt} receipt */
+const shown = ({ complete, connections, routers, controllers, provider, person }) => [
+  p(complete ? 'The revocation is in force.' : 'The revocation is stored, but unconfirmed nodes may not apply it until they catch up. Repair or stop them, then revoke again.'),
+  ...section('Receipt', [...nodes('Routers', routers), ...nodes('Controllers', controllers)]),
+  ...section('Connections', [
+    ...[...connections].sort((one, other) => Number(one.closed) - Number(other.closed)).slice(0, MOST_CONNECTIONS)
+      .map((each) => item(each.closed ? 'good' : 'bad', own(each.identityDisplayName), ' with ', own(each.service), each.closed ? ': closed' : ': may be open')),
+    ...(connections.length > MOST_CONNECTIONS ? [item('idle', `And ${connections.length - MOST_CONNECTIONS} more`)] : []),
+  ], 'None was open.'),
+  ...(provider && person
+    ? [p('If the device was stolen, this is not enough: a browser that is logged in at ', own(provider), ' can join again. ', link('Revoke its owner', 'revoke', { who: `person:${person}` }),
+        ', and end their sessions at the provider.')]
+    : []),
+];
+
+/** @type {(who: string, undo: boolean) => import('./form.js').Page} */
+export const revoke = (who, undo) => ({
+  title: who.replace(/^(person|name):/, ''), kind: undo ? 'Undo a revocation' : 'Revoke', tab: who.startsWith('person:') ? 'people' : 'identities',
+  parts: [change([], async () => {
+    const report = await previewOf(undo ? 'restore' : 'revoke', { who });
+    const path = report.identityId ? `identities/${encodeURIComponent(report.identityId)}/${undo ? 'enable' : 'revoke'}` : `people/${undo ? 'restore' : 'revoke'}`;
+    return {
+      report,
+      command: command('revoke', [report.who], { undo }),
+      urgent: !undo,
+      verb: undo ? 'Undo the revocation' : 'Revoke',
+      make: () => manage('POST', path, report.identityId ? {} : { who: report.who })
+        .then((answer) => [...(undo ? [p('It is undone. Devices that were revoked by themselves stay so.')] : shown(answer)), p(link('Overview', ''))]),
+    };
+  })],
+});

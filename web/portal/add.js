@@ -1,0 +1,132 @@
+// "Add a device": the steps for one system.
+import { address, el, time, update } from '../shared/dom.js';
+import { hasStatus } from '../shared/http.js';
+import { action, changes, primary } from './parts.js';
+import { send } from './session.js';
+
+/** @typedef {import('./session.js').Me} Me */
+/** @typedef {import('../shared/dom.js').Child} Child */
+/** @typedef {import('../shared/table.js').Part} Part */
+/** @typedef {{id: string, jwt: string, expiresAt: string, qr: string[]}} Invitation */
+/** @typedef {{name: string, app?: string, phone?: boolean}} System */
+
+const DOWNLOADS = 'https://openziti.io/docs/downloads';
+
+/** @type {Record<string, System>} */
+const SYSTEMS = {
+  windows: { name: 'Windows', app: 'Ziti Desktop Edge for Windows' },
+  mac: { name: 'Mac', app: 'Ziti Desktop Edge' },
+  linux: { name: 'Linux' },
+  ios: { name: 'iPhone or iPad', app: 'Ziti Mobile Edge', phone: true },
+  android: { name: 'Android', app: 'Ziti Mobile Edge', phone: true },
+};
+
+function ownSystem() {
+  const agent = navigator.userAgent;
+  if (/Android/.test(agent)) return 'android';
+  // An iPad says that it is a Mac.
+  if (/iPhone|iPad/.test(agent) || (/Macintosh/.test(agent) && navigator.maxTouchPoints > 1)) return 'ios';
+  return /Macintosh/.test(agent) ? 'mac' : /Windows/.test(agent) ? 'windows' : 'linux';
+}
+
+/** @type {(title: string, ...children: Child[]) => HTMLElement} */
+const card = (title, ...children) => el('section', { class: 'card body' }, el('h2', {}, title), ...children);
+
+/** @type {(...all: Child[][]) => HTMLElement} */
+const steps = (...all) => el('ol', {}, ...all.map((step) => el('li', {}, ...step)));
+
+/** @type {(me: Me, key: string) => Part} */
+function withUp(me, key) {
+  /** @type {(text: string) => string} */
+  const quoted = (text) => (/^[\w:/.-]+$/.test(text) ? text : `'${key === 'windows' ? text.replace(/['‘’‚‛]/g, '$&$&') : text.replaceAll('\'', '\'\\\'\'')}'`);
+  const up = `ziti-pekko up ${quoted(me.url)}${me.signer && ` --signer ${quoted(me.signer)}`}`;
+  const linux = key === 'linux';
+  return {
+    element: card(linux ? 'With ziti-pekko' : 'With ziti-pekko (preview)', steps(
+      ['Install ziti-pekko. Your administrator has the package.'],
+      [`Run this in ${key === 'windows' ? 'PowerShell' : 'a terminal'}, and log in when your browser opens:`, el('pre', {}, linux ? `sudo ${up} --service` : up)],
+      [linux ? 'Your services now have their addresses on that machine.' : 'Leave it running. It prints how to reach each service, through its proxy or a local port.'])),
+  };
+}
+
+/** @param {string[]} rows of '1' for each dark dot */
+function qrCode(rows) {
+  const [svg, path] = ['svg', 'path'].map((tag) => document.createElementNS('http://www.w3.org/2000/svg', tag));
+  Object.entries({ 'class': 'qr', 'role': 'img', 'aria-label': 'The invitation as a QR code', 'viewBox': `0 0 ${rows.length} ${rows.length}`, 'shape-rendering': 'crispEdges' })
+    .forEach(([name, value]) => svg.setAttribute(name, value));
+  path.setAttribute('d', rows.flatMap((row, y) => [...row.matchAll(/1+/g)].map((run) => `M${run.index} ${y}h${run[0].length}v1h-${run[0].length}z`)).join(''));
+  svg.append(path);
+  return svg;
+}
+
+/**
+ * The invitation that waits for its device. It outlives its page, so that coming back does not create another one.
+ * @type {Invitation & {file: string} | undefined}
+ */
+let open;
+
+export function forgetInvitation() {
+  if (open) URL.revokeObjectURL(open.file);
+  open = undefined;
+}
+
+/** @type {(key: string) => Part} */
+function withApp(key) {
+  const { app, phone } = SYSTEMS[key];
+  const outcome = changes();
+  const [shown, progress] = [el('div', { class: 'invitation' }), el('p', { role: 'status' })];
+
+  const create = primary(outcome.button('Create an invitation', async () => {
+    /** @type {Invitation} */
+    const invitation = await send('POST', 'devices', {});
+    open = { ...invitation, file: URL.createObjectURL(new Blob([invitation.jwt], { type: 'application/octet-stream' })) };
+    update(progress);
+    show();
+    shown.querySelector('a')?.focus();
+    return '';
+  }));
+
+  function show() {
+    if (!open) return shown.replaceChildren(create);
+    const save = primary(action('Save the file', open.file));
+    // The app for Windows names the identity after the file, and refuses a name that it has.
+    // Android offers the app only for a name whose first dot is that of .jwt.
+    save.download = `${location.hostname.replaceAll('.', '-')}-${open.id.slice(-6)}.jwt`;
+    shown.replaceChildren(save, qrCode(open.qr),
+      el('p', { class: 'muted' }, 'It works once, until ', time(open.expiresAt), '. Whoever uses it joins as you, so share it with nobody.'));
+  }
+  show();
+
+  async function refresh() {
+    const waiting = open;
+    if (!waiting) return;
+    const row = await send('GET', `devices/${waiting.id}`).catch((error) => {
+      if (!hasStatus(error, 404)) throw error;
+    });
+    if (waiting !== open || row?.state === 'invited') return;
+    forgetInvitation();
+    show();
+    update(progress, ...(row ? ['The device has joined. ', el('a', { href: address('services') }, 'See your services')] : ['The invitation has expired or was removed. Create another one.']));
+  }
+
+  const element = card('With OpenZiti’s app', steps(
+    ['Install ', el('a', { href: DOWNLOADS, target: '_blank', rel: 'noreferrer' }, `${app}`), '. If it still has a removed identity of this network, delete that one: it would keep the addresses.'],
+    ['Get your invitation.', shown, outcome.element],
+    [phone ? 'In the app, add an identity, and scan the code. If you are reading this on that phone, save the file and open it with the app. On Android, you can also choose Select JWT File in the app.'
+      : 'Save the file. In the app, add an identity from that JWT file, and enroll it.']), progress);
+  return { element, refresh };
+}
+
+/** @type {(me: Me, wanted: string) => import('./parts.js').Page} */
+export function add(me, wanted) {
+  const key = Object.hasOwn(SYSTEMS, wanted) ? wanted : ownSystem();
+  const { app, phone } = SYSTEMS[key];
+  const choice = el('nav', { 'aria-label': 'System' }, ...Object.entries(SYSTEMS)
+    .map(([each, { name }]) => el('a', { href: address('add', { system: each }), ...(each === key && { 'aria-current': 'true' }) }, name)));
+  const forbidden = el('p', { class: 'warning' }, `Your administrator does not allow OpenZiti’s apps${phone ? ', and a phone needs one' : ''}.`);
+  return {
+    title: 'Add a device',
+    tab: 'devices',
+    parts: [{ element: choice }, ...(app ? [me.apps ? withApp(key) : { element: forbidden }] : []), ...(phone ? [] : [withUp(me, key)])],
+  };
+}

@@ -1,0 +1,77 @@
+// A person's devices. The rows' type is a record of OwnDevices.java.
+import { lines, named } from '../shared/cells.js';
+import { address, button, el, label, state, time, update } from '../shared/dom.js';
+import { table, terms } from '../shared/table.js';
+import { action, changes, primary, whole } from './parts.js';
+import { load, send } from './session.js';
+
+/** @typedef {{id: string, host: string, system: string, state: string, addedAt: string, endsAt: string | null, endsSoon: boolean}} Device */
+/** @typedef {import('../shared/table.js').Column<Device>} Column */
+/** @typedef {import('./parts.js').Page} Page */
+
+/** @type {(row: Device) => HTMLElement} */
+const presence = (row) => state(row.state === 'online' ? 'good' : ['expired', 'revoked', 'not allowed'].includes(row.state) ? 'bad' : 'idle',
+  row.state === 'not allowed' ? 'Not allowed: your administrator forbids OpenZiti’s apps. Use ziti-pekko.'
+    : row.state === 'revoked' ? 'Revoked: only an administrator can restore or remove it.' : label(row.state));
+
+/** @type {(row: Device) => HTMLElement | string} */
+const end = ({ endsAt, state: now }) => (endsAt ? el('span', {}, now === 'expired' ? 'Login expired: ' : 'Login lasts until ', time(endsAt)) : '');
+
+/** @type {Column[]} */
+const COLUMNS = [
+  ['Device', (row) => lines(named(row.host), row.system && named(row.system), presence(row), end(row))],
+  ['Details', (row) => (row.endsSoon ? primary(action('Renew', address('device', { id: row.id }), `Renew ${row.host}`))
+    : action('Open', address('device', { id: row.id }), `Open ${row.host}`)), 'end'],
+];
+
+export const endingLogins = () => table({ title: 'Logins to renew', source: 'devices', parameters: { ending: 'true' }, load, columns: COLUMNS });
+
+/** @type {() => Page} */
+export const devices = () => ({
+  title: 'Your devices',
+  tab: 'devices',
+  parts: [
+    { element: el('div', {}, primary(action('Add a device', address('add')))) },
+    table({ title: 'Devices', source: 'devices', load, empty: 'No device has joined yet.', columns: COLUMNS }),
+  ],
+});
+
+/** @type {Column[]} */
+const ABOUT = [
+  ['Name', (row) => whole(row.host)],
+  ['System', (row) => whole(row.system)],
+  ['State', presence],
+  ['Added', (row) => time(row.addedAt)],
+  ['Login ends', (row) => (row.endsAt ? time(row.endsAt) : '')],
+];
+
+/** @type {(id: string) => Page} */
+export function device(id) {
+  const outcome = changes();
+  const about = el('dl', { class: 'card facts' });
+  const renew = el('div', { class: 'card bar', hidden: '' }, el('p', {}, 'Renew only a device that you still have.'),
+    primary(outcome.button('Renew login', async () => {
+      await send('POST', `devices/${id}/renew`, {});
+      return 'The login is renewed. If it had expired, the device reconnects by itself.';
+    })));
+  const question = el('p', { tabindex: '-1' }, 'Its connections close at once. If it is lost, also end your sessions at your company’s login. '
+    + 'If it has joined with an app, delete the identity there too.');
+  const confirm = el('div', { class: 'card bar', hidden: '' }, question, outcome.button('Remove for good', async () => {
+    await send('DELETE', `devices/${id}`);
+    location.hash = address('devices');
+    return '';
+  }));
+  const remove = el('div', { class: 'card bar' }, el('p', {}, 'Lost, or no longer in use?'), button('Remove', () => {
+    [remove.hidden, confirm.hidden] = [true, false];
+    question.focus();
+  }));
+
+  async function refresh() {
+    /** @type {Device} */
+    const row = await send('GET', `devices/${id}`);
+    update(about, ...terms(ABOUT, row));
+    renew.hidden = !row.endsAt;
+    remove.hidden = row.state === 'revoked' || !confirm.hidden;
+  }
+  return { title: 'Device', tab: 'devices', parts: [{ element: about, refresh }, { element: renew }, outcome, { element: remove }, { element: confirm }] };
+}

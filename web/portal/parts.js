@@ -1,0 +1,53 @@
+// What several pages of the portal are made of.
+import { button, el, update } from '../shared/dom.js';
+import { describe } from '../shared/http.js';
+import { refreshNow } from '../shared/table.js';
+
+/** @typedef {import('../shared/dom.js').Child} Child */
+/** @typedef {{title: string, tab: string, parts: import('../shared/table.js').Part[]}} Page */
+
+/**
+ * A text that is never cut, and cannot change the direction of its neighbors.
+ * @type {(text: string) => HTMLElement | string}
+ */
+export const whole = (text) => text && el('bdi', { class: 'whole' }, text);
+
+/** @type {(text: string, href: string, spoken?: string) => HTMLAnchorElement} */
+export const action = (text, href, spoken = text) => el('a', { 'class': 'action', href, 'aria-label': spoken }, text);
+
+/** @type {<E extends HTMLElement>(element: E) => E} */
+export const primary = (element) => {
+  element.classList.add('primary');
+  return element;
+};
+
+/** Runs a page's changes one at a time, and tells how each ended. */
+export function changes() {
+  const done = el('p', { role: 'status', tabindex: '-1' });
+  const failed = el('p', { class: 'error', role: 'alert' });
+  // A disabled button would drop the keyboard's focus.
+  let busy = false;
+
+  /** @param {() => Promise<string>} change returns what to tell */
+  async function run(change) {
+    if (busy) return;
+    busy = true;
+    update(done);
+    update(failed);
+    try {
+      update(done, await change());
+      if (done.textContent) done.focus();
+    } catch (error) {
+      update(failed, describe(error));
+    }
+    busy = false;
+    refreshNow();
+  }
+
+  return {
+    element: el('div', {}, done, failed),
+    run,
+    /** @type {(text: string, change: () => Promise<string>) => HTMLButtonElement} */
+    button: (text, change) => button(text, () => void run(change)),
+  };
+}

@@ -1,0 +1,127 @@
+// The login at an SSO provider: the authorization code flow with PKCE. The controller redeems the code.
+import { MANAGEMENT, call } from './http.js';
+
+/** @typedef {{id: string, name: string, clientId: string, network: string, scopes: string[] | null, sso: {authorizationEndpoint: string, accountPrompt: string, hasAdminGroup: boolean}}} Provider */
+
+const KEY = 'ziti-pekko-sso';
+/** The accounts that the network has accepted last, by purpose and provider. It is empty once the person must choose. */
+const ACCOUNTS = 'ziti-pekko-accounts';
+const REDIRECT = `${location.origin}/dashboard/`;
+/** A provider may keep a code valid for only a minute. */
+const PATIENCE_MILLIS = 30_000;
+const DOUBLE_CLICK_MILLIS = 500;
+
+/** @type {(bytes: Uint8Array) => string} */
+const base64url = (bytes) => btoa(String.fromCharCode(...bytes)).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+
+const random = () => base64url(crypto.getRandomValues(new Uint8Array(32)));
+
+/** @type {() => Promise<Provider[]>} */
+export const providers = () => call('GET', `${MANAGEMENT}/sso/providers`, undefined);
+
+const begun = () => JSON.parse(sessionStorage.getItem(KEY) ?? 'null');
+
+/** @param {string} token */
+function claimsOf(token) {
+  const bytes = atob(token.split('.')[1].replaceAll('-', '+').replaceAll('_', '/'));
+  return JSON.parse(new TextDecoder().decode(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0))));
+}
+
+/** @type {() => Record<string, string | undefined>} */
+const accounts = () => JSON.parse(localStorage.getItem(ACCOUNTS) || '{}');
+
+/** Lets the person choose an account at the next login. The provider would answer at once, with the one that the browser has. */
+export const chooseNext = () => localStorage.setItem(ACCOUNTS, '');
+
+/** @type {(provider: Provider, account: string) => Record<string, string>} */
+function accountParameters(provider, account) {
+  // A provider that refuses an account may never send the browser back, so this tab's last login is then still open.
+  if (Date.now() - begun()?.at > DOUBLE_CLICK_MILLIS || localStorage.getItem(ACCOUNTS) === '') return { prompt: provider.sso.accountPrompt };
+  const hint = accounts()[account];
+  return hint ? { login_hint: hint } : {};
+}
+
+/**
+ * Leaves this page for the provider's.
+ * @param {Provider} provider
+ * @param {'administer' | 'portal'} purpose
+ */
+export async function begin(provider, purpose) {
+  // The form of LoginNonce.java, without a key. The token then counts only here, and only for this purpose.
+  const nonce = `ziti1.${purpose}.${provider.network}..${random()}`;
+  const login = { at: Date.now(), provider: provider.id, account: `${purpose} ${provider.id}`, state: random(), nonce, verifier: random(), path: location.pathname, page: location.hash };
+  const challenge = await crypto.subtle.digest('SHA-256', new TextEncoder().encode(login.verifier));
+  const url = new URL(provider.sso.authorizationEndpoint);
+  Object.entries({
+    response_type: 'code',
+    client_id: provider.clientId,
+    redirect_uri: REDIRECT,
+    scope: ['openid', ...(provider.scopes ?? [])].join(' '),
+    state: login.state,
+    nonce: login.nonce,
+    code_challenge: base64url(new Uint8Array(challenge)),
+    code_challenge_method: 'S256',
+    ...accountParameters(provider, login.account),
+  }).forEach(([name, value]) => url.searchParams.set(name, value));
+  sessionStorage.setItem(KEY, JSON.stringify(login));
+  location.assign(url);
+}
+
+/**
+ * The provider knows one redirect URI. This passes its answer on, if the login began on another page.
+ * @returns {boolean} whether the browser leaves this page
+ */
+export function passOn() {
+  const path = begun()?.path;
+  const elsewhere = new URLSearchParams(location.search).has('state') && Boolean(path) && path !== location.pathname;
+  if (elsewhere) location.replace(path + location.search);
+  return elsewhere;
+}
+
+/**
+ * A controller that answers 429 has not used the code. The pauses differ, so that a crowd does not return together.
+ * @type {(provider: string, body: URLSearchParams) => Promise<Response>}
+ */
+async function redeem(provider, body) {
+  const end = performance.now() + PATIENCE_MILLIS;
+  for (;;) {
+    const response = await fetch(`${MANAGEMENT}/sso/providers/${encodeURIComponent(provider)}/token`, { method: 'POST', body });
+    if (response.status !== 429 || performance.now() > end) return response;
+    await new Promise((resolve) => setTimeout(resolve, 500 + Math.random() * 2000));
+  }
+}
+
+/**
+ * Finishes the login, if the provider has just sent the browser back.
+ * @param {(idToken: string) => Promise<void>} present fails unless the network accepts the token
+ * @returns {Promise<boolean>} whether there was a login to finish
+ */
+export async function finish(present) {
+  const answer = new URLSearchParams(location.search);
+  if (!answer.has('state')) return false;
+  const login = begun();
+  sessionStorage.removeItem(KEY);
+  history.replaceState(null, '', location.pathname + (login?.page ?? ''));
+  try {
+    const token = await idToken(login, answer);
+    await present(token);
+    const claims = claimsOf(token);
+    localStorage.setItem(ACCOUNTS, JSON.stringify({ ...accounts(), [login.account]: claims.preferred_username ?? claims.email }));
+    return true;
+  } catch (error) {
+    chooseNext();
+    throw error;
+  }
+}
+
+/** @type {(login: Record<string, string> | null, answer: URLSearchParams) => Promise<string>} */
+async function idToken(login, answer) {
+  if (!login || login.state !== answer.get('state')) throw new Error('That login did not start in this tab. Try again.');
+  const code = answer.get('code');
+  if (!code) throw new Error(`The provider refused the login: ${answer.get('error_description') ?? answer.get('error')}`);
+  const response = await redeem(login.provider, new URLSearchParams({ code, code_verifier: login.verifier, redirect_uri: REDIRECT }));
+  const tokens = await response.json().catch(() => ({}));
+  if (!tokens.id_token) throw new Error(`The login failed: ${tokens.error_description ?? response.statusText}`);
+  if (claimsOf(tokens.id_token).nonce !== login.nonce) throw new Error('The provider’s token belongs to another login. Try again.');
+  return tokens.id_token;
+}
