@@ -8,7 +8,7 @@ import io.zitipekko.actors.model.entity.ApiSession;
 import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.ExternalJwtSigner;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
-import io.zitipekko.actors.model.type.trust.StrictModes;
+import io.zitipekko.actors.model.type.StrictModes;
 import io.zitipekko.api.client.json.ApiSessionJson;
 import io.zitipekko.api.http.ApiRoutes;
 import io.zitipekko.api.http.Json;

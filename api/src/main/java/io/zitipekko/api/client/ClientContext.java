@@ -5,7 +5,7 @@ import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
 import io.zitipekko.actors.controller.session.SessionServices;
 import io.zitipekko.actors.model.ModelView;
-import io.zitipekko.actors.model.type.trust.StrictModes;
+import io.zitipekko.actors.model.type.StrictModes;
 import io.zitipekko.api.http.ApiContext;
 import io.zitipekko.api.http.ApiHandler;
 import io.zitipekko.api.http.RequestContext;

@@ -18,7 +18,7 @@ import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
-import io.zitipekko.actors.model.type.access.RequestPolicies;
+import io.zitipekko.actors.model.type.access.RequestRights;
 import io.zitipekko.actors.model.type.people.DeviceNames;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.actors.model.type.people.Selection;
@@ -124,7 +124,7 @@ public final class DiagnosisRoutes {
         Identity caller = context.session(request).identity();
         ArrayNode out = Json.array();
         for (Service service : view.all(Services.TYPE)) {
-            RequestPolicies.longest(view, caller, service).ifPresent(longest -> out.addObject()
+            RequestRights.longest(view, caller, service).ifPresent(longest -> out.addObject()
                     .put("id", service.id().value())
                     .put("name", service.name())
                     .put("mayAskFor", DayDuration.text(longest)));

@@ -1,7 +1,7 @@
 package io.zitipekko.api.portal;
 
 import io.zitipekko.actors.model.entity.SsoProvider;
-import io.zitipekko.actors.model.type.access.RequestPolicies;
+import io.zitipekko.actors.model.type.access.RequestRights;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.people.DeviceInvitations;
 import io.zitipekko.actors.model.type.people.Devices;
@@ -25,7 +25,7 @@ record Me(String readOnly, String name, boolean approver, boolean joined, String
         return new Me(
                 visit.readOnly().orElse(""),
                 visit.person().name(),
-                RequestPolicies.hasApprover(visit.view(), visit.decider()),
+                RequestRights.hasApprover(visit.view(), visit.decider()),
                 Devices.ends(visit.view(), visit.person().id()).stream()
                         .anyMatch(device ->
                                 !BrowserDevices.isOne(device) && !DeviceInvitations.isInvited(visit.view(), device)),

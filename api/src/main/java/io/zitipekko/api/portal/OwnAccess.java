@@ -11,7 +11,7 @@ import io.zitipekko.actors.model.policy.UnprovenDevices;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.Grants;
-import io.zitipekko.actors.model.type.access.RequestPolicies;
+import io.zitipekko.actors.model.type.access.RequestRights;
 import io.zitipekko.actors.model.type.people.Apps;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.people.DeviceNames;
@@ -140,7 +140,7 @@ final class OwnAccess {
     static Found<AskableRow> askable(Visit visit) {
         return visit.search()
                 .in(
-                        byName(RequestPolicies.askable(visit.view(), visit.decider()).stream()),
+                        byName(RequestRights.askable(visit.view(), visit.decider()).stream()),
                         service -> Stream.of(service.name()),
                         service -> askable(visit, service).orElseThrow());
     }
@@ -159,7 +159,7 @@ final class OwnAccess {
     }
 
     private static Optional<AskableRow> askable(Visit visit, Service service) {
-        return RequestPolicies.longest(visit.view(), visit.decider(), service)
+        return RequestRights.longest(visit.view(), visit.decider(), service)
                 .map(longest -> new AskableRow(
                         service.id().value(), service.name(), longest.toSeconds(), DayDuration.text(longest)));
     }

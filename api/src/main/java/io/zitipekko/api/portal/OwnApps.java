@@ -14,7 +14,7 @@ import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.policy.WebAccess;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.access.AccessRequests;
-import io.zitipekko.actors.model.type.access.RequestPolicies;
+import io.zitipekko.actors.model.type.access.RequestRights;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.ProviderPolicies;
@@ -192,7 +192,7 @@ final class OwnApps {
         boolean selected = device.filter(id -> view.policies().allows(id, service, PolicyType.DIAL))
                 .isPresent();
         boolean askable =
-                RequestPolicies.longest(view, visit.decider(), app.service()).isPresent();
+                RequestRights.longest(view, visit.decider(), app.service()).isPresent();
         if (!selected && !askable) {
             throw unknown();
         }

@@ -4,7 +4,7 @@ import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.Proposal;
-import io.zitipekko.actors.model.type.trust.StrictModes;
+import io.zitipekko.actors.model.type.StrictModes;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.node.controller.ControllerNode;
 import io.zitipekko.transport.text.Explanation;

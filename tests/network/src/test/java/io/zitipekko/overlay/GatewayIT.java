@@ -11,7 +11,7 @@ import com.nimbusds.jwt.SignedJWT;
 import io.zitipekko.actors.controller.session.browser.BrowserSession;
 import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.type.Revocations;
-import io.zitipekko.actors.model.type.web.WebKeys;
+import io.zitipekko.actors.model.type.WebKeys;
 import io.zitipekko.overlay.WebClient.Response;
 import io.zitipekko.sdk.TunnelerView;
 import io.zitipekko.sdk.ZitiContext;

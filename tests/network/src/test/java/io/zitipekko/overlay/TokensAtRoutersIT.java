@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.id.IdentityId;
-import io.zitipekko.actors.model.type.trust.StrictModes;
+import io.zitipekko.actors.model.type.StrictModes;
 import io.zitipekko.actors.token.TokenDigest;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiIdentityFile;

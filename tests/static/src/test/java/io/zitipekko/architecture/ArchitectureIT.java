@@ -16,6 +16,8 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.zitipekko.transport.identity.trust.LeafVerifier;
 import io.zitipekko.transport.identity.trust.PeerIdentity;
 import java.net.http.HttpClient;
@@ -84,7 +86,7 @@ final class ArchitectureIT {
             .dependOnClassesThat()
             .resideInAPackage("io.zitipekko.actors.controller..");
 
-    /** At every depth. A package and its own subpackages count as one part: it holds their shared types and wires them. */
+    /** At every depth. A package and its own subpackages count as one part: it may hold their shared types and wire them. */
     @ArchTest
     static void siblingPackagesHaveNoCycle(JavaClasses classes) {
         assertAll(withSiblingsBelow(classes.getPackage("io.zitipekko"))
@@ -92,6 +94,26 @@ final class ArchitectureIT {
                         .should()
                         .beFreeOfCycles()
                         .check(classes)));
+    }
+
+    /** Here the parent package counts, too: it holds the base types, and {@code registry} does the wiring. */
+    @ArchTest
+    static final ArchRule entityTypePackagesHaveNoCycle = slices().assignedFrom(
+                    new EachPackageOf("io.zitipekko.actors.model.type"))
+            .should()
+            .beFreeOfCycles();
+
+    private record EachPackageOf(String root) implements SliceAssignment {
+        @Override
+        public SliceIdentifier getIdentifierOf(JavaClass type) {
+            String name = type.getPackageName();
+            return (name + ".").startsWith(root + ".") ? SliceIdentifier.of(name) : SliceIdentifier.ignore();
+        }
+
+        @Override
+        public String getDescription() {
+            return root + " and each of its subpackages";
+        }
     }
 
     private static Stream<JavaPackage> withSiblingsBelow(JavaPackage root) {

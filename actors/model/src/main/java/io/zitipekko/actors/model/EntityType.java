@@ -28,6 +28,7 @@ public final class EntityType<E extends Entity> {
     private final List<Size<E>> sizes;
     private final List<OwnerLimit<E>> crowds;
     private final Rules<E> rules;
+    private final @Nullable Function<FeatureRules, Rules<E>> rulesWith;
     private final Optional<Examiner<E>> examiner;
     private final CapabilityLevel since;
 
@@ -41,6 +42,7 @@ public final class EntityType<E extends Entity> {
         this.sizes = List.copyOf(builder.sizes);
         this.crowds = List.copyOf(builder.crowds);
         this.rules = builder.rules;
+        this.rulesWith = builder.rulesWith;
         this.examiner = Optional.ofNullable(builder.examiner);
         this.since = builder.since;
     }
@@ -93,8 +95,9 @@ public final class EntityType<E extends Entity> {
         return crowds;
     }
 
-    public Rules<E> rules() {
-        return rules;
+    /** The rules of this type, including those that features add to it. */
+    public Rules<E> rules(FeatureRules features) {
+        return rulesWith == null ? rules : rulesWith.apply(features);
     }
 
     /** Checks that take too long for the single writer's turn. They run in advance. */
@@ -233,6 +236,7 @@ public final class EntityType<E extends Entity> {
         private final List<Size<E>> sizes = new ArrayList<>();
         private final List<OwnerLimit<E>> crowds = new ArrayList<>();
         private Rules<E> rules = (entity, before, entities) -> {};
+        private @Nullable Function<FeatureRules, Rules<E>> rulesWith;
         private @Nullable Examiner<E> examiner;
         private CapabilityLevel since = CapabilityLevel.BASE;
 
@@ -273,6 +277,12 @@ public final class EntityType<E extends Entity> {
 
         public Builder<E> rules(Rules<E> kindRules) {
             this.rules = Objects.requireNonNull(kindRules, "rules");
+            return this;
+        }
+
+        /** Replaces {@link #rules} for a base type to which features add rules. */
+        public Builder<E> rulesWith(Function<FeatureRules, Rules<E>> kindRules) {
+            this.rulesWith = Objects.requireNonNull(kindRules, "rules");
             return this;
         }
 

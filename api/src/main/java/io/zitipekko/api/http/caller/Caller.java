@@ -7,7 +7,7 @@ import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.IdentityId;
-import io.zitipekko.actors.model.type.access.RequestPolicies;
+import io.zitipekko.actors.model.type.RequestPolicies;
 import io.zitipekko.actors.model.type.people.Devices;
 import java.util.List;
 import java.util.Optional;

@@ -11,7 +11,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Enrollments;
 import io.zitipekko.actors.model.type.Identities;
-import io.zitipekko.actors.model.type.Orphans;
+import io.zitipekko.actors.model.type.registry.Orphans;
 import io.zitipekko.api.entity.Shapes;
 import io.zitipekko.api.entity.Symbols;
 import io.zitipekko.api.entity.Usernames;

@@ -17,7 +17,6 @@ import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.ServiceEdgeRouterPolicies;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
-import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.people.SsoAdministrators;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -91,7 +90,7 @@ final class AccessMatrix {
                 .filter(Section::isOfEdge)
                 .forEach(service -> services.add(numbers.of(service.name()), service.id(), service.roleAttributes()));
         for (ServicePolicy policy : view.all(ServicePolicies.TYPE)) {
-            if (Grants.owns(policy)) {
+            if (ServicePolicies.isOfGrant(policy)) {
                 continue;
             }
             boolean free = view.policies().selectedPostureChecks(policy.id()).isEmpty();

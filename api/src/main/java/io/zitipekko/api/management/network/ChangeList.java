@@ -20,7 +20,6 @@ import io.zitipekko.actors.model.type.ExposedParts;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
-import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.Selection;
 import io.zitipekko.actors.model.type.people.Subject;
@@ -106,7 +105,7 @@ final class ChangeList {
         Entity either = is != null ? is.entity() : was != null ? was.entity() : null;
         // The identity and the policy of a router's tunneler come and go with it, and so does the policy of a grant.
         boolean implied = either == null
-                || either instanceof ServicePolicy policy && Grants.owns(policy)
+                || either instanceof ServicePolicy policy && ServicePolicies.isOfGrant(policy)
                 || either instanceof EdgeRouterPolicy && either.meta().system()
                 || (was == null || is == null)
                         && either instanceof Identity twin
@@ -212,7 +211,7 @@ final class ChangeList {
             out.set("clients", names(view, service, PolicyType.DIAL, client -> client.disabledAt() == null));
             view.policies().policiesOf(service.id()).stream()
                     .flatMap(id -> view.get(ServicePolicies.TYPE, id).stream())
-                    .filter(policy -> policy.type() == PolicyType.DIAL && !Grants.owns(policy))
+                    .filter(policy -> policy.type() == PolicyType.DIAL && !ServicePolicies.isOfGrant(policy))
                     .flatMap(policy -> Subject.newDevicesOf(view, policy))
                     // A person with a device can be checked further.
                     .max(Comparator.comparing(

@@ -10,7 +10,7 @@ import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
-import io.zitipekko.actors.model.type.EntityTypes;
+import io.zitipekko.actors.model.type.registry.EntityTypes;
 import io.zitipekko.actors.model.writer.Draft;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

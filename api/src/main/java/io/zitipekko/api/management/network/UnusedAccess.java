@@ -13,7 +13,6 @@ import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.ServicePolicies;
-import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.people.Subject;
 import io.zitipekko.api.entity.Shapes;
 import io.zitipekko.api.http.Json;
@@ -90,7 +89,7 @@ final class UnusedAccess {
             notes.add("Left out, because some of their records are missing: " + unknown + " people and identities.");
         }
         view.all(ServicePolicies.TYPE).stream()
-                .filter(policy -> policy.type() == PolicyType.DIAL && !Grants.owns(policy))
+                .filter(policy -> policy.type() == PolicyType.DIAL && !ServicePolicies.isOfGrant(policy))
                 .sorted(Comparator.comparing(ServicePolicy::name))
                 .forEach(policy -> add(policy, policies));
         users.values().stream().sorted(Comparator.comparing(User::name)).forEach(user -> add(user, listed));

@@ -6,7 +6,7 @@ import static io.zitipekko.command.edge.list.Field.roles;
 import static io.zitipekko.command.edge.list.Field.time;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.HostLabel;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.edge.EntityKind;
 import java.time.Duration;
@@ -362,7 +362,7 @@ final class EntityTables {
         String hostName = device.path("hostName").asText();
         String system = device.path("system").asText();
         return label
-                + (hostName.isEmpty() || label.split(" ", 2)[0].equals(Identities.hostLabel(hostName))
+                + (hostName.isEmpty() || label.split(" ", 2)[0].equals(HostLabel.of(hostName))
                         ? ""
                         : " [" + hostName + "]")
                 + (system.isEmpty() ? "" : " with " + system)

@@ -6,7 +6,7 @@ import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.type.access.AccessRequests;
 import io.zitipekko.actors.model.type.access.Decider;
-import io.zitipekko.actors.model.type.access.RequestPolicies;
+import io.zitipekko.actors.model.type.access.RequestRights;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
@@ -25,7 +25,7 @@ final class RequestSteps {
 
     /** Empty if it may not ask, and so must not learn that the service exists. */
     static Optional<Step> mayAsk(ModelView view, Identity identity, Service service, Instant now) {
-        return RequestPolicies.longest(view, identity, service).map(longest -> {
+        return RequestRights.longest(view, identity, service).map(longest -> {
             Step refused = Step.Kind.DIAL_POLICY
                     .failed("no policy lets you dial the service, but you may ask for it")
                     .open()
@@ -46,7 +46,7 @@ final class RequestSteps {
                                 + DayDuration.text(Duration.ofSeconds(request.durationSeconds()))
                                 + " waits for an approver. To approve it:",
                         Fixes.line("approve", request.id().value())))
-                .or(() -> RequestPolicies.longest(view, identity, service)
+                .or(() -> RequestRights.longest(view, identity, service)
                         .map(longest -> BrowserDevices.isOne(view, identity.id())
                                 ? fault.fix("Its person may ask for up to " + DayDuration.text(longest)
                                         + " of access, in the portal.")

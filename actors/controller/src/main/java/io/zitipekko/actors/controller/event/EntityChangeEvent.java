@@ -6,7 +6,7 @@ import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.Config;
 import io.zitipekko.actors.model.entity.ConfigType;
 import io.zitipekko.actors.model.entity.Entity;
-import io.zitipekko.actors.model.type.EntityTypes;
+import io.zitipekko.actors.model.type.registry.EntityTypes;
 import java.time.Instant;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

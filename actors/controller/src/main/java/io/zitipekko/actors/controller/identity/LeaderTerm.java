@@ -6,7 +6,7 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.EntityId;
-import io.zitipekko.actors.model.type.Orphans;
+import io.zitipekko.actors.model.type.registry.Orphans;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;

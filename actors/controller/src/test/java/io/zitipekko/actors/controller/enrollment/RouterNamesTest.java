@@ -18,7 +18,7 @@ import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Fleets;
-import io.zitipekko.actors.model.type.trust.StrictModes;
+import io.zitipekko.actors.model.type.StrictModes;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.pem.Pem;

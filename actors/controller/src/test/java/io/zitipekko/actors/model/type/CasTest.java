@@ -25,6 +25,7 @@ import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.id.RevocationId;
 import io.zitipekko.actors.model.policy.ApiSessionValidity;
 import io.zitipekko.actors.model.policy.LostAccess;
+import io.zitipekko.actors.model.type.registry.Orphans;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Mfas;
-import io.zitipekko.actors.model.type.Orphans;
+import io.zitipekko.actors.model.type.registry.Orphans;
 
 /**
  * Checks whether an API session is still valid. Callers ask at each use. So a session loses its rights at once with the

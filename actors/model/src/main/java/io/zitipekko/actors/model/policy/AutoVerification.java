@@ -139,7 +139,7 @@ public final class AutoVerification {
     public List<String> liftersByPolicy(Service service, PolicyType type) {
         Set<Selection> selections = view.policies().policiesOf(service.id()).stream()
                 .flatMap(id -> view.get(ServicePolicies.TYPE, id).stream())
-                .filter(policy -> policy.type() == type && !Grants.owns(policy))
+                .filter(policy -> policy.type() == type && !ServicePolicies.isOfGrant(policy))
                 .map(policy -> new Selection(policy.semantic(), policy.identityRoles()))
                 .collect(Collectors.toSet());
         return lifters.computeIfAbsent(

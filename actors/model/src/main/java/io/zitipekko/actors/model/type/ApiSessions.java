@@ -13,7 +13,6 @@ import io.zitipekko.actors.model.entity.Ca;
 import io.zitipekko.actors.model.entity.ClaimedId;
 import io.zitipekko.actors.model.entity.SignerLogin;
 import io.zitipekko.actors.model.id.ApiSessionId;
-import io.zitipekko.actors.model.type.trust.StrictModes;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

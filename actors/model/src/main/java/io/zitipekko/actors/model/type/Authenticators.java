@@ -4,11 +4,11 @@ import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.EntityType.Key;
+import io.zitipekko.actors.model.FeatureRules;
 import io.zitipekko.actors.model.Reference;
 import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.Revocation;
 import io.zitipekko.actors.model.id.AuthenticatorId;
-import io.zitipekko.actors.model.type.trust.RetiredKeys;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,19 +27,19 @@ public final class Authenticators {
             .unique(BY_FINGERPRINT)
             .unique(BY_USERNAME)
             .reference(Reference.cascade(BY_IDENTITY, () -> Identities.TYPE))
-            .rules(new AuthenticatorRules())
+            .rulesWith(features -> new AuthenticatorRules(features))
             .build();
 
     private Authenticators() {}
 
-    private static final class AuthenticatorRules implements EntityType.Rules<Authenticator> {
+    private record AuthenticatorRules(FeatureRules features) implements EntityType.Rules<Authenticator> {
         @Override
         public void check(Authenticator authenticator, @Nullable Authenticator before, Entities entities) {
             Authenticators.check(authenticator, before);
             if (authenticator.credential() instanceof Authenticator.Certificate now) {
                 Authenticator.Certificate was = before == null ? null : (Authenticator.Certificate) before.credential();
-                RetiredKeys.checkCertificate(now.pem(), was == null ? null : was.pem(), entities);
-                RetiredKeys.checkCertificate(now.pendingPem(), was == null ? null : was.pendingPem(), entities);
+                features.checkCertificate(now.pem(), was == null ? null : was.pem(), entities);
+                features.checkCertificate(now.pendingPem(), was == null ? null : was.pendingPem(), entities);
             }
         }
 

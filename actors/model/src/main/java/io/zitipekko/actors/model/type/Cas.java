@@ -4,6 +4,7 @@ import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.EntityType.Key;
+import io.zitipekko.actors.model.FeatureRules;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.ModelException.Kind;
 import io.zitipekko.actors.model.entity.ApiSession;
@@ -11,7 +12,6 @@ import io.zitipekko.actors.model.entity.Ca;
 import io.zitipekko.actors.model.entity.ExternalIdClaim;
 import io.zitipekko.actors.model.entity.Revocation;
 import io.zitipekko.actors.model.id.CaId;
-import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,17 +30,17 @@ public final class Cas {
             .unique(BY_NAME)
             .unique(BY_FINGERPRINT)
             .sized("identityRoles", ca -> ca.identityRoles().size())
-            .rules(new CaRules())
+            .rulesWith(features -> new CaRules(features))
             .build();
 
     private static final int MAX_TEXT = 4096;
 
     private Cas() {}
 
-    private static final class CaRules implements EntityType.Rules<Ca> {
+    private record CaRules(FeatureRules features) implements EntityType.Rules<Ca> {
         @Override
         public void check(Ca ca, @Nullable Ca before, Entities entities) {
-            Cas.check(ca, before, entities);
+            Cas.check(ca, before, entities, features);
         }
 
         /** Access tokens of log-ins under this authority are not stored, so a revocation ends them. */
@@ -65,12 +65,12 @@ public final class Cas {
         }
     }
 
-    private static void check(Ca ca, @Nullable Ca before, Entities entities) {
+    private static void check(Ca ca, @Nullable Ca before, Entities entities, FeatureRules features) {
         FieldRules.name(ca.name());
         FieldRules.notBlank("certPem", ca.certPem());
         FieldRules.notBlank("verificationToken", ca.verificationToken());
         FieldRules.attributes("identityRoles", ca.identityRoles());
-        ReservedAttributes.checkNone("identityRoles", ca.identityRoles(), entities);
+        features.checkGivenAttributes("identityRoles", ca.identityRoles(), entities);
         FieldRules.notBlank("identityNameFormat", ca.identityNameFormat());
         shortEnough("identityNameFormat", ca.identityNameFormat());
         if (ca.externalIdClaim() != null

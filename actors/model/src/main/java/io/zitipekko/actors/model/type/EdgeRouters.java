@@ -4,6 +4,7 @@ import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.EntityType.Key;
+import io.zitipekko.actors.model.FeatureRules;
 import io.zitipekko.actors.model.Reference;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Fleet;
@@ -11,10 +12,6 @@ import io.zitipekko.actors.model.id.ConfigId;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.FleetId;
 import io.zitipekko.actors.model.id.RouterId;
-import io.zitipekko.actors.model.type.trust.AllowedNames;
-import io.zitipekko.actors.model.type.trust.RetiredKeys;
-import io.zitipekko.actors.model.type.trust.RetiredRouters;
-import io.zitipekko.actors.model.type.trust.RouterExclusions;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +41,7 @@ public final class EdgeRouters {
                     .build()))
             .sized("roleAttributes", router -> router.roleAttributes().size())
             .sized("configs", router -> router.configs().size())
-            .rules(new EdgeRouterRules())
+            .rulesWith(features -> new EdgeRouterRules(features))
             .build();
 
     private EdgeRouters() {}
@@ -69,7 +66,7 @@ public final class EdgeRouters {
                 .build();
     }
 
-    private static final class EdgeRouterRules implements EntityType.Rules<EdgeRouter> {
+    private record EdgeRouterRules(FeatureRules features) implements EntityType.Rules<EdgeRouter> {
         @Override
         public void check(EdgeRouter router, @Nullable EdgeRouter before, Entities entities) {
             FieldRules.name(router.name());
@@ -77,9 +74,10 @@ public final class EdgeRouters {
             FieldRules.cost("cost", router.cost());
             Configs.checkAttached(router.configs(), "router", entities);
             checkEdge(router, before);
-            AllowedNames.check(router.allowedNames(), before == null ? List.of() : before.allowedNames(), entities);
-            RetiredKeys.checkCertificate(router.certPem(), before == null ? null : before.certPem(), entities);
-            RetiredKeys.checkCertificate(
+            features.checkAllowedNames(
+                    router.allowedNames(), before == null ? List.of() : before.allowedNames(), entities);
+            features.checkCertificate(router.certPem(), before == null ? null : before.certPem(), entities);
+            features.checkCertificate(
                     router.unverifiedCertPem(), before == null ? null : before.unverifiedCertPem(), entities);
             FleetId fleet = router.fleet();
             if (fleet != null && (before == null || !fleet.equals(before.fleet()))) {
@@ -118,8 +116,7 @@ public final class EdgeRouters {
 
         @Override
         public List<Change> onPut(EdgeRouter router, @Nullable EdgeRouter before, Entities entities) {
-            List<Change> changes = new ArrayList<>(RouterExclusions.following(before, router, entities));
-            changes.addAll(RetiredRouters.ofCreated(router, entities));
+            List<Change> changes = new ArrayList<>(features.onRouterPut(router, before, entities));
             changes.addAll(
                     router.tunnelerEnabled()
                             ? RouterTwin.present(router, entities)
@@ -130,8 +127,7 @@ public final class EdgeRouters {
         @Override
         public List<Change> onDelete(EdgeRouter router, Entities entities) {
             List<Change> changes = new ArrayList<>(RouterTwin.absent(router, entities));
-            changes.addAll(RouterExclusions.following(router, null, entities));
-            changes.addAll(RetiredRouters.ofDeleted(router, entities));
+            changes.addAll(features.onRouterDelete(router, entities));
             return changes;
         }
     }

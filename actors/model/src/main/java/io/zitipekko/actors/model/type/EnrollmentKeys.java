@@ -3,9 +3,9 @@ package io.zitipekko.actors.model.type;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.EntityType.Key;
+import io.zitipekko.actors.model.FeatureRules;
 import io.zitipekko.actors.model.entity.EnrollmentKey;
 import io.zitipekko.actors.model.id.EnrollmentKeyId;
-import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,18 +24,19 @@ public final class EnrollmentKeys {
             .unique(BY_NAME)
             .unique(BY_SECRET_HASH)
             .sized("roleAttributes", key -> key.roleAttributes().size())
-            .rules(EnrollmentKeys::check)
+            .rulesWith(features -> (key, before, entities) -> check(key, before, entities, features))
             .since(CapabilityLevel.EXTENDED)
             .build();
 
     private EnrollmentKeys() {}
 
-    private static void check(EnrollmentKey key, @Nullable EnrollmentKey before, Entities entities) {
+    private static void check(
+            EnrollmentKey key, @Nullable EnrollmentKey before, Entities entities, FeatureRules features) {
         if (key.name().isBlank() || key.name().length() > MAX_NAME_LENGTH) {
             throw FieldRules.invalid("name", key.name(), "expected 1 to " + MAX_NAME_LENGTH + " characters, not blank");
         }
         FieldRules.attributes("roleAttributes", key.roleAttributes());
-        ReservedAttributes.checkNone("roleAttributes", key.roleAttributes(), entities);
+        features.checkGivenAttributes("roleAttributes", key.roleAttributes(), entities);
         if (key.maxUses() < 1 || key.maxUses() > MAX_USES) {
             throw FieldRules.invalid("maxUses", key.maxUses(), "expected 1 to " + MAX_USES);
         }

@@ -3,12 +3,12 @@ package io.zitipekko.actors.model.type;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.EntityType.Key;
+import io.zitipekko.actors.model.FeatureRules;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.ModelException.Kind;
 import io.zitipekko.actors.model.Reference;
 import io.zitipekko.actors.model.entity.Enrollment;
 import io.zitipekko.actors.model.id.EnrollmentId;
-import io.zitipekko.actors.model.type.people.DeviceInvitations;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +39,7 @@ public final class Enrollments {
             .reference(Reference.cascade(BY_IDENTITY, () -> Identities.TYPE))
             .reference(Reference.cascade(BY_ROUTER, () -> EdgeRouters.TYPE))
             .reference(Reference.cascadeGradually(BY_CA, () -> Cas.TYPE))
-            .rules(Enrollments::check)
+            .rulesWith(features -> (enrollment, before, entities) -> check(enrollment, before, entities, features))
             .build();
 
     private static final Set<String> IDENTITY_METHODS = Set.of("ott", "ottca", "updb");
@@ -47,8 +47,9 @@ public final class Enrollments {
 
     private Enrollments() {}
 
-    private static void check(Enrollment enrollment, @Nullable Enrollment before, Entities entities) {
-        DeviceInvitations.check(enrollment, before, entities);
+    private static void check(
+            Enrollment enrollment, @Nullable Enrollment before, Entities entities, FeatureRules features) {
+        features.checkEnrollment(enrollment, before, entities);
         FieldRules.notBlank("token", enrollment.token());
         boolean forIdentity = IDENTITY_METHODS.contains(enrollment.method());
         if (!forIdentity && !ROUTER_METHODS.contains(enrollment.method())) {

@@ -10,7 +10,6 @@ import io.zitipekko.actors.model.entity.RequestPolicy;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServiceEdgeRouterPolicy;
 import io.zitipekko.actors.model.entity.ServicePolicy;
-import io.zitipekko.actors.model.type.access.RequestPolicies;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

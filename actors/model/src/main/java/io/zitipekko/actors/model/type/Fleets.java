@@ -3,9 +3,9 @@ package io.zitipekko.actors.model.type;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.EntityType.Key;
+import io.zitipekko.actors.model.FeatureRules;
 import io.zitipekko.actors.model.entity.Fleet;
 import io.zitipekko.actors.model.id.FleetId;
-import io.zitipekko.actors.model.type.trust.AllowedNames;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,15 +22,15 @@ public final class Fleets {
             .unique(BY_NAME)
             .unique(BY_TOKEN)
             .sized("roleAttributes", fleet -> fleet.roleAttributes().size())
-            .rules(Fleets::check)
+            .rulesWith(features -> (fleet, before, entities) -> check(fleet, before, entities, features))
             .build();
 
     private Fleets() {}
 
-    private static void check(Fleet fleet, @Nullable Fleet before, Entities entities) {
+    private static void check(Fleet fleet, @Nullable Fleet before, Entities entities, FeatureRules features) {
         FieldRules.name(fleet.name());
         FieldRules.attributes("roleAttributes", fleet.roleAttributes());
-        AllowedNames.check(fleet.allowedNames(), before == null ? List.of() : before.allowedNames(), entities);
+        features.checkAllowedNames(fleet.allowedNames(), before == null ? List.of() : before.allowedNames(), entities);
         if (fleet.limit() < 1 || fleet.limit() > MOST_ROUTERS) {
             throw FieldRules.invalid("limit", fleet.limit(), "expected 1 to " + MOST_ROUTERS + " routers");
         }

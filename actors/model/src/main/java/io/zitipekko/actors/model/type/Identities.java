@@ -4,6 +4,7 @@ import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.EntityType.Key;
+import io.zitipekko.actors.model.FeatureRules;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.ModelException.Kind;
 import io.zitipekko.actors.model.Reference;
@@ -17,14 +18,10 @@ import io.zitipekko.actors.model.entity.Revocation;
 import io.zitipekko.actors.model.id.ConfigId;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
-import io.zitipekko.actors.model.type.people.Devices;
-import io.zitipekko.actors.model.type.people.ProviderPolicies;
-import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -72,11 +69,10 @@ public final class Identities {
             .sized("serviceConfigs", identity -> identity.serviceConfigs().values().stream()
                     .mapToInt(Map::size)
                     .sum())
-            .rules(new IdentityRules())
+            .rulesWith(features -> new IdentityRules(features))
             .build();
 
     private static final Set<String> TYPES = Set.of(TYPE_DEFAULT, TYPE_ROUTER);
-    private static final int MAX_HOST_LENGTH = 63;
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private Identities() {}
@@ -129,17 +125,9 @@ public final class Identities {
      * @param host the name that the machine claims; may be empty
      */
     public static String generatedName(String start, String host) {
-        String label = hostLabel(host);
+        String label = HostLabel.of(host);
         return start + (label.isEmpty() ? "" : "-" + label) + "-"
                 + HexFormat.of().toHexDigits(RANDOM.nextInt());
-    }
-
-    /** The first label of a claimed host name, with only the characters that a generated name may have. */
-    public static String hostLabel(String host) {
-        return host.substring(0, Math.min(host.length(), MAX_HOST_LENGTH))
-                .toLowerCase(Locale.ROOT)
-                .replaceFirst("(?s)\\..*", "")
-                .replaceAll("[^a-z0-9-]", "");
     }
 
     private static List<String> servicesNamed(Identity identity) {
@@ -195,7 +183,7 @@ public final class Identities {
                 .stream();
     }
 
-    private static final class IdentityRules implements EntityType.Rules<Identity> {
+    private record IdentityRules(FeatureRules features) implements EntityType.Rules<Identity> {
         @Override
         public void check(Identity identity, @Nullable Identity before, Entities entities) {
             FieldRules.name(identity.name());
@@ -208,13 +196,9 @@ public final class Identities {
                             overrides.forEach((configType, config) -> checkOverride(configType, config, entities)));
         }
 
-        /** A device keeps its person's attributes when a client replaces the whole list. */
         @Override
         public Identity completed(Identity identity, Entities entities) {
-            ReservedAttributes.checkOwn(identity, entities);
-            return Devices.owner(entities, identity.id())
-                    .map(person -> Devices.following(identity, person))
-                    .orElse(identity);
+            return features.completed(identity, entities);
         }
 
         private static void checkOverride(String configTypeId, String configId, Entities entities) {
@@ -289,8 +273,7 @@ public final class Identities {
                 throw FieldRules.invalid(
                         "isAdmin", after.admin(), "the default administrator must remain an administrator");
             }
-            Devices.checkStaysDisabled(after, entities);
-            ProviderPolicies.checkOwn(identity, after, entities);
+            features.checkIdentityChange(identity, after, entities);
             checkEndedBeforeEnabled(identity, after, entities);
             checkEndedBeforeNamed(identity, after, entities);
         }

@@ -7,8 +7,6 @@ import io.zitipekko.actors.model.entity.RequestPolicy;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.PersonId;
-import io.zitipekko.actors.model.type.access.RequestPolicies;
-import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,8 +14,13 @@ import java.util.stream.Stream;
 /** The roles by which policies select a person or a group. */
 public final class PersonRoles {
 
-    private static final String START = "#" + ReservedAttributes.PERSON;
-    private static final String GROUP_START = "#" + ReservedAttributes.GROUP;
+    /** The prefix of the attribute that names a person. */
+    public static final String PERSON = "person:";
+    /** The prefix of the attribute that names a group. */
+    public static final String GROUP = "group:";
+
+    private static final String START = "#" + PERSON;
+    private static final String GROUP_START = "#" + GROUP;
 
     private PersonRoles() {}
 
@@ -60,7 +63,7 @@ public final class PersonRoles {
 
     /** Removes a person who is being deleted from all policies. */
     public static List<Change> removal(PersonId person, Entities entities) {
-        String attribute = ReservedAttributes.PERSON + person.value();
+        String attribute = PERSON + person.value();
         List<Change> changes = new ArrayList<>();
         for (ServicePolicy policy : entities.findAll(ServicePolicies.TYPE, ServicePolicies.BY_PERSON, attribute)) {
             List<String> rest = without(policy.identityRoles(), policy.semantic(), person);

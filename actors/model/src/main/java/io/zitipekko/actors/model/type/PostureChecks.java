@@ -4,6 +4,7 @@ import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.EntityType.Key;
+import io.zitipekko.actors.model.FeatureRules;
 import io.zitipekko.actors.model.entity.PostureCheck;
 import io.zitipekko.actors.model.entity.PostureCheck.Domains;
 import io.zitipekko.actors.model.entity.PostureCheck.MacAddresses;
@@ -16,7 +17,6 @@ import io.zitipekko.actors.model.entity.PostureCheck.SingleProcess;
 import io.zitipekko.actors.model.entity.RoleExpression;
 import io.zitipekko.actors.model.id.PostureCheckId;
 import io.zitipekko.actors.model.posture.VersionRange;
-import io.zitipekko.actors.model.type.access.GrantPolicies;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +32,7 @@ public final class PostureChecks {
             .unique(BY_NAME)
             .key(BY_ROLE_ATTRIBUTE)
             .sized("roleAttributes", check -> check.roleAttributes().size())
-            .rules(new CheckRules())
+            .rulesWith(features -> new CheckRules(features))
             .build();
 
     /** Maximum number of entries in a list. */
@@ -43,7 +43,7 @@ public final class PostureChecks {
 
     private PostureChecks() {}
 
-    private static final class CheckRules implements EntityType.Rules<PostureCheck> {
+    private record CheckRules(FeatureRules features) implements EntityType.Rules<PostureCheck> {
         @Override
         public void check(PostureCheck check, @Nullable PostureCheck before, Entities entities) {
             PostureChecks.check(check, before, entities);
@@ -53,7 +53,7 @@ public final class PostureChecks {
         public List<Change> onPut(PostureCheck check, @Nullable PostureCheck before, Entities entities) {
             return before != null && before.roleAttributes().equals(check.roleAttributes())
                     ? List.of()
-                    : GrantPolicies.inStep(List.of(RoleExpression.ALL), null, entities);
+                    : features.onSelectionChange(RoleExpression.ALL, entities);
         }
     }
 

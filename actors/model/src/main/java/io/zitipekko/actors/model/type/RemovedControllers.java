@@ -6,7 +6,6 @@ import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.RemovedController;
 import io.zitipekko.actors.model.id.ControllerId;
-import io.zitipekko.actors.model.type.web.WebKeys;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,13 +4,12 @@ import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.EntityType.Key;
-import io.zitipekko.actors.model.ModelException;
+import io.zitipekko.actors.model.FeatureRules;
 import io.zitipekko.actors.model.Reference;
+import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.ServicePolicyId;
-import io.zitipekko.actors.model.type.access.GrantPolicies;
-import io.zitipekko.actors.model.type.access.Grants;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,11 +29,15 @@ public final class ServicePolicies {
     static final Key<ServicePolicy> BY_PERSON =
             new Key<>("person", policy -> PersonRoles.attributes(policy.identityRoles()));
 
+    /** Finds the ordinary Dial policies with posture checks, by each of their service roles. */
+    public static final Key<ServicePolicy> BY_GUARDED_ROLE =
+            new Key<>("guardedRoles", policy -> guards(policy) ? policy.serviceRoles() : List.of());
+
     public static final EntityType<ServicePolicy> TYPE = EntityType.named(
                     "service-policies", ServicePolicy.class, ServicePolicyId::new)
             .unique(BY_NAME)
             .key(BY_PERSON)
-            .key(GrantPolicies.BY_GUARDED_ROLE)
+            .key(BY_GUARDED_ROLE)
             .reference(Reference.clean(BY_NAMED_IDENTITY, () -> Identities.TYPE, ServicePolicies::withoutIdentity)
                     .missingIsInvalid())
             .reference(Reference.clean(BY_NAMED_SERVICE, () -> Services.TYPE, ServicePolicies::withoutService)
@@ -45,10 +48,19 @@ public final class ServicePolicies {
             .sized("identityRoles", policy -> policy.identityRoles().size())
             .sized("serviceRoles", policy -> policy.serviceRoles().size())
             .sized("postureCheckRoles", policy -> policy.postureCheckRoles().size())
-            .rules(new ServicePolicyRules())
+            .rulesWith(features -> new ServicePolicyRules(features))
             .build();
 
     private ServicePolicies() {}
+
+    /** Whether the writer has made this policy for a grant. */
+    public static boolean isOfGrant(ServicePolicy policy) {
+        return policy.meta().system() && policy.name().equals("grant-" + policy.id());
+    }
+
+    private static boolean guards(ServicePolicy policy) {
+        return policy.type() == PolicyType.DIAL && !policy.postureCheckRoles().isEmpty() && !isOfGrant(policy);
+    }
 
     private static void check(ServicePolicy policy, Entities entities) {
         PolicyRules.check(policy.name(), policy.semantic());
@@ -61,7 +73,7 @@ public final class ServicePolicies {
         PolicyRules.checkRoles("postureCheckRoles", policy.postureCheckRoles());
     }
 
-    private static final class ServicePolicyRules implements EntityType.Rules<ServicePolicy> {
+    private record ServicePolicyRules(FeatureRules features) implements EntityType.Rules<ServicePolicy> {
         @Override
         public void check(ServicePolicy policy, @Nullable ServicePolicy before, Entities entities) {
             ServicePolicies.check(policy, entities);
@@ -69,25 +81,18 @@ public final class ServicePolicies {
 
         @Override
         public void checkAllowed(ServicePolicy policy, @Nullable ServicePolicy after, Entities entities) {
-            if (Grants.ofPolicy(entities, policy.id()).isPresent()) {
-                throw new ModelException(
-                        ModelException.Kind.PROTECTED,
-                        "policy '" + policy.name() + "' belongs to a grant: extend or end grant " + policy.id()
-                                + " instead",
-                        "id",
-                        policy.id().value());
-            }
+            features.checkPolicyChange(policy, entities);
             EntityType.Rules.super.checkAllowed(policy, after, entities);
         }
 
         @Override
         public List<Change> onPut(ServicePolicy policy, @Nullable ServicePolicy before, Entities entities) {
-            return GrantPolicies.afterPut(policy, before, entities);
+            return features.onPolicyPut(policy, before, entities);
         }
 
         @Override
         public List<Change> onDelete(ServicePolicy policy, Entities entities) {
-            return GrantPolicies.beforeDelete(policy, entities);
+            return features.onPolicyDelete(policy, entities);
         }
     }
 

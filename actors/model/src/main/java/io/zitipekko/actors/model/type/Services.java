@@ -4,14 +4,13 @@ import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.EntityType.Key;
+import io.zitipekko.actors.model.FeatureRules;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.Reference;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.ConfigId;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.ServiceId;
-import io.zitipekko.actors.model.type.access.GrantPolicies;
-import io.zitipekko.actors.model.type.web.WebNames;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -35,7 +34,7 @@ public final class Services {
             .reference(Reference.clean(BY_CONFIG, () -> Configs.TYPE, Services::withoutConfig))
             .sized("roleAttributes", service -> service.roleAttributes().size())
             .sized("configs", service -> service.configs().size())
-            .rules(new ServiceRules())
+            .rulesWith(features -> new ServiceRules(features))
             .build();
 
     /** Names of terminator strategies (protocol/06 section 5.3). */
@@ -43,7 +42,7 @@ public final class Services {
 
     private Services() {}
 
-    private static final class ServiceRules implements EntityType.Rules<Service> {
+    private record ServiceRules(FeatureRules features) implements EntityType.Rules<Service> {
         @Override
         public void check(Service service, @Nullable Service before, Entities entities) {
             Services.check(service, before, entities);
@@ -51,9 +50,7 @@ public final class Services {
 
         @Override
         public void checkProposal(List<Change> outcomes, Entities before, Entities after) {
-            WebNames.newConflict(outcomes, before, after).ifPresent(refusal -> {
-                throw refusal;
-            });
+            features.checkServices(outcomes, before, after);
         }
 
         @Override
@@ -62,7 +59,7 @@ public final class Services {
                     ? List.of()
                     : ExposedParts.following(service, entities);
             // The renamed parts include the service, which then comes here again.
-            return renamed.isEmpty() ? GrantPolicies.inStep(List.of("@" + service.id()), null, entities) : renamed;
+            return renamed.isEmpty() ? features.onSelectionChange("@" + service.id(), entities) : renamed;
         }
     }
 

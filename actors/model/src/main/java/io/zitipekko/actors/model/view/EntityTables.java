@@ -5,7 +5,7 @@ import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.id.EntityId;
-import io.zitipekko.actors.model.type.EntityTypes;
+import io.zitipekko.actors.model.type.registry.EntityTypes;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

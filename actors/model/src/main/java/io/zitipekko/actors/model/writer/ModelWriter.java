@@ -4,15 +4,17 @@ import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Difference;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.EntityType.Key;
+import io.zitipekko.actors.model.FeatureRules;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.ModelException.Kind;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.Reference;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.id.EntityId;
-import io.zitipekko.actors.model.type.EntityTypes;
 import io.zitipekko.actors.model.type.Identities;
-import io.zitipekko.actors.model.type.Orphans;
+import io.zitipekko.actors.model.type.registry.AllFeatures;
+import io.zitipekko.actors.model.type.registry.EntityTypes;
+import io.zitipekko.actors.model.type.registry.Orphans;
 import io.zitipekko.actors.model.view.EntityTables;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +41,8 @@ public final class ModelWriter {
     /** Maximum number of values in a field. Other proposals wait while the writer looks up and indexes each value. */
     static final int MAX_VALUES = 10_000;
 
+    private static final FeatureRules FEATURES = new AllFeatures();
+
     private final List<Change> outcomes = new ArrayList<>();
     private final List<Change> cleaned = new ArrayList<>();
     private EntityTables entities;
@@ -63,7 +67,7 @@ public final class ModelWriter {
     public static Decision decide(EntityTables entities, ExaminedProposal examined) {
         Decision decision = finish(decidePart(entities, examined));
         for (EntityType<?> type : EntityTypes.all()) {
-            type.rules().checkProposal(decision.outcomes(), entities, decision.entities());
+            type.rules(FEATURES).checkProposal(decision.outcomes(), entities, decision.entities());
         }
         return decision;
     }
@@ -90,7 +94,9 @@ public final class ModelWriter {
         ModelWriter writer = new ModelWriter(parts.entities(), false);
         writer.outcomes.addAll(parts.outcomes());
         for (EntityType<?> type : EntityTypes.all()) {
-            type.rules().afterProposal(parts.outcomes(), writer.entities).forEach(writer::follow);
+            type.rules(FEATURES)
+                    .afterProposal(parts.outcomes(), writer.entities)
+                    .forEach(writer::follow);
         }
         return new Decision(List.copyOf(writer.outcomes), parts.cleaned(), writer.entities);
     }
@@ -122,7 +128,7 @@ public final class ModelWriter {
             if (!takingOver) {
                 checkCrowds(type, entity);
             }
-            type.rules().checkCreation(entity, entities);
+            type.rules(FEATURES).checkCreation(entity, entities);
         } else {
             E before = current.orElseThrow(() -> notFound(type, entity.id()));
             if (!before.equals(expected)) {
@@ -139,9 +145,9 @@ public final class ModelWriter {
                         "isSystem",
                         entity.meta().system());
             }
-            type.rules().checkAllowed(before, entity, entities);
+            type.rules(FEATURES).checkAllowed(before, entity, entities);
         }
-        put(type, type.rules().completed(entity, entities), current.orElse(null));
+        put(type, type.rules(FEATURES).completed(entity, entities), current.orElse(null));
     }
 
     /** A field of an older store may already exceed the limit. It may then keep its size or shrink. */
@@ -188,7 +194,7 @@ public final class ModelWriter {
 
     private <E extends Entity> void proposeDelete(EntityType<E> type, EntityId id) {
         E entity = entities.get(type, id).orElseThrow(() -> notFound(type, id));
-        type.rules().checkAllowed(entity, null, entities);
+        type.rules(FEATURES).checkAllowed(entity, null, entities);
         delete(type, entity);
     }
 
@@ -211,15 +217,15 @@ public final class ModelWriter {
 
     private <E extends Entity> void put(EntityType<E> type, E entity, @Nullable E before) {
         checkReferences(type, entity, before);
-        type.rules().check(entity, before, entities);
+        type.rules(FEATURES).check(entity, before, entities);
         checkUnique(type, entity);
         record(new Change.Put<>(type, entity, null));
-        type.rules().onPut(entity, before, entities).forEach(this::follow);
+        type.rules(FEATURES).onPut(entity, before, entities).forEach(this::follow);
     }
 
     private <E extends Entity> void delete(EntityType<E> type, E entity) {
         EntityId id = entity.id();
-        type.rules().onDelete(entity, entities).forEach(this::follow);
+        type.rules(FEATURES).onDelete(entity, entities).forEach(this::follow);
         List<EntityTypes.Referrer<?>> referrers = EntityTypes.referrers(type);
         referrers.forEach(referrer -> refuseWhileReferenced(referrer, type, id));
         referrers.forEach(referrer -> release(referrer, id));

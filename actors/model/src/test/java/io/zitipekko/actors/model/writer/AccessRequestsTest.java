@@ -24,11 +24,12 @@ import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.RequestPolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.AccessRequests;
 import io.zitipekko.actors.model.type.access.Decider;
 import io.zitipekko.actors.model.type.access.Grants;
-import io.zitipekko.actors.model.type.access.RequestPolicies;
+import io.zitipekko.actors.model.type.access.RequestRights;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
@@ -121,9 +122,9 @@ class AccessRequestsTest {
     void aDeviceMayAskForAsLongAsItsPoliciesAllow() {
         Service db = Samples.service("db", "prod");
 
-        assertThat(RequestPolicies.longest(model.view(), identity("laptop"), db))
+        assertThat(RequestRights.longest(model.view(), identity("laptop"), db))
                 .contains(Duration.ofSeconds(POLICY.maxDurationSeconds()));
-        assertThat(RequestPolicies.longest(model.view(), identity("eve"), db)).isEmpty();
+        assertThat(RequestRights.longest(model.view(), identity("eve"), db)).isEmpty();
     }
 
     @Test
@@ -173,13 +174,13 @@ class AccessRequestsTest {
                 put(People.TYPE, carol),
                 put(RequestPolicies.TYPE, Samples.requestPolicy("p2", "@web", "@laptop", "@eve")));
 
-        assertThat(RequestPolicies.askable(model.view(), as("laptop")))
+        assertThat(RequestRights.askable(model.view(), as("laptop")))
                 .extracting(Service::name)
                 .containsExactlyInAnyOrder("db", "web");
-        assertThat(RequestPolicies.askable(model.view(), Decider.of(ALICE)))
+        assertThat(RequestRights.askable(model.view(), Decider.of(ALICE)))
                 .extracting(Service::name)
                 .containsExactly("db");
-        assertThat(RequestPolicies.askable(model.view(), Decider.of(BOB))).isEmpty();
+        assertThat(RequestRights.askable(model.view(), Decider.of(BOB))).isEmpty();
         assertThatThrownBy(() -> askInThePortal(ALICE, "web")).hasMessageContaining("'alice' may not ask");
 
         commit(askInThePortal(carol, "db"));
@@ -344,7 +345,7 @@ class AccessRequestsTest {
         Person carol = Samples.person("carol", "staff");
         commit(put(People.TYPE, carol));
 
-        assertThat(RequestPolicies.hasApprover(model.view(), Decider.of(carol))).isFalse();
+        assertThat(RequestRights.hasApprover(model.view(), Decider.of(carol))).isFalse();
         assertThatThrownBy(() -> approval("r1", Decider.of(carol))).hasMessageContaining("no request");
     }
 

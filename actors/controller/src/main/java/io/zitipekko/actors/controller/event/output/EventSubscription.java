@@ -8,7 +8,7 @@ import io.zitipekko.actors.controller.event.FollowerCopy;
 import io.zitipekko.actors.controller.event.fabric.MetricsEvent;
 import io.zitipekko.actors.controller.event.fabric.UsageEvent;
 import io.zitipekko.actors.model.type.EdgeRouters;
-import io.zitipekko.actors.model.type.EntityTypes;
+import io.zitipekko.actors.model.type.registry.EntityTypes;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -23,7 +23,7 @@ import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.RouterId;
-import io.zitipekko.actors.model.type.access.Grants;
+import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.transport.identity.Fingerprint;
 import java.lang.reflect.RecordComponent;
 import java.util.Collection;
@@ -60,7 +60,7 @@ final class Changes {
                         || entity instanceof AccessRequest
                         || entity instanceof OwnEnd
                         || entity instanceof SpentToken
-                        || (entity instanceof ServicePolicy policy && Grants.owns(policy)))
+                        || (entity instanceof ServicePolicy policy && ServicePolicies.isOfGrant(policy)))
                 && (isAdministrator(change.author()) || changesAccess(change));
     }
 

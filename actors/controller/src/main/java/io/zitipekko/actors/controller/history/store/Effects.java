@@ -24,7 +24,6 @@ import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
-import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
@@ -236,7 +235,7 @@ final class Effects {
 
     private List<String> reached(String id, Set<String> attributes, PolicyType type) {
         return values.after().all(ServicePolicies.TYPE).stream()
-                .filter(policy -> policy.type() == type && !Grants.owns(policy))
+                .filter(policy -> policy.type() == type && !ServicePolicies.isOfGrant(policy))
                 .filter(policy -> Collections.binarySearch(policy.identityRoles(), "@" + id) >= 0
                         || RoleExpression.selects(byAttribute(policy.identityRoles()), policy.semantic(), attributes))
                 .flatMap(policy -> values.after().policies().selectedServices(policy.id()).stream())

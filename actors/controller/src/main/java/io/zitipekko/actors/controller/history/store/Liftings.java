@@ -22,7 +22,6 @@ import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
-import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.SsoProviders;
@@ -110,7 +109,7 @@ final class Liftings {
         Entity entity = view.get(change.type(), change.id()).orElse(null);
         if (entity instanceof Service service) {
             services.add(service.id());
-        } else if (entity instanceof ServicePolicy policy && Grants.owns(policy)) {
+        } else if (entity instanceof ServicePolicy policy && ServicePolicies.isOfGrant(policy)) {
             identities.addAll(view.policies().selectedIdentities(policy.id()));
         } else if (entity instanceof ServicePolicy policy) {
             services.addAll(view.policies().selectedServices(policy.id()));

@@ -4,7 +4,7 @@ import io.zitipekko.actors.controller.raft.CallId;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.entity.Entity;
-import io.zitipekko.actors.model.type.EntityTypes;
+import io.zitipekko.actors.model.type.registry.EntityTypes;
 import io.zitipekko.actors.model.view.ModelState;
 import io.zitipekko.transport.text.Explanation;
 import java.io.BufferedInputStream;

@@ -3,7 +3,7 @@ package io.zitipekko.actors.controller.history.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.actors.model.id.EntityId;
-import io.zitipekko.actors.model.type.EntityTypes;
+import io.zitipekko.actors.model.type.registry.EntityTypes;
 import io.zitipekko.transport.identity.Fingerprint;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;

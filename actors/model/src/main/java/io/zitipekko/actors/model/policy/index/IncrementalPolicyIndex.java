@@ -30,7 +30,6 @@ import io.zitipekko.actors.model.type.PostureChecks;
 import io.zitipekko.actors.model.type.ServiceEdgeRouterPolicies;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
-import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.people.SsoAdministrators;
 import java.util.List;
 import java.util.Map;
@@ -255,7 +254,7 @@ public final class IncrementalPolicyIndex implements PolicyIndex {
                 ? servicePolicies.remove(id.value())
                 : servicePolicies.put(
                         id.value(),
-                        new Right(policy.type(), Grants.owns(policy) ? new GrantId(id.value()) : null),
+                        new Right(policy.type(), ServicePolicies.isOfGrant(policy) ? new GrantId(id.value()) : null),
                         RoleList.of(policy.identityRoles(), policy.semantic()),
                         identities,
                         RoleList.of(policy.serviceRoles(), policy.semantic()),

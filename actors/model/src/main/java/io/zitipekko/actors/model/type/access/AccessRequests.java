@@ -117,7 +117,7 @@ public final class AccessRequests {
 
     /** The pending requests that they may approve or deny, oldest first. */
     public static List<AccessRequest> decidable(Entities entities, Decider decider, Instant now) {
-        if (!decider.isAdministrator() && !RequestPolicies.hasApprover(entities, decider)) {
+        if (!decider.isAdministrator() && !RequestRights.hasApprover(entities, decider)) {
             return List.of();
         }
         return pending(entities, now).stream()

@@ -9,8 +9,10 @@ import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.RequestPolicies;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
+import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -101,13 +103,13 @@ public final class Decider {
 
     /** Whether they may ask for all their devices. */
     boolean personAsksUnder(RequestPolicy policy) {
-        return person != null && RequestPolicies.selects(policy.requesterRoles(), person);
+        return person != null && RequestPolicies.selects(policy.requesterRoles(), ReservedAttributes.of(person));
     }
 
     private boolean isAmong(List<String> roles) {
         return identity != null
                 ? RequestPolicies.selects(roles, identity)
-                : RequestPolicies.selects(roles, Objects.requireNonNull(person));
+                : RequestPolicies.selects(roles, ReservedAttributes.of(Objects.requireNonNull(person)));
     }
 
     AccessRequest.Decision decision(String comment) {

@@ -2,7 +2,7 @@ package io.zitipekko.actors.model.type.access;
 
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
-import io.zitipekko.actors.model.EntityType.Key;
+import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.entity.PolicyType;
@@ -32,10 +32,6 @@ import org.jspecify.annotations.Nullable;
  * checks that the ordinary Dial policies of its service require, so that a grant is never the easier way in.
  */
 public final class GrantPolicies {
-    /** Finds the ordinary Dial policies with posture checks, by each of their service roles. */
-    public static final Key<ServicePolicy> BY_GUARDED_ROLE =
-            new Key<>("guardedRoles", policy -> guards(policy) ? policy.serviceRoles() : List.of());
-
     private GrantPolicies() {}
 
     static Change of(Grant grant, Entities entities) {
@@ -56,17 +52,29 @@ public final class GrantPolicies {
         return new Change.Put<>(ServicePolicies.TYPE, policy, null);
     }
 
+    /** Refuses a proposal that changes or deletes the policy of a grant. */
+    public static void checkOrdinary(ServicePolicy policy, Entities entities) {
+        if (Grants.ofPolicy(entities, policy.id()).isPresent()) {
+            throw new ModelException(
+                    ModelException.Kind.PROTECTED,
+                    "policy '" + policy.name() + "' belongs to a grant: extend or end grant " + policy.id()
+                            + " instead",
+                    "id",
+                    policy.id().value());
+        }
+    }
+
     /** The changes that follow a stored policy. */
     public static List<Change> afterPut(ServicePolicy policy, @Nullable ServicePolicy before, Entities entities) {
-        Set<String> roles = new TreeSet<>(BY_GUARDED_ROLE.of().apply(policy));
+        Set<String> roles = new TreeSet<>(ServicePolicies.BY_GUARDED_ROLE.of().apply(policy));
         if (before != null) {
-            roles.addAll(BY_GUARDED_ROLE.of().apply(before));
+            roles.addAll(ServicePolicies.BY_GUARDED_ROLE.of().apply(before));
         }
         return inStep(roles, null, entities);
     }
 
     public static List<Change> beforeDelete(ServicePolicy policy, Entities entities) {
-        return inStep(BY_GUARDED_ROLE.of().apply(policy), policy.id(), entities);
+        return inStep(ServicePolicies.BY_GUARDED_ROLE.of().apply(policy), policy.id(), entities);
     }
 
     /**
@@ -101,17 +109,13 @@ public final class GrantPolicies {
         return changes;
     }
 
-    private static boolean guards(ServicePolicy policy) {
-        return policy.type() == PolicyType.DIAL && !policy.postureCheckRoles().isEmpty() && !Grants.owns(policy);
-    }
-
     /** As roles, sorted. */
     private static List<String> checks(ServiceId id, @Nullable ServicePolicyId leaving, Entities entities) {
         Service service = entities.get(Services.TYPE, id).orElseThrow(AssertionError::new);
         return Stream.concat(
                         Stream.of(RoleExpression.ALL, "@" + id),
                         service.roleAttributes().stream().map(attribute -> "#" + attribute))
-                .flatMap(role -> entities.findAll(ServicePolicies.TYPE, BY_GUARDED_ROLE, role).stream())
+                .flatMap(role -> entities.findAll(ServicePolicies.TYPE, ServicePolicies.BY_GUARDED_ROLE, role).stream())
                 .filter(policy -> !policy.id().equals(leaving)
                         && selects(policy.serviceRoles(), policy.semantic(), id, service.roleAttributes()))
                 .flatMap(policy -> entities.all(PostureChecks.TYPE).stream()

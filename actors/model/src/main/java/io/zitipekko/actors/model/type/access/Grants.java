@@ -11,7 +11,6 @@ import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.Service;
-import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.GrantId;
 import io.zitipekko.actors.model.id.ServicePolicyId;
@@ -64,11 +63,6 @@ public final class Grants {
     /** Empty for an ordinary policy. */
     public static Optional<Grant> ofPolicy(Entities entities, ServicePolicyId policy) {
         return entities.count(TYPE) == 0 ? Optional.empty() : entities.get(TYPE, new GrantId(policy.value()));
-    }
-
-    /** Whether the policy is that of a grant. */
-    public static boolean owns(ServicePolicy policy) {
-        return policy.meta().system() && policy.name().equals("grant-" + policy.id());
     }
 
     /** The name of the grant's person or identity. */

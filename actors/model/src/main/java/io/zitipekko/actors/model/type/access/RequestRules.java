@@ -13,6 +13,7 @@ import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.FieldRules;
+import io.zitipekko.actors.model.type.RequestPolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.text.DayDuration;
@@ -35,7 +36,7 @@ final class RequestRules implements EntityType.Rules<AccessRequest> {
                         ? entities.get(Services.TYPE, new ServiceId(service))
                         : Optional.empty())
                 .filter(found ->
-                        RequestPolicies.longest(entities, requester, found).isPresent())
+                        RequestRights.longest(entities, requester, found).isPresent())
                 .orElseThrow(() -> new ModelException(
                         Kind.PROTECTED,
                         "'" + requester.name() + "' may not ask for a service named '"
@@ -120,7 +121,7 @@ final class RequestRules implements EntityType.Rules<AccessRequest> {
         return Decider.requesterOf(entities, request)
                 .filter(requester -> requester.isEnabled(request.meta().createdAt()))
                 .flatMap(requester -> entities.get(Services.TYPE, request.serviceId())
-                        .flatMap(service -> RequestPolicies.longest(entities, requester, service)))
+                        .flatMap(service -> RequestRights.longest(entities, requester, service)))
                 .map(longest -> FieldRules.invalid(
                         "duration",
                         DayDuration.text(Duration.ofSeconds(request.durationSeconds())),

@@ -9,8 +9,10 @@ import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.RequestPolicy;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.RequestPolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.people.People;
+import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -107,7 +109,8 @@ public final class RequestedGrants {
         if (grant.personId() != null) {
             Person person = entities.get(People.TYPE, grant.holder()).orElseThrow();
             return policies.stream()
-                    .filter(policy -> !person.blocked() && RequestPolicies.selects(policy.requesterRoles(), person));
+                    .filter(policy -> !person.blocked()
+                            && RequestPolicies.selects(policy.requesterRoles(), ReservedAttributes.of(person)));
         }
         Identity identity = entities.get(Identities.TYPE, grant.holder()).orElseThrow();
         return policies.stream()

@@ -4,6 +4,7 @@ import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.type.HostLabel;
 import io.zitipekko.actors.model.type.Identities;
 import java.util.List;
 import java.util.Objects;
@@ -65,7 +66,7 @@ public final class DeviceNames {
             return new Machine(name, "");
         }
         String label = Objects.requireNonNullElse(rest.group(1), "");
-        String reported = Identities.hostLabel(ReportedHost.of(device).name());
+        String reported = HostLabel.of(ReportedHost.of(device).name());
         boolean outdated = !reported.isEmpty() && (label.isEmpty() || hasNamedItself(entities, device, owner));
         return new Machine(outdated ? reported : label, rest.group(2));
     }

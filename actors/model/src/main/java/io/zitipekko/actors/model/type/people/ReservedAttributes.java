@@ -9,6 +9,7 @@ import io.zitipekko.actors.model.type.Cas;
 import io.zitipekko.actors.model.type.EnrollmentKeys;
 import io.zitipekko.actors.model.type.FieldRules;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.PersonRoles;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -21,8 +22,8 @@ import java.util.stream.Stream;
  */
 public final class ReservedAttributes {
 
-    public static final String PERSON = "person:";
-    public static final String GROUP = "group:";
+    public static final String PERSON = PersonRoles.PERSON;
+    public static final String GROUP = PersonRoles.GROUP;
 
     private ReservedAttributes() {}
 

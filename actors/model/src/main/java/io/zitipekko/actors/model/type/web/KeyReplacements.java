@@ -6,6 +6,7 @@ import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.KeyReplacement;
 import io.zitipekko.actors.model.id.KeyReplacementId;
+import io.zitipekko.actors.model.type.WebKeys;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -25,6 +25,7 @@ import io.zitipekko.actors.model.type.Configs;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.RemovedControllers;
 import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.type.WebKeys;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.people.LoginWarnings;
 import io.zitipekko.actors.model.type.people.People;

@@ -1,4 +1,4 @@
-package io.zitipekko.actors.model.type.trust;
+package io.zitipekko.actors.model.type;
 
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;

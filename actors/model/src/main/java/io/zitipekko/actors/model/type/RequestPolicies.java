@@ -1,32 +1,23 @@
-package io.zitipekko.actors.model.type.access;
+package io.zitipekko.actors.model.type;
 
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.EntityType.Key;
+import io.zitipekko.actors.model.FeatureRules;
 import io.zitipekko.actors.model.Reference;
 import io.zitipekko.actors.model.entity.Identity;
-import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.RequestPolicy;
 import io.zitipekko.actors.model.entity.RoleExpression;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.RequestPolicyId;
-import io.zitipekko.actors.model.type.FieldRules;
-import io.zitipekko.actors.model.type.Identities;
-import io.zitipekko.actors.model.type.PersonRoles;
-import io.zitipekko.actors.model.type.PolicyRules;
-import io.zitipekko.actors.model.type.Services;
-import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +55,7 @@ public final class RequestPolicies {
             .sized("serviceRoles", policy -> policy.serviceRoles().size())
             .sized("requesterRoles", policy -> policy.requesterRoles().size())
             .sized("approverRoles", policy -> policy.approverRoles().size())
-            .rules(RequestPolicies::check)
+            .rulesWith(features -> (policy, before, entities) -> check(policy, before, entities, features))
             .since(CapabilityLevel.GRANTS)
             .build();
 
@@ -77,60 +68,37 @@ public final class RequestPolicies {
         }
         // By id, because the hash of a policy reads each of its roles.
         Map<RequestPolicyId, RequestPolicy> policies = new LinkedHashMap<>();
-        roles(service.id(), service.roleAttributes())
+        roles(service)
                 .flatMap(role -> entities.findAll(TYPE, BY_SERVICE_ROLE, role).stream())
                 .forEach(policy -> policies.put(policy.id(), policy));
         return List.copyOf(policies.values());
     }
 
-    /** For how long at most the identity may ask for the service. Empty if it may not. */
-    public static Optional<Duration> longest(Entities entities, Identity identity, Service service) {
-        return longest(entities, Decider.of(entities, identity), service);
-    }
-
-    public static Optional<Duration> longest(Entities entities, Decider requester, Service service) {
-        return of(entities, service).stream()
-                .filter(requester::asksUnder)
-                .map(policy -> Duration.ofSeconds(policy.maxDurationSeconds()))
-                .max(Duration::compareTo);
-    }
-
-    /** The services that they may ask for. Reads each policy and each service once. */
-    public static List<Service> askable(Entities entities, Decider requester) {
-        Set<String> roles = entities.all(TYPE).stream()
-                .filter(requester::asksUnder)
-                .flatMap(policy -> policy.serviceRoles().stream())
-                .collect(Collectors.toSet());
-        return roles.isEmpty()
-                ? List.of()
-                : entities.all(Services.TYPE).stream()
-                        .filter(service -> !service.fabricOnly()
-                                && roles(service.id(), service.roleAttributes()).anyMatch(roles::contains))
-                        .toList();
-    }
-
-    /** Whether any policy names them as an approver. */
-    public static boolean hasApprover(Entities entities, Decider decider) {
-        return entities.all(TYPE).stream().anyMatch(decider::approvesFor);
-    }
-
-    /** The same for an identity, which need not be stored. The cost does not depend on the number of policies. */
+    /**
+     * Whether any policy names the identity as an approver. It need not be stored. The cost does not depend on the number of
+     * policies.
+     */
     public static boolean isApprover(Entities entities, Identity identity) {
         return roles(identity).anyMatch(role -> entities.count(TYPE, BY_APPROVER_ROLE, role) > 0);
     }
 
     /** @param roles sorted, as a policy has them */
-    static boolean selects(List<String> roles, Identity identity) {
+    public static boolean selects(List<String> roles, Identity identity) {
         return containsAny(roles, roles(identity));
     }
 
-    /** Whether the roles select each device that the person may ever have. */
-    static boolean selects(List<String> roles, Person person) {
-        return containsAny(roles, roles(ReservedAttributes.of(person)));
+    /** Whether the roles select each identity with these attributes, such as any device that a person may ever have. */
+    public static boolean selects(List<String> roles, Set<String> attributes) {
+        return containsAny(roles, roles(attributes));
     }
 
     private static boolean containsAny(List<String> sorted, Stream<String> roles) {
         return roles.anyMatch(role -> Collections.binarySearch(sorted, role) >= 0);
+    }
+
+    /** The roles that select a service. */
+    public static Stream<String> roles(Service service) {
+        return roles(service.id(), service.roleAttributes());
     }
 
     /** None for a router's identity: whoever steals a router would otherwise be among {@code #all}. */
@@ -160,17 +128,19 @@ public final class RequestPolicies {
                 .toList();
     }
 
-    private static void check(RequestPolicy policy, @Nullable RequestPolicy before, Entities entities) {
+    private static void check(
+            RequestPolicy policy, @Nullable RequestPolicy before, Entities entities, FeatureRules features) {
         FieldRules.name(policy.name());
         PolicyRules.checkRoles("serviceRoles", policy.serviceRoles());
         PolicyRules.checkServices(policy.serviceRoles(), entities);
         PolicyRules.checkRoles("requesterRoles", policy.requesterRoles());
         PolicyRules.checkRoles("approverRoles", policy.approverRoles());
-        if (policy.maxDurationSeconds() < 1 || policy.maxDurationSeconds() > Grants.LONGEST.toSeconds()) {
+        if (policy.maxDurationSeconds() < 1
+                || policy.maxDurationSeconds() > features.longestGrant().toSeconds()) {
             throw FieldRules.invalid(
                     "maxDuration",
                     policy.maxDurationSeconds() + "s",
-                    "expected a second to " + Grants.LONGEST.toDays() + " days");
+                    "expected a second to " + features.longestGrant().toDays() + " days");
         }
     }
 }

@@ -1,4 +1,4 @@
-package io.zitipekko.actors.model.type;
+package io.zitipekko.actors.model.type.registry;
 
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;

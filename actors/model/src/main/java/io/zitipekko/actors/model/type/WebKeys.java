@@ -1,4 +1,4 @@
-package io.zitipekko.actors.model.type.web;
+package io.zitipekko.actors.model.type;
 
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
@@ -6,7 +6,6 @@ import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.Reference;
 import io.zitipekko.actors.model.entity.WebKey;
 import io.zitipekko.actors.model.id.ServiceId;
-import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.util.List;
 
