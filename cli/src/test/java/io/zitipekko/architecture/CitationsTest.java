@@ -51,9 +51,7 @@ final class CitationsTest {
                 }
             }
         }
-        assertThat(missing)
-                .as("cited sections that design/protocol lacks")
-                .isEmpty();
+        assertThat(missing).as("cited sections that design/protocol lacks").isEmpty();
         assertThat(citations).as("citations found").isGreaterThan(200);
     }
 

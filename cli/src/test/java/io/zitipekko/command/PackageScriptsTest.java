@@ -26,6 +26,11 @@ class PackageScriptsTest {
         Files.writeString(system.resolve("etc/ziti-pekko/controller.yml"), "v: 3");
         program("adduser", "#!/bin/sh\n");
         program("systemctl", "#!/bin/sh\necho \"$*\" >>" + system.resolve("calls") + "\n");
+        // It only notes the command, as the real one returns before that has run.
+        program("systemd-run", "#!/bin/sh\nshift 3\necho \"$*\" >" + system.resolve("later") + "\n");
+        program("lslocks", "#!/bin/sh\n");
+        program("sleep", "#!/bin/sh\n");
+        program("restart-units", Files.readString(Path.of("../packaging/deb/restart-units")));
         program("deb-systemd-invoke", "#!/bin/sh\n[ -e " + system.resolve("forbidden") + " ] || systemctl \"$@\"\n");
     }
 
@@ -39,9 +44,19 @@ class PackageScriptsTest {
                 script,
                 Files.readString(Path.of("../packaging/deb").resolve(script))
                         .replace("@name@", "ziti-pekko")
+                        .replace("/usr/lib/ziti-pekko", system.toString())
                         .replaceAll("/(run|var|etc)/", system + "/$1/"));
         List<String> command = new ArrayList<>(List.of(system.resolve(script).toString()));
         command.addAll(List.of(arguments));
+        execute(command);
+    }
+
+    /** Runs what the script has left to systemd. */
+    private void finishDpkg() throws Exception {
+        execute(List.of(Files.readString(system.resolve("later")).strip().split(" +")));
+    }
+
+    private void execute(List<String> command) throws Exception {
         ProcessBuilder start = new ProcessBuilder(command).inheritIO();
         start.environment().putAll(Map.of("PATH", system + ":" + System.getenv("PATH")));
         assertThat(start.start().waitFor()).isZero();
@@ -58,13 +73,15 @@ class PackageScriptsTest {
     }
 
     @Test
-    void anUpgradeStartsNoNodeThatWasStopped() throws Exception {
+    void anUpgradeRestartsNodesOnlyAfterDpkgAndStartsNoneThatWasStopped() throws Exception {
         run("preinst", "install", "0.1.0", "0.2.0");
         run("postinst", "configure", "0.1.0");
         Files.delete(system.resolve("calls"));
 
         run("preinst", "upgrade", "0.2.0", "0.3.0");
         run("postinst", "configure", "0.2.0");
+        assertThat(Files.readAllLines(system.resolve("calls"))).noneMatch(call -> call.contains("start"));
+        finishDpkg();
 
         assertThat(Files.readAllLines(system.resolve("calls")))
                 .contains("try-restart ziti-pekko-controller.service")
@@ -79,6 +96,7 @@ class PackageScriptsTest {
         run("prerm", "remove");
         run("preinst", "install", "0.1.0", "0.2.0");
         run("postinst", "configure", "0.1.0");
+        finishDpkg();
 
         assertThat(Files.readAllLines(system.resolve("calls")))
                 .noneMatch(call -> call.contains("start") || call.contains("stop"));

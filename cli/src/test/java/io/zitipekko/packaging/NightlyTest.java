@@ -19,7 +19,8 @@ class NightlyTest {
 
     @BeforeEach
     void aTreeWithStandIns(@TempDir Path folder) throws Exception {
-        tree = new SourceTree(folder).with(".gitignore", ".ci/nightly", "tests/system/support/steps.sh", "tests/system/support/results.sh");
+        tree = new SourceTree(folder)
+                .with(".gitignore", ".ci/nightly", "tests/system/support/steps.sh", "tests/system/support/results.sh");
         tree.run("echo 'install_tools() { :; }' >>tests/system/support/steps.sh");
         tree.write("ziti-pekko", NOTING + "echo 'zitipekko source: shared objects file'\n");
         tree.write("tests/system/mutation.sh", NOTING + "[ -f target/repaired ]\n");
@@ -43,7 +44,7 @@ class NightlyTest {
         assertThat(first.output()).contains("Not passed: mutation.");
         assertThat(takeCalls())
                 .containsOnlyOnce("ziti-pekko package")
-                .contains("package tar deb portable image chart", "\npackage /", "\nimage /");
+                .contains("package tar deb portable image chart", "\npackages.sh /", "\nimage.sh /");
 
         assertThat(tree.run("touch target/repaired; " + nightly)).containsPattern("image +\\d+:\\d+ +passed");
         assertThat(takeCalls()).contains("mutation").doesNotContain("package", "image");
