@@ -36,10 +36,11 @@ final class ServiceFailures {
 
     /** Frees the series of services that were deleted or renamed. */
     synchronized void retain(Predicate<String> exists) {
-        for (Series series : Map.copyOf(counters).keySet()) {
+        Map.copyOf(counters).forEach((series, counter) -> {
             if (!series.service().equals(OTHERS) && !exists.test(series.service())) {
-                registry.remove(counters.remove(series));
+                counters.remove(series);
+                registry.remove(counter);
             }
-        }
+        });
     }
 }
