@@ -95,6 +95,7 @@ record PolicySteps(ModelView view, FabricDirectory fabric, Service service, Opti
 
     private boolean serves(EdgeRouter router, Identity identity) {
         return router.trusted()
+                && fabric.silentSince(router.id()).isEmpty()
                 && fabric.router(router.id())
                         .filter(status -> isRouter(identity)
                                 || !status.supportedProtocols().isEmpty())
@@ -125,10 +126,21 @@ record PolicySteps(ModelView view, FabricDirectory fabric, Service service, Opti
         String both = quoted(view, identity) + " and " + quoted(service.name());
         PolicyType type = kind == HOST ? PolicyType.BIND : PolicyType.DIAL;
         List<RouterId> usable = usable(identity, type);
-        if (!usable.isEmpty()) {
-            return kind.ok("online for " + both + ": " + Names.routers(view, usable));
-        }
         List<EdgeRouter> allowed = allowed(identity, type);
+        Optional<String> silent = allowed.stream()
+                .flatMap(router -> fabric
+                        .silentSince(router.id())
+                        .map(since -> "router " + quoted(router.name()) + " " + Silences.text(since))
+                        .stream())
+                .findFirst();
+        if (!usable.isEmpty()) {
+            return kind.ok("online for " + both + ": " + Names.routers(view, usable)
+                    + silent.map(text -> "; " + text).orElse(""));
+        }
+        if (silent.isPresent()) {
+            return kind.failed("no router is online for " + both + ": " + silent.get())
+                    .fix("Check that its machine is running and has a network.");
+        }
         Optional<EdgeRouter> away = allowed.stream()
                 .filter(router ->
                         !router.trusted() || fabric.router(router.id()).isEmpty())
