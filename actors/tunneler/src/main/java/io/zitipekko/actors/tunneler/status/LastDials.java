@@ -40,6 +40,7 @@ public final class LastDials {
     private final Map<String, Last> byService = new ConcurrentHashMap<>();
 
     private final ServerCertificates certificates;
+    private volatile List<String> identityKeys = List.of();
 
     LastDials(InstantSource clock) {
         this.clock = clock;
@@ -168,6 +169,10 @@ public final class LastDials {
     public void forgetOld(List<ServedIdentity> identities) {
         certificates.forgetExcept(service -> identities.stream()
                 .anyMatch(identity -> identity.catalog().services().contains(service)));
-        byService.values().removeIf(last -> !isRecent(last));
+        List<String> keys = identities.stream().map(ServedIdentity::key).toList();
+        // A failure may be that of an identity which is gone.
+        boolean replaced = !keys.containsAll(identityKeys);
+        identityKeys = keys;
+        byService.values().removeIf(last -> !isRecent(last) || (replaced && last.failures() > 0));
     }
 }
