@@ -73,8 +73,10 @@ public record LoginState(Optional<PersonLogin> login, Optional<LoginRefusal> ref
         String advice =
                 switch (refusal.reason()) {
                     case LOGIN_EXPIRED -> "Run '" + up + "' to log in again";
-                    case PERSON_REVOKED, IDENTITY_DISABLED ->
-                        "Ask an administrator, who can undo that with '" + program + " revoke --undo'";
+                    case PERSON_REVOKED ->
+                        "Ask an administrator, who can undo that with 'ziti-pekko revoke --undo person:NAME'";
+                    case IDENTITY_DISABLED ->
+                        "Ask an administrator, who can undo that with 'ziti-pekko revoke --undo NAME'";
                     case PERSON_DEACTIVATED -> "Ask an administrator to activate the account at the SSO provider";
                     case AUTH_POLICY -> "Ask an administrator, whom '" + program + " explain' shows the fix";
                     case IDENTITY_DELETED ->

@@ -3,7 +3,10 @@ package io.zitipekko.command.local;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.node.agent.TunnelerSocket;
+import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.transport.system.OperatingSystem;
+import io.zitipekko.transport.text.Explanation;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -56,8 +59,32 @@ public final class UpIdentity {
         });
     }
 
+    /** What is wrong with an identity file, and the way out. */
+    public static Optional<String> damage(Path path) {
+        try {
+            ZitiIdentityFile.read(path);
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of("cannot read " + path + ": " + Explanation.of(e));
+        } catch (IllegalArgumentException e) {
+            return Optional.of(Explanation.of(e) + ". Restore the file, or join again with the network's URL, or with"
+                    + " a token from 'invite NAME --re-enroll'");
+        }
+    }
+
     /** The line for a machine that has joined, and whose tunneler does not run. */
     public static String notRunning() {
+        return notRunning(UpFolder.usual().identityFiles());
+    }
+
+    static String notRunning(List<Path> identities) {
+        Optional<String> damage = identities.stream()
+                .filter(Files::isReadable)
+                .flatMap(file -> damage(file).stream())
+                .findFirst();
+        if (damage.isPresent()) {
+            return "the tunneler is not running: " + damage.get();
+        }
         return "the tunneler is not running: start it with '" + Launcher.typed() + " up'"
                 + (OperatingSystem.isLinux() ? ", or with 'up --service'" : "");
     }

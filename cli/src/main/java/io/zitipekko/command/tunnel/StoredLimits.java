@@ -27,7 +27,7 @@ public record StoredLimits(Path home) {
                 return AllowList.OPEN;
             }
             String text = SavedText.read(file, MAX_BYTES);
-            if (HEADER.startsWith(text)) {
+            if (HEADER.startsWith(text) || text.indexOf('\0') >= 0) {
                 throw new IOException("the file is empty or truncated");
             }
             return AllowList.parse(text);

@@ -3,6 +3,7 @@ package io.zitipekko.command.up;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.credentials.DeviceCalls;
 import io.zitipekko.command.credentials.LoginState;
+import io.zitipekko.command.local.UpIdentity;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.json.JsonText;
@@ -37,15 +38,7 @@ record UpIdentityFile(Path path) {
 
     /** What is wrong with the file, and the way out. */
     Optional<String> damage() {
-        try {
-            ZitiIdentityFile.read(path);
-            return Optional.empty();
-        } catch (IOException e) {
-            return Optional.of("cannot read " + path + ": " + Explanation.of(e));
-        } catch (IllegalArgumentException e) {
-            return Optional.of(Explanation.of(e) + ". Restore the file, or join again with the network's URL, or with"
-                    + " a token from 'invite NAME --re-enroll'");
-        }
+        return UpIdentity.damage(path);
     }
 
     boolean trustsOneOf(RootPins pins) throws IOException {

@@ -1,0 +1,41 @@
+package io.zitipekko.command.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.zitipekko.command.credentials.LoginState;
+import io.zitipekko.command.tunnel.StoredLimits;
+import io.zitipekko.transport.identity.LoginRefusal;
+import io.zitipekko.transport.identity.LoginRefusal.Reason;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class DeviceAdviceTest {
+    @Test
+    void theAdministratorsCommandSaysWhomItNeeds() {
+        assertThat(LoginState.advise(new LoginRefusal(Reason.PERSON_REVOKED, "revoked"), "up", Path.of("db1.json")))
+                .contains("'ziti-pekko revoke --undo person:NAME'");
+        assertThat(LoginState.advise(new LoginRefusal(Reason.IDENTITY_DISABLED, "disabled"), "up", Path.of("db1.json")))
+                .contains("'ziti-pekko revoke --undo NAME'");
+    }
+
+    @Test
+    void limitsThatAPowerCutHasZeroedCountAsEmpty(@TempDir Path home) throws IOException {
+        Files.write(home.resolve(StoredLimits.FILE), new byte[82]);
+
+        assertThatThrownBy(new StoredLimits(home)::read).hasMessageContaining("the file is empty or truncated");
+    }
+
+    @Test
+    void aDamagedIdentityIsNamedWhenTheTunnelerIsNotRunning(@TempDir Path home) throws IOException {
+        Path file = Files.createFile(home.resolve("db1.json"));
+
+        assertThat(UpIdentity.notRunning(List.of(file))).contains("is not running", "db1.json", "Restore the file");
+        assertThat(UpIdentity.notRunning(List.of(home.resolve("unreadable.json"))))
+                .contains("start it with");
+    }
+}
