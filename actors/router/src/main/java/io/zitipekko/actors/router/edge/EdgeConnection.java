@@ -99,10 +99,18 @@ public final class EdgeConnection implements ChannelHandler, HostChannel, LogSub
         return silence;
     }
 
-    /** Asks only our hosts, whose probes are missing. OpenZiti's would get a question every few seconds. */
+    boolean hasBound() {
+        return binds.hasBound();
+    }
+
+    /**
+     * Asks only our hosts, whose probes are missing. OpenZiti's would get a question every few seconds. A host's channel
+     * for dialing is asked too, because it would otherwise keep a frozen host online.
+     */
     private boolean askHost() {
-        return binds.hasBound()
-                && EdgeSide.canMove(channel)
+        return EdgeSide.canMove(channel)
+                && (hasBound()
+                        || services.registry().hosts(session().orElseThrow().identityId()))
                 && !channel.isPaused()
                 && channel.offer(Lane.HIGH, EdgeSide.PROBE);
     }

@@ -19,6 +19,8 @@ import java.util.function.LongSupplier;
  * lost right does not need a search through all channels. Thread-safe.
  */
 public final class EdgeRegistry {
+    private static final int MOST_READ = 64;
+
     private final Set<EdgeConnection> open = ConcurrentHashMap.newKeySet();
     private final Map<IdentityId, Set<EdgeConnection>> byIdentity = new ConcurrentHashMap<>();
     private final Map<ApiSessionId, Set<EdgeConnection>> byApiSession = new ConcurrentHashMap<>();
@@ -118,6 +120,13 @@ public final class EdgeRegistry {
         return grant.isOfSession()
                 ? List.of(grant.service(), grant.session().value(), grant.token())
                 : List.of(grant.service());
+    }
+
+    /** Whether the identity has bound a service on one of its channels. Many machines may share it, so not all are read. */
+    boolean hosts(IdentityId identity) {
+        return byIdentity.getOrDefault(identity, Set.of()).stream()
+                .limit(MOST_READ)
+                .anyMatch(EdgeConnection::hasBound);
     }
 
     public Collection<EdgeConnection> of(IdentityId identity) {

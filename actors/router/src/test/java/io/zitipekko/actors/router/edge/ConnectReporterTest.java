@@ -5,8 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.control.ControlContentType;
+import io.zitipekko.transport.control.SilentIdentity;
 import io.zitipekko.transport.control.proto.edge.ConnectEvents;
+import io.zitipekko.transport.edge.EdgeHeader;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,6 +30,23 @@ final class ConnectReporterTest extends EdgeTestBase {
         } catch (InvalidProtocolBufferException e) {
             throw new AssertionError(e);
         }
+    }
+
+    @Test
+    void aFrozenHostIsSilentAlthoughItAlsoHasAChannelForDialing() {
+        TestSdk client = world.client();
+        for (TestSdk sdk : List.of(client, boundHost(), world.host())) {
+            sdk.channel.other().hello =
+                    Headers.builder().bool(EdgeHeader.CHANGES_CHANNELS, true).build();
+            sdk.channel.other().quiet = Duration.ofSeconds(10);
+        }
+
+        await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> assertThat(reports().stream()
+                        .flatMap(report -> report.getEventsList().stream())
+                        .filter(event -> SilentIdentity.of(event).isPresent()))
+                .extracting(event -> event.getIdentityId())
+                .containsOnly("host"));
+        assertThat(client.isSilent(0)).as("a mere client gets no question").isTrue();
     }
 
     @Test

@@ -41,6 +41,8 @@ final class MemoryChannel implements Channel {
     private boolean isClosed;
     private boolean closeDue;
     private String reason = "";
+    volatile Headers hello = Headers.EMPTY;
+    volatile Duration quiet = Duration.ZERO;
 
     private MemoryChannel(String id, TlsPeer peer, String type, Executor executor) {
         this.id = id;
@@ -76,7 +78,12 @@ final class MemoryChannel implements Channel {
 
     @Override
     public Message handshake() {
-        return Message.of(2, Headers.EMPTY, "");
+        return Message.of(2, hello, "");
+    }
+
+    @Override
+    public Duration quiet() {
+        return quiet;
     }
 
     @Override
