@@ -14,6 +14,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Whether an identity can log in, and what its user must do if not. {@code up}, {@code connect}, {@code status} and
@@ -36,10 +37,12 @@ public record LoginState(Optional<PersonLogin> login, Optional<LoginRefusal> ref
 
     /** Empty unless the failure is a controller's certificate that the identity does not trust. */
     public static Optional<LoginRefusal> untrusted(IOException failure) {
-        return ConnectionFailure.of(failure) == ConnectionFailure.CERTIFICATE_REFUSED
-                ? Optional.of(new LoginRefusal(
-                        Reason.UNTRUSTED_CONTROLLER, "it does not trust the server (" + Explanation.of(failure) + ")"))
-                : Optional.empty();
+        // The failures of an identity's further addresses are suppressed, and the first may have another reason.
+        return Stream.concat(Stream.of(failure.getSuppressed()), Stream.of(failure))
+                .filter(each -> ConnectionFailure.of(each) == ConnectionFailure.CERTIFICATE_REFUSED)
+                .findFirst()
+                .map(refused -> new LoginRefusal(
+                        Reason.UNTRUSTED_CONTROLLER, "it does not trust the server (" + Explanation.of(refused) + ")"));
     }
 
     public boolean is(Reason reason) {
@@ -69,6 +72,8 @@ public record LoginState(Optional<PersonLogin> login, Optional<LoginRefusal> ref
     public static String advise(LoginRefusal refusal, String up, Path file) {
         String program = Launcher.typed();
         String withUrl = "run '" + up + " " + url(file) + "'";
+        String forget = insteadOfUp(up, "down --forget");
+        String stop = ". Before you use a token, stop a running tunneler with '" + insteadOfUp(up, "down") + "'";
         String again = withUrl + ", or '" + up + " TOKEN' with a new token from an administrator";
         String advice =
                 switch (refusal.reason()) {
@@ -80,15 +85,20 @@ public record LoginState(Optional<PersonLogin> login, Optional<LoginRefusal> ref
                     case PERSON_DEACTIVATED -> "Ask an administrator to activate the account at the SSO provider";
                     case AUTH_POLICY -> "Ask an administrator, whom '" + program + " explain' shows the fix";
                     case IDENTITY_DELETED ->
-                        "To join again, " + (network(file).isEmpty() ? again : "run '" + up + "' at a terminal");
+                        "To join again, " + (network(file).isEmpty() ? again + stop : "run '" + up + "' at a terminal");
                     case UNTRUSTED_CONTROLLER ->
                         "A proxy or a captive portal may be in the way. If the server was reinstalled, run '" + up
                                 + "' with its new URL, which ends in #ca=PIN, or with a new token. For a URL without a"
-                                + " pin, run '" + program + " down --forget' first";
+                                + " pin, run '" + forget + "' first" + stop;
                     case APPS_FORBIDDEN -> "To join again, " + withUrl;
-                    case CERTIFICATE_DATES -> "To get a new one, run '" + program + " down --forget'. Then " + again;
+                    case CERTIFICATE_DATES -> "To get a new one, run '" + forget + "'. Then " + again;
                 };
         return "This device cannot log in: " + refusal.text() + ". " + advice + ".";
+    }
+
+    /** Another command for the same state directory. */
+    private static String insteadOfUp(String up, String command) {
+        return up.replaceFirst("\\bup(?= --home |$)", command);
     }
 
     /** The part of a file's name that stands for the URL at which {@code up} has joined; empty after a token. */

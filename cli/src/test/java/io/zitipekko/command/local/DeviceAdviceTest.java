@@ -8,13 +8,45 @@ import io.zitipekko.command.tunnel.StoredLimits;
 import io.zitipekko.transport.identity.LoginRefusal;
 import io.zitipekko.transport.identity.LoginRefusal.Reason;
 import java.io.IOException;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
 import java.util.List;
+import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class DeviceAdviceTest {
+    @Test
+    void adviceToForgetNamesTheSameStateDirectory() {
+        for (Reason reason : List.of(Reason.UNTRUSTED_CONTROLLER, Reason.CERTIFICATE_DATES)) {
+            assertThat(LoginState.advise(
+                            new LoginRefusal(reason, "refused"), "sudo z up --home /run/up", Path.of("db1.json")))
+                    .contains("'sudo z down --forget --home /run/up'");
+        }
+    }
+
+    @Test
+    void adviceThatNeedsATokenSaysToStopTheTunneler() {
+        for (Reason reason : List.of(Reason.UNTRUSTED_CONTROLLER, Reason.IDENTITY_DELETED)) {
+            assertThat(LoginState.advise(new LoginRefusal(reason, "refused"), "up", Path.of("db1.json")))
+                    .contains("Before you use a token, stop a running tunneler with");
+        }
+    }
+
+    @Test
+    void theReasonForDistrustComesFromTheAddressThatIsNotTrusted() {
+        IOException failure = new UnknownHostException("old.test");
+        IOException untrusted = new SSLHandshakeException("certificate 'CN=ctrl1' is not trusted");
+        untrusted.initCause(new CertificateException("certificate 'CN=ctrl1' is not trusted"));
+        failure.addSuppressed(untrusted);
+
+        assertThat(LoginState.untrusted(failure).orElseThrow().text())
+                .contains("CN=ctrl1")
+                .doesNotContain("unknown host");
+    }
+
     @Test
     void theAdministratorsCommandSaysWhomItNeeds() {
         assertThat(LoginState.advise(new LoginRefusal(Reason.PERSON_REVOKED, "revoked"), "up", Path.of("db1.json")))
