@@ -37,6 +37,10 @@ record UpRouter(
     private static final int MAX_BYTES = 4 << 20;
 
     static boolean isEnrolled(UpHome home) {
+        if (Files.exists(home.routerFile()) && home.routerFile().toFile().length() == 0) {
+            throw new CommandFailure(home.routerFile() + " is empty: restore it, or delete it and run 'up' with a token"
+                    + " from 'invite NAME --router --re-enroll'");
+        }
         return Files.exists(home.routerFile()) && RouterEnrollment.isEnrolled(config(home));
     }
 
