@@ -227,6 +227,51 @@ class ChangeHistoryTest {
     }
 
     @Test
+    void aRevocationAndItsUndoTakeAndGiveServicesButAGroupGivesARevokedPersonNone() {
+        commit(ROOT, put(DB), put(dialing("p", "", "#group:eng", "#group:ops")));
+        Person revoked = ALICE.withRevokedAt(Samples.THEN);
+        Person outside = revoked.withLoginGroups(Set.of());
+        Person back = outside.withLocalGroups(Set.of("ops"));
+        commit(ROOT, replace(People.TYPE, ALICE, revoked));
+        commit(ROOT, replace(People.TYPE, revoked, outside));
+        commit(ROOT, replace(People.TYPE, outside, back));
+        commit(ROOT, replace(People.TYPE, back, back.withRevokedAt(null)));
+
+        assertThat(details(query().service(new Named("db", ""))))
+                .filteredOn(detail -> detail.startsWith("updated person"))
+                .containsExactlyInAnyOrder(
+                        "updated person 'alice': revokedAt; revoked; may no longer dial 'db'",
+                        "updated person 'alice': revokedAt; active; may now dial 'db'");
+    }
+
+    @Test
+    void aGroupOfRequestersOrApproversIsInTheServicesHistory() {
+        commit(
+                ROOT,
+                put(DB),
+                put(RequestPolicies.TYPE, Samples.requestPolicy("p1", "@db", "#group:ops", "#group:leads")));
+        Person asking = ALICE.withLocalGroups(Set.of("ops"));
+        commit(ROOT, replace(People.TYPE, ALICE, asking));
+        commit(ROOT, replace(People.TYPE, asking, asking.withLocalGroups(Set.of("leads"))));
+
+        assertThat(details(query().service(new Named("db", ""))))
+                .anyMatch(detail -> detail.endsWith("groups added: ops; may now ask for 'db'"))
+                .anyMatch(detail -> detail.endsWith("; may no longer ask for 'db'; may now approve 'db'"));
+    }
+
+    @Test
+    void aRevocationThatPassesToAPersonFromScimDoesNotReadAsLifted() {
+        Person revoked = ALICE.withRevokedAt(Samples.THEN);
+        commit(ROOT, put(SsoProviders.TYPE, SampleProviders.named("company")), replace(People.TYPE, ALICE, revoked));
+        commit(ROOT, delete(People.TYPE, "alice"));
+        commit(by("scim", "company", "POST /scim/v2/Users"), delete(RevokedAccounts.TYPE, "alice"));
+
+        assertThat(details(query()))
+                .anyMatch(detail -> detail.startsWith("deleted revoked account")
+                        && detail.endsWith("; their new person stays revoked"));
+    }
+
+    @Test
     void aNewTargetOfAServiceHasBothAddressesButNothingElseOfTheConfig() {
         String json =
                 "{\"address\": \"%s\", \"port\": 5432, \"protocol\": \"tcp\", \"listenOptions\": {\"identity\": \"secret\"}}";

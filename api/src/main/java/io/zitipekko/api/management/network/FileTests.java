@@ -10,7 +10,9 @@ import io.zitipekko.actors.model.entity.RoleExpression;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.type.people.DeviceNames;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
+import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.people.Subject;
 import io.zitipekko.actors.model.writer.Draft;
 import io.zitipekko.api.entity.Words;
@@ -21,6 +23,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -83,6 +86,12 @@ final class FileTests {
                 .flatMap(subject -> Stream.ofNullable(subject.person()))
                 .toList();
         List<Identity> identities = identities(same.get(0), subjects, access.view());
+        Optional<Person> keptOut = subjects.stream()
+                .filter(subject -> !subject.blocked()
+                        && subject.usable(access.view(), Instant.MAX).isEmpty())
+                .flatMap(subject -> Stream.ofNullable(subject.person()))
+                .filter(person -> SsoProviders.keepsOut(access.view(), person))
+                .findFirst();
         RoaringBitmap forAll = access.services(RoleExpression.ALL).clone();
         RoaringBitmap forAny = new RoaringBitmap();
         for (Identity identity : identities) {
@@ -103,6 +112,8 @@ final class FileTests {
                 warnOfReturn(test, blocked, access, time);
             } else if (identities.isEmpty() && !blocked.isEmpty()) {
                 fail(test, state(blocked.get(0)));
+            } else {
+                keptOut.ifPresent(person -> fail(test, person.name() + " is in no group that may join this network"));
             }
         }
     }
@@ -160,7 +171,7 @@ final class FileTests {
         for (Identity identity : identities) {
             time.check();
             AccessMatrix.Rights rights = access.of(identity, test.type());
-            String pair = identity.name() + " and " + service.name();
+            String pair = DeviceNames.of(view, identity) + " and " + service.name();
             if (test.may() && !rights.allowed().contains(number)) {
                 return rights.granted().contains(number)
                         ? pair + " have no router in common"

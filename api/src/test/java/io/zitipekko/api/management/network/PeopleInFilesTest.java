@@ -76,7 +76,7 @@ class PeopleInFilesTest {
 
         assertThat(expose("['group:eng', 'person:bob ray']", "'group:sales may not dial db'")
                         .text())
-                .contains("fails: policy 'db.dial' selects Bob Ray-");
+                .contains("fails: policy 'db.dial' selects Bob Ray on ");
         expose("['group:eng', 'person:bob ray']", "'person:ann may dial db'").ok();
         JsonNode export = export();
         assertThat(export.at("/expose/db/allow")).hasToString("[\"group:eng\",\"person:Bob Ray\"]");

@@ -12,6 +12,7 @@ import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Identities;
@@ -27,6 +28,7 @@ import io.zitipekko.api.management.ManagementWorld;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -177,6 +179,34 @@ class PeopleInReportsTest {
                 .endsWith("no Dial policy selects a new device of ben and payroll");
         assertThat(failures("group:contractors", "group:finance may dial payroll"))
                 .isEmpty();
+    }
+
+    @Test
+    void aPersonWhomScimHasInNoGroupThatMayJoinFailsOnlyATestThatTheyMayDial() {
+        SsoProvider company =
+                world.model.view().all(SsoProviders.TYPE).iterator().next();
+        Person hal = Samples.person("hal").withScimId("s1").withScimGroups(Set.of("finance"));
+        commit(List.of(
+                Samples.put(People.TYPE, hal),
+                Samples.replace(
+                        SsoProviders.TYPE, company, company.withAnyone(false).withJoinGroups(List.of("staff")))));
+
+        assertThat(failures("group:finance", "person:hal may dial payroll"))
+                .singleElement()
+                .asString()
+                .endsWith("fails: hal is in no group that may join this network");
+        assertThat(failures("group:finance", "person:hal may not dial payroll")).hasSize(1);
+        assertThat(failures("group:finance", "person:ben may dial payroll"))
+                .as("his next login may bring other groups")
+                .isEmpty();
+    }
+
+    @Test
+    void aFailingTestNamesADeviceAsThePlanDoes() {
+        assertThat(failures("person:cat", "person:cat may not dial payroll"))
+                .singleElement()
+                .asString()
+                .endsWith("selects cat on laptop and payroll");
     }
 
     @Test

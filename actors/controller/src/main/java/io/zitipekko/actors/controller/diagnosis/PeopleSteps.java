@@ -21,6 +21,7 @@ import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.actors.model.type.people.ProviderPolicies;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.actors.model.type.people.Selection;
+import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.people.Subject;
 import io.zitipekko.actors.model.writer.Draft;
 import java.time.Instant;
@@ -113,6 +114,10 @@ record PeopleSteps(ModelView view, FabricDirectory fabric, Selection who, Instan
         }
         Set<String> groups = one.person().groups();
         return blocked(PEOPLE, one.person(), view)
+                .or(() -> device.isEmpty() && SsoProviders.keepsOut(view, one.person())
+                        ? Optional.of(PEOPLE.failed(who.described() + " is in no group that may join this network")
+                                .fix("Add them to such a group at the provider. See the groups:", "sso list"))
+                        : Optional.empty())
                 .orElseGet(() -> PEOPLE.ok(who.described() + " is in "
                         + (groups.isEmpty() ? "no group" : Names.some(groups.stream())) + tried));
     }

@@ -3,7 +3,9 @@ package io.zitipekko.actors.controller.diagnosis;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Device;
 import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.policy.WebAccess;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
@@ -77,8 +79,15 @@ record WebSteps(ModelView view, WebApps apps, Optional<WebDomain> domain, Functi
                             "To let their browsers in again:",
                             Fixes.line("revoke", "--undo", device.get().name()));
         }
-        boolean admitted = device.map(own -> WebAccess.admits(view, app, own.id()))
-                .orElseGet(() -> WebAccess.admits(Draft.having(view, standIn), app, standIn.id()));
+        ModelView having = device.isPresent() ? view : Draft.having(view, standIn);
+        IdentityId id = device.orElse(standIn).id();
+        boolean admitted = WebAccess.admits(having, app, id);
+        if (!admitted && having.policies().allows(id, app.service().id(), PolicyType.DIAL)) {
+            return Step.Kind.WEB
+                    .failed("each policy that allows " + who.described()
+                            + " has a posture check, which no browser passes")
+                    .fix("Reach the service from a device, or allow them by a policy without posture checks.");
+        }
         return admitted
                 ? Step.Kind.WEB.ok("a browser may open " + domain.orElseThrow().origin(app.name())
                         + (app.tls() ? "; its DNS record and the app's own certificate were" : "; its DNS record was")

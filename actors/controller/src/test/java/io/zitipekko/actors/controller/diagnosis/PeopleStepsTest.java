@@ -11,15 +11,19 @@ import io.zitipekko.actors.model.entity.AccessRequest;
 import io.zitipekko.actors.model.entity.AuthPolicy;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.PostureCheck;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.id.AccessRequestId;
 import io.zitipekko.actors.model.id.ConfigId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.id.ServicePolicyId;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.RequestPolicies;
+import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.AccessRequests;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
@@ -127,6 +131,11 @@ final class PeopleStepsTest {
         add(put(Samples.certificate("key", "browser")));
         List<Selection> all = List.of(new Selection.OfPerson(ben), new Selection.OfPerson(gil), contractors);
         assertThat(all).allSatisfy(who -> assertThat(web(who)).startsWith("a browser may open"));
+        ServicePolicy open =
+                draft.view().get(ServicePolicies.TYPE, new ServicePolicyId("p")).orElseThrow();
+        add(put(Samples.postureCheck("lin", new PostureCheck.Domains(List.of("a")))));
+        add(Samples.replace(ServicePolicies.TYPE, open, Samples.guarded(open, "@lin")));
+        assertThat(all).allSatisfy(who -> assertThat(web(who)).contains("has a posture check"));
 
         add(Samples.replace(AuthPolicies.TYPE, usual, usual.withSecondary(new AuthPolicy.SecondFactors(true, null))));
 
@@ -136,6 +145,20 @@ final class PeopleStepsTest {
                 .filteredOn(PeopleSteps.Checked::inUse)
                 .singleElement()
                 .matches(checked -> checked.browser() && checked.stored().isEmpty());
+    }
+
+    @Test
+    void aPersonWhomScimHasInNoGroupThatMayJoinFailsWithoutADevice() {
+        add(put(SsoProviders.TYPE, SampleProviders.named("company").withJoinGroups(List.of("staff"))));
+        Person hal = Samples.person("hal").withScimId("s1");
+
+        assertThat(steps(new Selection.OfPerson(hal)).first(Optional.empty()).text())
+                .endsWith("is in no group that may join this network");
+        assertThat(List.of(ben, hal.withScimGroups(Set.of("staff"))))
+                .allMatch(person -> steps(new Selection.OfPerson(person))
+                                .first(Optional.empty())
+                                .result()
+                        == Step.Result.OK);
     }
 
     private String web(Selection who) {

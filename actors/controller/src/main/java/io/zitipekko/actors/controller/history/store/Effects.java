@@ -13,6 +13,7 @@ import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.PostureCheck;
 import io.zitipekko.actors.model.entity.RequestPolicy;
+import io.zitipekko.actors.model.entity.RevokedAccount;
 import io.zitipekko.actors.model.entity.RoleExpression;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.Service;
@@ -24,6 +25,7 @@ import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.type.RequestPolicies;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
@@ -31,7 +33,10 @@ import io.zitipekko.actors.model.type.people.SsoAdministrators;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -99,6 +104,11 @@ final class Effects {
                 && administers(values.before(), person) != administers(values.after(), person)) {
             gains.append(administers(values.after(), person) ? "; is now" : "; is no longer")
                     .append(" an administrator");
+        }
+        if (entity instanceof RevokedAccount
+                && change.after() == null
+                && change.author().type().equals("scim")) {
+            gains.append("; their new person stays revoked");
         }
         // Jobs and enrollment keys make identities all the time. Their access was given with the rule or the key.
         if (change.after() instanceof Person
@@ -219,25 +229,50 @@ final class Effects {
 
     /** Uses the same policies for both states, because a changed policy has its own record. */
     private void compareAttributes(String id) {
-        Set<String> had = attributes(change.before());
-        Set<String> has = attributes(change.after());
+        Optional<Set<String>> had = counting(change.before());
+        Optional<Set<String>> has = counting(change.after());
         if (had.equals(has)) {
             return;
         }
-        for (PolicyType type : List.of(PolicyType.DIAL, PolicyType.BIND)) {
-            List<String> then = reached(id, had, type);
-            List<String> now = reached(id, has, type);
-            String verb = type == PolicyType.DIAL ? "dial " : "host ";
+        Map<String, Function<Set<String>, List<String>>> rights = new LinkedHashMap<>();
+        rights.put("dial ", attributes -> reached(id, attributes, PolicyType.DIAL));
+        rights.put("host ", attributes -> reached(id, attributes, PolicyType.BIND));
+        rights.put("ask for ", attributes -> requestable(id, attributes, RequestPolicy::requesterRoles));
+        rights.put("approve ", attributes -> requestable(id, attributes, RequestPolicy::approverRoles));
+        rights.forEach((verb, reach) -> {
+            List<String> then = had.map(reach).orElse(List.of());
+            List<String> now = has.map(reach).orElse(List.of());
             gain("; may now " + verb, Changes.without(now, then));
             gain("; may no longer " + verb, Changes.without(then, now));
-        }
+        });
+    }
+
+    /** Empty for a blocked person and for their devices, because not even {@code #all} lets them in. */
+    private Optional<Set<String>> counting(@Nullable Entity entity) {
+        Optional<Person> person = entity instanceof Identity device
+                ? Devices.owner(values.after(), device.id())
+                : Optional.ofNullable((Person) entity);
+        return person.filter(Person::blocked).isPresent() ? Optional.empty() : Optional.of(attributes(entity));
+    }
+
+    private static boolean selects(List<String> roles, Semantic semantic, String id, Set<String> attributes) {
+        return Collections.binarySearch(roles, "@" + id) >= 0
+                || RoleExpression.selects(byAttribute(roles), semantic, attributes);
+    }
+
+    private List<String> requestable(String id, Set<String> attributes, Function<RequestPolicy, List<String>> side) {
+        return values.after().all(RequestPolicies.TYPE).stream()
+                .filter(policy -> selects(side.apply(policy), Semantic.ANY_OF, id, attributes))
+                .flatMap(policy ->
+                        selected(values.after(), Services.TYPE, policy.serviceRoles(), Semantic.ANY_OF).stream())
+                .distinct()
+                .toList();
     }
 
     private List<String> reached(String id, Set<String> attributes, PolicyType type) {
         return values.after().all(ServicePolicies.TYPE).stream()
                 .filter(policy -> policy.type() == type && !ServicePolicies.isOfGrant(policy))
-                .filter(policy -> Collections.binarySearch(policy.identityRoles(), "@" + id) >= 0
-                        || RoleExpression.selects(byAttribute(policy.identityRoles()), policy.semantic(), attributes))
+                .filter(policy -> selects(policy.identityRoles(), policy.semantic(), id, attributes))
                 .flatMap(policy -> values.after().policies().selectedServices(policy.id()).stream())
                 .map(ServiceId::value)
                 .distinct()
@@ -255,7 +290,7 @@ final class Effects {
         }
     }
 
-    /** What new attributes or groups give and take. Each part begins with a semicolon. */
+    /** What new attributes, groups or a person's new state give and take. Each part begins with a semicolon. */
     String gains() {
         return gains.toString();
     }

@@ -107,7 +107,7 @@ public final class PortalSessions {
         return view.get(People.TYPE, new PersonId(claims.getSubject()))
                 .filter(person -> !person.blocked() && version(person).equals(claims.getClaim(VERSION)))
                 .flatMap(person -> SsoProviders.of(view, person)
-                        .filter(provider -> SsoLogins.mayJoin(view, provider, person))
+                        .filter(provider -> SsoProviders.mayJoin(view, provider, person))
                         // Tokens of release 0.4.0 name no domain.
                         .filter(provider -> !(claims.getClaim(DOMAIN) instanceof String domain)
                                 || SsoClaims.admits(provider, domain))

@@ -202,14 +202,8 @@ public final class SsoLogins {
         }
     }
 
-    static boolean mayJoin(ModelView view, SsoProvider provider, Person person) {
-        return provider.joinGroups().isEmpty()
-                || provider.joinGroups().stream()
-                        .anyMatch(group -> SsoProviders.isMember(view, provider, person, group));
-    }
-
     private static void checkGroups(ModelView view, SsoProvider provider, Person person) {
-        if (!mayJoin(view, provider, person)) {
+        if (!SsoProviders.mayJoin(view, provider, person)) {
             throw new SsoRefusal(
                     "'" + person.name() + "' is in no group that may join this network: ask an administrator");
         }

@@ -62,6 +62,19 @@ public final class SsoProviders {
         return person.groups().contains(GroupNames.inSettings(entities, provider, group));
     }
 
+    public static boolean mayJoin(Entities entities, SsoProvider provider, Person person) {
+        return provider.joinGroups().isEmpty()
+                || provider.joinGroups().stream().anyMatch(group -> isMember(entities, provider, person, group));
+    }
+
+    /** Whether their next login is sure to be refused for their groups. Without SCIM, that login may bring other groups. */
+    public static boolean keepsOut(Entities entities, Person person) {
+        return person.provisioned()
+                && of(entities, person)
+                        .filter(provider -> !mayJoin(entities, provider, person))
+                        .isPresent();
+    }
+
     /** Refuses a group for the settings if it could be either of two. */
     public static void checkGroup(Entities entities, SsoProvider provider, String group) {
         try {
