@@ -13,7 +13,7 @@ const LOGIN_STEPS = { enrollment: 'Enrollment', login: 'Login', mfa: 'MFA' };
 
 /** @type {Record<string, string>} */
 const STEPS = {
-  ...LOGIN_STEPS, 'address': 'Address', 'client': 'Client', 'web': 'Web',
+  ...LOGIN_STEPS, 'address': 'Address', 'client': 'Client', 'web': 'Web', 'people': 'People',
   'dial-policy': 'Dial policy', 'posture': 'Posture', 'routers': 'Routers', 'bind-policy': 'Bind policy',
   'host': 'Host', 'path': 'Path', 'target': 'Target', 'verification': 'Verification', 'devices': 'Devices',
 };

@@ -72,7 +72,7 @@ export function groups() {
   const columns = [
     ['Name', (row) => lines(el('a', { href: address('group', { name: row.name }) }, named(row.name)), row.displayName !== row.name && row.displayName ? named(row.displayName) : '')],
     ['People', (row) => count(row.people)],
-    ['Named by the policies of', (row) => tags(row.services)],
+    ['Named by the Dial policies of', (row) => tags(row.services)],
   ];
   return table({ title: 'Groups', source: 'groups', hint: 'Search by name', empty: 'No groups yet. They come with people’s logins and invitations, or by SCIM.', columns });
 }

@@ -227,6 +227,11 @@ public final class SsoCommand {
             if (options.apps != null || options.appGrants != null) {
                 printApps(changed);
             }
+            if (Boolean.FALSE.equals(options.appGrants) && allowsApps(changed)) {
+                Invocation.out()
+                        .println("A connection that is already open stays until its grant ends. To close it now:\n  "
+                                + ProgramName.typed() + " grant WHO SERVICE --end");
+            }
         }
     }
 
@@ -265,12 +270,16 @@ public final class SsoCommand {
             JsonNode provider = find(client, name);
             int people = provider.path("people").asInt();
             String count = people + (people == 1 ? " person" : " people");
+            String returning =
+                    " Whoever returns gets a new id, which web apps see as 'sub'. Revoked devices and deactivations"
+                            + " by SCIM are forgotten: only a person's revocation holds.";
             if (people > 0 && !withPeople) {
                 throw new CommandFailure("provider " + name + " has " + count
-                        + ": add --with-people to delete them and their devices too");
+                        + ": add --with-people to delete them and their devices too." + returning);
             }
             client.call("DELETE", PROVIDERS + "/" + provider.path("id").asText() + "?withPeople=" + withPeople, null);
-            Invocation.out().println("Removed provider " + name + (people > 0 ? " and " + count : "") + ".");
+            Invocation.out()
+                    .println("Removed provider " + name + (people > 0 ? " and " + count + "." + returning : "."));
             int revoked = provider.path("revokedAccounts").asInt();
             if (revoked > 0) {
                 Invocation.out()

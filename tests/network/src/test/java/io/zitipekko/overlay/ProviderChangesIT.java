@@ -98,7 +98,11 @@ final class ProviderChangesIT {
         net.portalSession("cem");
         net.cli.run("revoke", "person:cem@example.com");
 
+        assertThat(net.cli.run("sso", "update", "company", "--apps", "--no-app-grants"))
+                .contains("A connection that is already open stays");
+        assertThat(net.cli.refusal("sso", "remove", "company")).contains("a new id", "Revoked devices");
         assertThat(net.cli.attempt("sso", "remove", "company", "--with-people").out())
+                .contains("a new id", "Revoked devices")
                 .contains("Revoked accounts at its issuer: 1");
 
         assertThat(net.cli.attempt("list", "revoked-accounts").out()).contains("cem@example.com");

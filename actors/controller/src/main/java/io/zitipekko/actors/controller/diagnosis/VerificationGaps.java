@@ -72,7 +72,8 @@ final class VerificationGaps {
                                             .distinct(),
                                     MOST_IDENTITIES)
                             + ": each is an app with a grant, and stops lifting it when that ends. To end it sooner, use"
-                            + " 'grant WHO SERVICE --end', or for all grants 'sso update NAME --no-app-grants'"));
+                            + " 'grant WHO SERVICE --end'. 'sso update NAME --no-app-grants' does so for all"
+                            + " grants, but leaves open connections until their grants end"));
         }
         return gaps;
     }
