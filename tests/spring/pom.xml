@@ -4,6 +4,8 @@
   <parent><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-tests</artifactId><version>${revision}</version></parent>
   <artifactId>ziti-pekko-tests-spring</artifactId>
   <name>ziti-pekko tests: a Spring Boot application as a service</name>
+  <!-- The application and the controller share a JVM here, so both use the Micrometer that this Spring Boot brings. -->
+  <properties><micrometer.version>1.15.12</micrometer.version></properties>
   <dependencies>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId><version>${spring.boot.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId><version>${spring.boot.version}</version><scope>test</scope></dependency>
