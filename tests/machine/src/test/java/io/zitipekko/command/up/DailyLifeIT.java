@@ -220,6 +220,8 @@ final class DailyLifeIT {
                     .containsPattern("\"isOnline\" *: *true"));
         } finally {
             run("stop up");
+            // Later tests expect a healthy network, and an offline router is a problem.
+            run("edge delete edge-router cut-router");
         }
     }
 
