@@ -138,10 +138,10 @@ public final class UnderlayGroup implements Channel {
     /** Sets the opener of further underlays. Only the dialing side of a group has one. */
     public void supplyWith(UnderlaySupply underlaySupply) {
         supply = underlaySupply;
-        underlaySupply.changed(this::underlays);
         if (closeReason != null) {
             underlaySupply.stop(); // close() may have found no supply yet
         }
+        underlaySupply.changed(this::underlays);
     }
 
     /** Removes an underlay that has ended. Called exactly once per attached underlay. */
