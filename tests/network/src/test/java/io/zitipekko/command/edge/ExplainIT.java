@@ -560,8 +560,10 @@ final class ExplainIT {
                     .containsPattern("db has a host, but its last \\d+ dials failed: .*connection refused");
             assertThat(api.get("diagnosis/refusals").findValuesAsText("service"))
                     .contains("db");
+            // The first report of a minute also counts the refusals that were suppressed before it.
             assertThat(api.get("diagnosis/refusals").findValuesAsText("reason"))
-                    .anyMatch(reason -> reason.endsWith("connection refused"))
+                    .anyMatch(
+                            reason -> reason.matches(".*connection refused( \\(and \\d+ more refusals suppressed\\))?"))
                     .noneMatch(reason -> reason.contains("ROUTER_ERR") || reason.contains("creating circuit"));
         } finally {
             serverUp = true;
