@@ -16,6 +16,7 @@ import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.AuthPolicies;
+import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Revocations;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.people.Devices;
@@ -79,6 +80,15 @@ final class ShortenedLoginsTest {
                 .map(revocation -> revocation.id().value())
                 .containsExactly("laptop");
         assertThat(due(END.plusSeconds(1))).isEmpty();
+    }
+
+    @Test
+    void anEarlierRevocationDoesNotCoverTheTokensThatFollowedIt() {
+        commit(Revocations.ofIdentity(
+                model.view().get(Identities.TYPE, new IdentityId("laptop")).orElseThrow(), THEN, model.view()));
+        shortenToAnHourAt(THEN.plusSeconds(60));
+
+        assertThat(due(END)).isNotEmpty();
     }
 
     @Test

@@ -97,6 +97,43 @@ final class RevokedAccountsTest {
     }
 
     @Test
+    void revocationsAreCountedByIssuerWithOrWithoutTheirPerson() {
+        assertThat(RevokedAccounts.count(model.view(), COMPANY.issuer())).isZero();
+        revokeAnn();
+        assertThat(RevokedAccounts.count(model.view(), COMPANY.issuer())).isOne();
+
+        commit(new Change.Delete(People.TYPE, ANN.id()));
+
+        assertThat(RevokedAccounts.count(model.view(), COMPANY.issuer())).isOne();
+        assertThat(RevokedAccounts.count(model.view(), "https://other.test")).isZero();
+    }
+
+    @Test
+    void aDeletedPersonIsFoundByNameUnlessItFitsSomebodyElseToo() {
+        Person deleted = Samples.person("p1")
+                .withName("bob@example.com")
+                .withProviderId("company")
+                .withSubject("s2")
+                .withRevokedAt(THEN);
+        commit(put(People.TYPE, deleted));
+        commit(new Change.Delete(People.TYPE, deleted.id()));
+        assertThat(RevokedAccounts.named(model.view(), "person:bob").map(account -> account.subject()))
+                .contains("s2");
+        assertThat(RevokedAccounts.named(model.view(), "nobody")).isEmpty();
+
+        commit(put(
+                People.TYPE,
+                Samples.person("p2")
+                        .withName("bob@example.org")
+                        .withProviderId("company")
+                        .withSubject("s3")));
+
+        assertThatThrownBy(() -> RevokedAccounts.named(model.view(), "bob"))
+                .hasMessageContainingAll("fits 2 people", "person:p1 (deleted", "person:p2 (see");
+        assertThat(RevokedAccounts.named(model.view(), "person:p1")).isPresent();
+    }
+
+    @Test
     void aRevokedPersonStaysWhileAControllerCouldNotKeepTheRevocation() {
         revokeAnn();
         commit(put(Controllers.TYPE, Samples.controller("old")));

@@ -20,6 +20,8 @@ import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -72,6 +74,19 @@ final class SubjectTest {
         assertThat(withRole("@laptop")).containsExactly("laptop");
         assertThat(Subject.of(model.view(), identity("laptop"))).isEqualTo(of(ANN));
         assertThat(of(ANN).identities()).containsExactly(identity("laptop"));
+    }
+
+    @Test
+    void anAdministratorsLoginIsNoSubjectAndALaptopIsNoBrowser() {
+        Identity admin = identity("admin");
+        commit(Samples.replace(
+                Identities.TYPE,
+                admin,
+                admin.withRoleAttributes(Stream.concat(admin.roleAttributes().stream(), Stream.of("shop"))
+                        .collect(Collectors.toSet()))));
+
+        assertThat(withRole("#shop")).containsExactly("kiosk");
+        assertThat(of(ANN).browserDevice(model.view()).id()).isEqualTo(Subject.IMAGINED);
     }
 
     private List<Person> newDevices(Semantic semantic, String... roles) {
