@@ -25,6 +25,13 @@ final class DeviceAnswers {
             return Step.Result.of(answer.steps());
         }
 
+        /** An old laptop whose login has expired must not hide what stops the new one. */
+        private long passed() {
+            return answer.steps().stream()
+                    .takeWhile(step -> step.result() != Step.Result.FAILED)
+                    .count();
+        }
+
         /** A server that has refused another device's trial refuses one that got no trial too. */
         private One sharing(Step refusal) {
             if (result() == Step.Result.FAILED
@@ -47,7 +54,8 @@ final class DeviceAnswers {
     private static final Comparator<One> BEST_FIRST = Comparator.comparing((One one) -> !one.inUse())
             .thenComparing(One::result)
             .thenComparing(One::imagined)
-            .thenComparing(one -> !one.online());
+            .thenComparing(one -> !one.online())
+            .thenComparing(One::passed, Comparator.reverseOrder());
 
     private DeviceAnswers() {}
 
