@@ -10,7 +10,7 @@ public sealed interface AuthenticationResult {
     record Authenticated(AuthenticatedSession session) implements AuthenticationResult {}
 
     /**
-     * The log-in was refused. The caller gets 401 {@code INVALID_AUTH}.
+     * The login was refused. The caller gets 401 {@code INVALID_AUTH}.
      *
      * @param reason for the log and the audit only; contains no secret
      * @param token result for tokens of external signers, which the caller may see; null for other credentials
