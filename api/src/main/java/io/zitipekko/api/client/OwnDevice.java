@@ -42,7 +42,7 @@ final class OwnDevice {
         machine.put("hostname", host);
         Identity after = before.withInfo(machine, before.sdkInfo())
                 .withMeta(before.meta().touched(now()));
-        return propose(new Change.Put<>(Identities.TYPE, after, before), device, request)
+        return propose(List.of(new Change.Put<>(Identities.TYPE, after, before)), device, request)
                 .exceptionally(failure -> {
                     LOG.debug("could not store the host name of identity {}", device.id(), failure);
                     return null;
@@ -54,15 +54,18 @@ final class OwnDevice {
         if (Devices.owner(context.view(), device.id()).isEmpty() || device.disabled(now())) {
             throw ApiErrors.canNotBeUpdated("only a person's device that is not revoked can remove itself");
         }
-        return propose(new Change.Delete(Identities.TYPE, device.id()), device, request);
+        // The put fails if an administrator has revoked the device meanwhile, which the deletion would undo.
+        List<Change> changes = List.of(
+                new Change.Put<>(Identities.TYPE, device, device), new Change.Delete(Identities.TYPE, device.id()));
+        return propose(changes, device, request);
     }
 
     private Instant now() {
         return context.api().clock().instant();
     }
 
-    private CompletionStage<?> propose(Change change, Identity device, RequestContext request) {
+    private CompletionStage<?> propose(List<Change> changes, Identity device, RequestContext request) {
         Proposal.Author author = new Proposal.Author("identity", device.id().value(), device.name(), request.source());
-        return context.api().model().propose(new Proposal(List.of(change), author));
+        return context.api().model().propose(new Proposal(changes, author));
     }
 }
