@@ -56,6 +56,11 @@ public final class EdgeContentType {
     public static final int DIALER_ACCESS = 10996;
     /** From an SDK: a resumable connection has failed for this reason. Our own. */
     public static final int CONNECTION_LOST = 10997;
+    /**
+     * From an SDK: what the connection in {@link EdgeHeader#CONN_ID} has sent and received on a direct path since its last
+     * such message. The body has these two numbers of bytes, as big-endian 64-bit integers. Our own.
+     */
+    public static final int DIRECT_BYTES = 10998;
 
     private EdgeContentType() {}
 }

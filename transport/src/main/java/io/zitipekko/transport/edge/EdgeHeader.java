@@ -116,6 +116,13 @@ public final class EdgeHeader {
     public static final int RESUME_MARK = 1972;
     /** uint8 in an Unroute: the notice for the circuit's resumable ends. Our own. */
     public static final int PATH_NOTICE = 1973;
+    /**
+     * string from the controller to both ends of a circuit: {@link #DIRECT_ALLOWED}, or why they may not take a direct
+     * path. Our own.
+     */
+    public static final int DIRECT = 1974;
+
+    public static final String DIRECT_ALLOWED = "yes";
     /** bool in Hello and Result: the sender knows {@link #FORMER_CHANNEL} and {@link EdgeContentType#DRAINING}. Our own. */
     public static final int CHANGES_CHANNELS = 1975;
     /** string on an SDK's close: the connection id of its session's other channel, to which the close applies. Our own. */

@@ -1,12 +1,14 @@
 package io.zitipekko.transport.xgress;
 
 import io.zitipekko.transport.channel.Message;
+import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
  * News about a circuit for the end of a resumable connection, from the other end or from a router (protocol/04 section
  * 10). It travels in the flags of an acknowledgement, which every router passes on ahead of waiting payloads. It is not
- * authenticated, so it can only start a resume or end a connection, as any router can.
+ * authenticated, so it can only start a resume, end a connection or keep it open, as any router can. Ends that have
+ * offered each other a direct path know the notices too.
  */
 public enum PathNotice {
     /** The dialer has taken up this new circuit. */
@@ -20,7 +22,23 @@ public enum PathNotice {
     /** The connection ends with this circuit. */
     ENDED(5),
     /** The connection ends with this circuit, because one end has lost access. */
-    ACCESS_LOST(6);
+    ACCESS_LOST(6),
+    /**
+     * A sealed note for the search of a direct path. The sender's router writes the sender's IP address into the first
+     * {@value #SOURCE_BYTES} bytes of the body.
+     */
+    NOTE(7),
+    /** Proves that the circuit still works, so that the ends may go on using a direct path. */
+    LEASE(8),
+    /** Only on a direct path: the sender holds a lease, and takes payloads there. */
+    READY(9),
+    /** The direct path has stopped answering, so the sender uses the circuit. */
+    FELL_BACK(10),
+    /** From the network: this circuit's ends may no longer take a direct path. */
+    ROUTED(11);
+
+    /** An IPv6 address, or an IPv4-mapped one. All zeros mean that it is unknown. */
+    public static final int SOURCE_BYTES = 16;
 
     private static final int SHIFT = 16;
     private static final int MASK = 0xf;
@@ -57,7 +75,12 @@ public enum PathNotice {
 
     /** @param ofInitiator whether the dialer sends it, or a router in its place */
     public Message toMessage(CircuitId circuit, boolean ofInitiator) {
-        return Acknowledgement.of(circuit, code << SHIFT | (ofInitiator ? 0 : PayloadFlags.ORIGINATOR), 0, 0)
+        return toMessage(circuit, ofInitiator, ByteString.emptyByteString());
+    }
+
+    /** @param body a multiple of 4 bytes, because OpenZiti's routers read it as sequence numbers */
+    public Message toMessage(CircuitId circuit, boolean ofInitiator, ByteString body) {
+        return new Acknowledgement(circuit, code << SHIFT | (ofInitiator ? 0 : PayloadFlags.ORIGINATOR), 0, 0, body)
                 .toMessage();
     }
 }

@@ -10,6 +10,8 @@ public final class XgressHeader {
     public static final int TRACE_UUID = PAYLOAD_FIRST;
     /** Payload header 1: capabilities of the sending end, 4 bytes <em>big-endian</em>. */
     public static final int CAPABILITIES = PAYLOAD_FIRST + 1;
+    /** Payload header 0xd0 in an end's first payload: it can take a direct path (protocol/02 section 20). Our own. */
+    public static final int DIRECT = PAYLOAD_FIRST + 0xd0;
     /** Payload header 0x10: edge flags, 4 bytes little-endian. */
     public static final int EDGE_FLAGS = PAYLOAD_FIRST + 0x10;
 
