@@ -120,10 +120,11 @@
     <test.jvms>1</test.jvms>
     <!-- Code that runs for seconds costs least with the first compiler alone, and with bytecode that is not verified again. The packages' checks verify it. -->
     <test.jvm.options>-Xms1g -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:-PrintWarnings -Xlog:pagesize=off -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djna.nosys=true</test.jvm.options>
-    <test.included/>
-    <test.excluded>nightly</test.excluded>
-    <!-- The phase 'none' turns steps off: what -Pquick leaves out, and what only distributions need. -->
-    <slow.phase>pre-integration-test</slow.phase>
+    <test.excluded>nightly,full</test.excluded>
+    <!-- True unless -Pfull is given. A module whose ITs all belong to that profile sets skipITs to it. -->
+    <full.skipped>true</full.skipped>
+    <!-- The phase 'none' turns steps off: the static analysis of -Pfull, and what only distributions need. -->
+    <analysis.phase>none</analysis.phase>
     <checked.phase>none</checked.phase>
     <distribution.phase>none</distribution.phase>
     <surefire.jvm.extra/>
@@ -363,7 +364,6 @@
             <!-- These tests mostly wait for elections and timers. Each JVM runs one class at a time, because some classes count threads and memory.
                  A class whose tests share nothing runs four of them at a time, by @Execution. -->
             <forkCount>${test.jvms}</forkCount>
-            <groups>${test.included}</groups>
             <excludedGroups>${test.excluded}</excludedGroups>
             <!-- Each machine uses the same order. In this order the longest classes begin early. -->
             <runOrder>reversealphabetical</runOrder>
@@ -385,7 +385,7 @@
           <!-- The JVM would link each text that is joined with '+' at its first use, which takes a new node a tenth of a second. -->
           <compilerArgs><arg>-XDstringConcat=inline</arg></compilerArgs>
         </configuration>
-        <!-- Error Prone takes four times as long as the compiler. So it runs in 'mvn verify' only, and with classes of its own, so that an earlier build
+        <!-- Error Prone takes four times as long as the compiler. So it runs with -Pfull only, and with classes of its own, so that an earlier build
              cannot make it skip a file. Each run loads it anew, so the two modules tests/static* check most modules together. The goal 'compile' would publish these classes in place of the jar. -->
         <executions>
           <execution>
@@ -466,7 +466,7 @@
             <endWithNewline/>
           </java>
         </configuration>
-        <executions><execution><id>format</id><phase>${slow.phase}</phase><goals><goal>check</goal></goals></execution></executions>
+        <executions><execution><id>format</id><phase>${analysis.phase}</phase><goals><goal>check</goal></goals></execution></executions>
       </plugin>
       <plugin>
         <!-- Published POMs have the version itself in place of its name, and need no parent. -->
@@ -491,9 +491,21 @@
 
   <profiles>
     <profile>
-      <!-- A first verdict: no Error Prone, format check or fuzz seeds, no test with the tag 'volume', and of the ITs only those with the tag 'smoke'. -->
-      <id>quick</id>
-      <properties><slow.phase>none</slow.phase><test.included>smoke</test.included><test.excluded>nightly,volume</test.excluded></properties>
+      <!-- Adds static analysis, and the tests that need root, processes of their own or other programs: those with the tag 'full', and tests/machine. -->
+      <id>full</id>
+      <properties><analysis.phase>pre-integration-test</analysis.phase><test.excluded>nightly</test.excluded><full.skipped>false</full.skipped></properties>
+    </profile>
+    <profile>
+      <!-- A test that -Dtest names runs without -Pfull too. -->
+      <id>named-test</id>
+      <activation><property><name>test</name></property></activation>
+      <properties><test.excluded>nightly</test.excluded></properties>
+    </profile>
+    <profile>
+      <!-- So does one that -Dit.test names. -->
+      <id>named-it</id>
+      <activation><property><name>it.test</name></property></activation>
+      <properties><test.excluded>nightly</test.excluded><full.skipped>false</full.skipped></properties>
     </profile>
     <profile>
       <!-- The libraries for applications, with sources and documentation: ./ziti-pekko package maven -->

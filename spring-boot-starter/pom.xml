@@ -8,7 +8,7 @@
   <packaging>jar</packaging>
   <properties>
     <module.name>io.zitipekko.spring</module.name>
-    <checked.phase>${slow.phase}</checked.phase>
+    <checked.phase>${analysis.phase}</checked.phase>
     <spring.boot4.only>org.springframework.boot:spring-boot-tomcat,org.springframework.boot:spring-boot-web-server,org.springframework.boot:spring-boot-health</spring.boot4.only>
     <maven.deploy.skip>false</maven.deploy.skip>
     <maven.source.skip>false</maven.source.skip>

@@ -22,8 +22,8 @@
   <properties>
     <!-- Conditions of whole networks take longer. -->
     <test.patience>60</test.patience>
-    <!-- What the source of an IT contains if this run must report it. -->
-    <it.marker>class</it.marker>
+    <!-- The tags of IT classes that this run need not report. -->
+    <it.excused>nightly|full</it.excused>
   </properties>
   <dependencies>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
@@ -45,12 +45,11 @@
               <target>
                 <pathconvert property="unreported" pathsep=", " setonempty="false">
                   <fileset dir="${project.basedir}/src/test/java" includes="**/*IT.java" erroronmissingdir="false">
-                    <not><contains text='@Tag("nightly")'/></not>
-                    <containsregexp expression='${it.marker}'/>
+                    <not><containsregexp expression='^@Tag."(${it.excused})"'/></not>
                     <not><present targetdir="${project.build.directory}/failsafe-reports"><packagemapper from="*.java" to="TEST-*.xml"/></present></not>
                   </fileset>
                 </pathconvert>
-                <fail message="These ITs left no report: ${unreported}. Each IT runs in 'mvn verify', unless it has the tag 'nightly'.">
+                <fail message="These ITs left no report: ${unreported}. Each IT runs in 'mvn verify', unless its class has the tag 'full' (then -Pfull runs it) or 'nightly'.">
                   <condition>
                     <and>
                       <isset property="unreported"/>
@@ -66,6 +65,6 @@
     </plugins>
   </build>
   <profiles>
-    <profile><id>quick</id><properties><it.marker>@Tag."smoke"</it.marker></properties></profile>
+    <profile><id>full</id><properties><it.excused>nightly</it.excused></properties></profile>
   </profiles>
 </project>

@@ -12,7 +12,7 @@ cd "$root"
 . packaging/maven/program.sh
 
 usage="usage: packaging/release/make.sh [--url https://HOST/PATH] [--key GPG-KEY] [--skip-tests]"
-verify=(verify)
+verify=(verify -Pfull)
 while [ $# -gt 0 ]; do
   case $1 in
     --url) export ZITI_PEKKO_URL=${2:?$usage}; shift ;;

@@ -4,7 +4,7 @@
   <parent><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-tests</artifactId><version>${revision}</version></parent>
   <artifactId>ziti-pekko-tests-fuzz</artifactId>
   <name>ziti-pekko tests: every decoder against hostile bytes</name>
-  <properties><fuzz.phase>${slow.phase}</fuzz.phase>
+  <properties><fuzz.phase>pre-integration-test</fuzz.phase>
     <!-- To replay the seeds, Jazzer need not rewrite a thousand classes. -->
     <fuzz.hooks>false</fuzz.hooks>
   </properties>

@@ -5,7 +5,7 @@
   <artifactId>ziti-pekko-tests-machine</artifactId>
   <name>ziti-pekko tests: namespaces, processes and PKCS #11 tokens</name>
   <!-- A single JVM would get all classes at once, and overlap them. -->
-  <properties><test.jvms>3</test.jvms></properties>
+  <properties><test.jvms>3</test.jvms><skipITs>${full.skipped}</skipITs></properties>
   <dependencies>
     <!-- So that Maven runs that module first. Beside its many threads, a new process would get a tenth of a core. -->
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-tests-network</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>

@@ -17,7 +17,4 @@
     <dependency><groupId>com.google.jimfs</groupId><artifactId>jimfs</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.opentelemetry.proto</groupId><artifactId>opentelemetry-proto</artifactId><scope>test</scope></dependency>
   </dependencies>
-  <profiles>
-    <profile><id>quick</id><properties><test.jvms>2</test.jvms></properties></profile>
-  </profiles>
 </project>

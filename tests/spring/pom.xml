@@ -22,7 +22,7 @@
           <execution>
             <!-- The same compiled classes and all their tests once more, with the libraries of Spring Boot 4 in place of those of 3. -->
             <id>spring-boot-4</id>
-            <phase>${slow.phase}</phase>
+            <phase>pre-integration-test</phase>
             <!-- It shares its summary with the other run, whose goal 'verify' judges both. -->
             <goals><goal>integration-test</goal></goals>
             <configuration>

@@ -5,7 +5,7 @@
   <artifactId>ziti-pekko-tests-static-actors</artifactId>
   <name>ziti-pekko tests: Error Prone on the transport, the actors and the SDK</name>
   <!-- Apart from 'static', so that it uses the second core while api, node and cli are built one after another. -->
-  <properties><checked.phase>${slow.phase}</checked.phase></properties>
+  <properties><checked.phase>${analysis.phase}</checked.phase></properties>
   <dependencies>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-controller</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-router</artifactId><scope>test</scope></dependency>

@@ -4,7 +4,7 @@
   <parent><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-tests</artifactId><version>${revision}</version></parent>
   <artifactId>ziti-pekko-tests-static</artifactId>
   <name>ziti-pekko tests: Error Prone, the architecture and the surface of the SDK</name>
-  <properties><checked.phase>${slow.phase}</checked.phase></properties>
+  <properties><checked.phase>${analysis.phase}</checked.phase><skipITs>${full.skipped}</skipITs></properties>
   <dependencies>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-cli</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>

@@ -10,10 +10,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The script {@code ziti-pekko} in a source tree, with programs in place of Maven and Java that write down their calls. */
+@Tag("full")
 class LauncherTest {
     private static final Path TREE = Path.of("..").toAbsolutePath().normalize();
 

@@ -10,10 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The scripts of the Debian package, with a folder in place of the system's and stand-ins for its programs. */
+@Tag("full")
 class PackageScriptsTest {
     @TempDir
     Path system;

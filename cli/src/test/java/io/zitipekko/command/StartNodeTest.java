@@ -13,10 +13,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The script that starts a node in a container, with stand-ins for the program and for {@code sleep}. */
+@Tag("full")
 class StartNodeTest {
     @TempDir
     Path folder;

@@ -6,6 +6,7 @@ import io.zitipekko.packaging.SourceTree.Result;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The decisions of the scripts that build packages. {@code tests/system/packages.sh} builds and runs real ones. */
 @EnabledOnOs(OS.LINUX)
+@Tag("full")
 class BuildScriptsTest {
     private SourceTree tree;
 

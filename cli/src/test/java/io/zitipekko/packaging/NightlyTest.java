@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.zitipekko.packaging.SourceTree.Result;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Which steps the nightly run repeats, and when it passes. Stand-ins note each call in {@code target/calls}. */
 @EnabledOnOs(OS.LINUX)
+@Tag("full")
 class NightlyTest {
     private static final String NOTING = "#!/bin/sh\nmkdir -p target\necho \"${0##*/} $*\" >>target/calls\n";
 

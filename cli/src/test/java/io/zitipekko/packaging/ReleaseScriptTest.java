@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.zitipekko.packaging.SourceTree.Result;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The command that makes a release, in a real git repository, with stand-ins for the builds. */
 @EnabledOnOs(OS.LINUX)
+@Tag("full")
 class ReleaseScriptTest {
     private static final String RELEASE = "packaging/release/make.sh";
 

@@ -32,6 +32,7 @@ final class JavaSdkIT {
     private static final String TEXT = "attack at dawn, but tell nobody on the link ";
 
     @Test
+    @Tag("full")
     void hundredMegabytesGoEachWayOverTwoRoutersUnchanged(SharedNetwork net) {
         long before = net.network()
                 .router(CLIENT_ROUTER)
@@ -54,6 +55,7 @@ final class JavaSdkIT {
     }
 
     @Test
+    @Tag("full")
     void fiftyConnectionsAtOnceEachGetTheirOwnBytesBack(SharedNetwork net) {
         try (JavaSdkProcess client = net.javaClient("dial", SECRET, "100000", "50")) {
             client.awaitLine("@exchanged", PATIENCE);
@@ -62,6 +64,7 @@ final class JavaSdkIT {
     }
 
     @Test
+    @Tag("full")
     void aServiceWithoutEncryptionCarriesDataToo(SharedNetwork net) {
         try (JavaSdkProcess client = net.javaClient("dial", OPEN, "5000000", "2")) {
             client.awaitLine("@exchanged", PATIENCE);
@@ -70,6 +73,7 @@ final class JavaSdkIT {
     }
 
     @Test
+    @Tag("full")
     void aServiceIsRefusedToWhoHasNoDialPolicyForIt(SharedNetwork net) {
         try (JavaSdkProcess client = net.javaClient("refused", FORBIDDEN)) {
             client.awaitLine("@done", PATIENCE);
@@ -78,6 +82,7 @@ final class JavaSdkIT {
     }
 
     @Test
+    @Tag("full")
     void aGrantLetsItInAndItsExpiryEndsTheConnection(SharedNetwork net) {
         String store = net.javaGuest("java-guest");
         ManagementClient api = net.network().management();
@@ -102,6 +107,7 @@ final class JavaSdkIT {
     }
 
     @Test
+    @Tag("full")
     void theDialerReadsTheEndWhenTheHostCloses(SharedNetwork net) {
         try (JavaSdkProcess client = net.javaClient("closed", SECRET)) {
             assertThat(client.awaitLine("@", PATIENCE)).startsWith("@active");
@@ -110,6 +116,7 @@ final class JavaSdkIT {
     }
 
     @Test
+    @Tag("full")
     void theHostReadsTheEndWhenTheDialerCloses(SharedNetwork net) {
         try (JavaSdkProcess client = net.javaClient("dial", SECRET, "12345", "1")) {
             client.awaitLine("@exchanged", PATIENCE);
@@ -118,7 +125,6 @@ final class JavaSdkIT {
     }
 
     @Test
-    @Tag("smoke")
     void theJavaSdkDialsWhatOurSdkHosts(SharedNetwork net) {
         try (JavaSdkProcess client = net.javaClient("dial", OURS, "2000000", "3")) {
             client.awaitLine("@exchanged", PATIENCE);
@@ -137,6 +143,7 @@ final class JavaSdkIT {
     }
 
     @Test
+    @Tag("full")
     void aHostThatWasTooSlowForOneDialAcceptsTheNext(SharedNetwork net) throws Exception {
         net.javaHost().whileFrozen(() -> assertThatThrownBy(() -> net.ours().exchange(net.ourClient(), OPEN, 100))
                 .hasStackTraceContaining("timed out"));
@@ -148,6 +155,7 @@ final class JavaSdkIT {
     }
 
     @Test
+    @Tag("full")
     void theLinkNeverCarriesThePlainTextOfAnEncryptedService(SharedNetwork net) {
         try (LinkTap there = tap(net, CLIENT_ROUTER);
                 LinkTap back = tap(net, HOST_ROUTER)) {
@@ -159,6 +167,7 @@ final class JavaSdkIT {
     }
 
     @Test
+    @Tag("full")
     void theLinkCarriesTheTextOfAServiceWithoutEncryptionAsItIs(SharedNetwork net) {
         try (LinkTap there = tap(net, CLIENT_ROUTER);
                 LinkTap back = tap(net, HOST_ROUTER)) {

@@ -7,6 +7,7 @@ import io.zitipekko.local.LocalNetwork;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** What goes on, and what comes back, when a part of the network is stopped under OpenZiti's Java SDK. */
 @ExtendWith(SharedNetwork.Extension.class)
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
+@Tag("full")
 final class RestartIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 

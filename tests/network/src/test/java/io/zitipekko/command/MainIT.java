@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -131,7 +130,6 @@ class MainIT {
     }
 
     @Test
-    @Tag("smoke")
     void theQuickstartSendsDataThroughANewNetwork(@TempDir Path folder) {
         assertThat(new Commands(folder)
                         .run(

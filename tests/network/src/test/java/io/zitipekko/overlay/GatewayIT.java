@@ -31,7 +31,6 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -68,7 +67,6 @@ final class GatewayIT {
     }
 
     @Test
-    @Tag("smoke")
     void oneLoginOpensAllAppsAndKeepsTheDeepLink() throws IOException {
         WebClient browser = net.browser();
         int before = net.app.accepted.get();

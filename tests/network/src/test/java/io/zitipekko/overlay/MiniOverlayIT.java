@@ -6,13 +6,11 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.sdk.ZitiContext;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the overlay itself: it carries data and refuses unknown clients. */
 final class MiniOverlayIT {
     @Test
-    @Tag("smoke")
     void aClientReachesTheHostThroughTwoRoutersAndAStrangerDoesNot() {
         try (MiniOverlay overlay = MiniOverlay.start()) {
             overlay.hostEcho();

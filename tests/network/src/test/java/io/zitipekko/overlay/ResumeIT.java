@@ -30,7 +30,6 @@ import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -110,7 +109,6 @@ final class ResumeIT {
     }
 
     @Test
-    @Tag("smoke")
     void connectionsOfSdksAndRoutersOutliveTheRestartOfTheRouterAtTheirOtherEnd() throws IOException {
         String router = overlay.management().resolveRouter("name:" + NetworkHome.routerName(CLIENT_ROUTER));
         overlay.management()

@@ -46,7 +46,6 @@ import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -280,7 +279,6 @@ final class SocketsIT {
     }
 
     @Test
-    @Tag("smoke")
     void anHttpClientUsesInterceptedAddresses() throws Exception {
         try (ServerSocket server = ziti.serverSocketFactory(WEB).createServerSocket(0)) {
             CompletableFuture<Void> served = CompletableFuture.runAsync(() -> serve(server, 2));

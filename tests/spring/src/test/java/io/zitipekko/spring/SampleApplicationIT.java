@@ -22,7 +22,6 @@ import okhttp3.RequestBody;
 import okhttp3.Response;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.SpringApplication;
@@ -62,7 +61,6 @@ final class SampleApplicationIT {
     }
 
     @Test
-    @Tag("smoke")
     void isReachedOverItsServiceOnlyAndStopsGracefully() throws Exception {
         ConfigurableApplicationContext application = SpringApplication.run(
                 SampleApplication.class,

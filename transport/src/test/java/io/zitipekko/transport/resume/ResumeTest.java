@@ -21,7 +21,6 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.pekko.util.ByteString;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,7 +53,6 @@ final class ResumeTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
-    @Tag("volume")
     void noByteIsLostWhereverTheTransferAndThenItsResumeAreCut(int seed) {
         int runs = 0;
         for (int first = 1; first < 60; first += 3) {

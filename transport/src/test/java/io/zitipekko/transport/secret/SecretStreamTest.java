@@ -11,7 +11,6 @@ import java.util.HexFormat;
 import java.util.Random;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -149,7 +148,6 @@ class SecretStreamTest {
     /** The size counts reserved memory, so that the growth of the heap does not change it. */
     @Test
     @EnabledOnOs(OS.LINUX)
-    @Tag("volume")
     void longMessagesLeaveNoNativeMemoryBehind() throws IOException {
         SessionKeys[] keys = keys();
         SecretStream.Encryptor encryptor = new SecretStream.Encryptor(keys[0]);

@@ -19,6 +19,7 @@ import java.util.Set;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.apache.pekko.stream.javadsl.Flow;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** OpenZiti's C SDK adds its intermediate CA to its chain again at each login and each refresh of its token. */
@@ -66,6 +67,7 @@ final class RepeatedChainTest {
 
     /** The JDK reads its limits once, so this needs a JVM of its own. */
     @Test
+    @Tag("full")
     void soDoesTheJdksEngine() throws Exception {
         Process jvm = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

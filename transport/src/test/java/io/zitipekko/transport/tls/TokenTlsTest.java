@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Handshakes with keys that stay in a PKCS #11 token. */
 @Isolated
+@Tag("full")
 class TokenTlsTest {
     private static final TestPki PKI = new TestPki("net");
     private static final Identity PEER = PKI.node("peer");

@@ -33,7 +33,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Ben is a contractor in finance, and has no device. Cat is a contractor with a laptop. The JSON here has single quotes. */
@@ -329,7 +328,6 @@ class PeopleInReportsTest {
     }
 
     @Test
-    @Tag("volume")
     void aPlanCountsTenThousandPeopleWithoutDevicesAndListsAFew() {
         for (int thousand = 0; thousand < 10; thousand++) {
             commit(IntStream.range(thousand * 1000, thousand * 1000 + 1000)

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,6 +76,7 @@ class AgeTest {
     }
 
     @Test
+    @Tag("full")
     void theAgeProgramOpensOurFilesAndWeOpenItsAroundTheChunkSize() throws IOException {
         Path key = folder.resolve("key.txt");
         run("age-keygen", "-o", key.toString());

@@ -13,6 +13,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +48,7 @@ class AdministratorRequestTest {
     }
 
     @Test
+    @Tag("full")
     void rootLearnsThatTheControllerOfAnotherUserCannotReadItsRequest(@TempDir Path data) throws IOException {
         assumeTrue(System.getProperty("user.name").equals("root"), "only root can give files away");
         Path waiting = Files.createFile(data.resolve("administrator.awaited"));

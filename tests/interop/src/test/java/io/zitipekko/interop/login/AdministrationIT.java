@@ -48,6 +48,7 @@ import org.junit.jupiter.api.Timeout;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("full")
 final class AdministrationIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String PASSWORD = "dashboard-secret";
@@ -154,7 +155,6 @@ final class AdministrationIT {
     }
 
     @Test
-    @Tag("smoke")
     @Order(1)
     void theNextStepsLeadToAWorkingService() throws IOException {
         checks("Next: invite the machine");

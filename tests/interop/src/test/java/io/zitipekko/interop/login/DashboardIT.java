@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Timeout;
 /** An administrator looks at a running network with a real browser. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("full")
 final class DashboardIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String PASSWORD = "dashboard-secret";
@@ -199,7 +200,6 @@ final class DashboardIT {
     }
 
     @Test
-    @Tag("smoke")
     void leadsFromAServiceToItsPeopleWithAllNamesAsText() {
         logIn("admin", PASSWORD);
         sees(

@@ -63,6 +63,7 @@ import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -70,6 +71,7 @@ import org.junit.jupiter.api.Timeout;
 /** People use the portal with a real browser. Staff may ask, and leads approve. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("full")
 final class PortalIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String PASSWORD = "approvals-secret";

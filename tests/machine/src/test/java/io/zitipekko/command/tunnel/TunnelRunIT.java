@@ -21,7 +21,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -195,7 +194,6 @@ final class TunnelRunIT {
     }
 
     @Test
-    @Tag("smoke")
     void sshPsqlAndIperf3WorkByName() {
         String bin = "$(ls -d /usr/lib/postgresql/*/bin | tail -n 1)";
         server.run(
@@ -379,7 +377,6 @@ final class TunnelRunIT {
     }
 
     @Test
-    @Tag("smoke")
     void execStrictReachesItsServiceAndGetsOnlyWhatItWasGiven() {
         curl(laptop, "apps.test:8000");
         laptop.run("cd " + folder

@@ -23,7 +23,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,7 +46,6 @@ final class SsoIT {
     }
 
     @Test
-    @Tag("smoke")
     void aPersonJoinsWithTheBrowserAndReachesOnlyWhatTheirGroupMay() throws IOException {
         Path browser = Files.writeString(
                 folder.resolve("browser"),

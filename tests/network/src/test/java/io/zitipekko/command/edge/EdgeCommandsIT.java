@@ -37,6 +37,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,6 +67,7 @@ class EdgeCommandsIT {
 
     /** Each of these libraries costs a command a tenth of a second or more. */
     @Test
+    @Tag("full")
     void shortCommandsLoadNothingThatOnlyNodesNeed(@TempDir Path own) throws Exception {
         Path loaded = own.resolve("classes");
         List<String> command =

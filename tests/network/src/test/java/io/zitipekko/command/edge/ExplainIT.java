@@ -55,7 +55,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -156,7 +155,6 @@ final class ExplainIT {
     /** First, because the routes of other tests' dials linger for seconds. */
     @Test
     @Order(1)
-    @Tag("smoke")
     void aWorkingServiceHoldsAtEveryStepAndTheTrialLeavesNoTrace() {
         Said said = whileConnected("db");
 
@@ -194,7 +192,6 @@ final class ExplainIT {
     }
 
     @Test
-    @Tag("smoke")
     void revokePrintsAReceiptAndFailsWhileARouterIsOffline() {
         assertDialWorks();
         ZitiContext ziti = await(ZitiContext.connect(system, alice));
@@ -256,7 +253,6 @@ final class ExplainIT {
     }
 
     @Test
-    @Tag("smoke")
     void aGrantLetsAPersonsDevicesInUntilItEnds() {
         run("invite", "--person", "gil");
         assertThat(cli.refusal("grant", "gil", "db", "--for", "1h")).contains("needs a reason");

@@ -17,7 +17,6 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,7 +44,6 @@ class NetworkFileIT {
     }
 
     @Test
-    @Tag("smoke")
     void anExposedServiceWorksAndAPlanNamesTheConnectionThatThenCloses() throws IOException {
         network.enrollIdentity("db1");
         network.enrollIdentity("alice", "staff");

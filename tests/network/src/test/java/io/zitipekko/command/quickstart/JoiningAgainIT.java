@@ -29,10 +29,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The test plays the member that is asked to add a new controller. */
+@Tag("full")
 class JoiningAgainIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final String NEW = NetworkHome.controllerName(1);

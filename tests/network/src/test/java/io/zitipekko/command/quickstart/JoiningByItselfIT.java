@@ -28,10 +28,12 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Controllers with {@code cluster.pekko.peers}, as processes. Nobody adds them. */
+@Tag("full")
 class JoiningByItselfIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final int CONTROLLERS = 3;

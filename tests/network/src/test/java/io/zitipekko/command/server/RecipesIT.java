@@ -38,7 +38,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -256,7 +255,6 @@ final class RecipesIT {
 
     @Test
     @Order(3)
-    @Tag("smoke")
     void aNewlyGrownClusterSurvivesItsFirstServer() throws IOException, InterruptedException {
         String password = Files.readString(home(1).resolve("admin-password")).strip();
         run("login", "127.0.0.1:" + PORT, "-u", "admin", "-p", password, "-y", "-i", "remote");

@@ -26,7 +26,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -91,7 +90,6 @@ class RequestsIT {
     }
 
     @Test
-    @Tag("smoke")
     void aRefusedUserAsksAndAnotherPersonApproves() {
         assertThat(explain(eve)).contains("does not exist").doesNotContain("ask for");
         assertThat(explain(laptop)).contains("for up to 4h:", "request db --for 1h --reason REASON");

@@ -176,6 +176,7 @@ class ServerIT {
     }
 
     @Test
+    @Tag("full")
     void aPublicNameLeadsALoginToTheControllerAndItsPortAnswersWithoutSni() throws Exception {
         TestPki web = new TestPki("web");
         KeyPair keys = KeyPairs.p256();
@@ -357,7 +358,6 @@ class ServerIT {
     }
 
     @Test
-    @Tag("smoke")
     void theHistoryTellsWhoReachedWhatAndEachPersonOnlyTheirOwn() throws Exception {
         String hostToken = invite("books1");
         int port = FreePorts.neighbors(1);
@@ -466,7 +466,6 @@ class ServerIT {
     }
 
     @Test
-    @Tag("smoke")
     void aServiceBetweenEndsOfUpIsVerifiedUntilAnotherIdentityMayUseIt() throws Exception {
         String token = invite("web1");
         int port = FreePorts.neighbors(1);

@@ -41,7 +41,6 @@ import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.awaitility.Awaitility;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,7 +57,6 @@ final class ExistingNetworkIT {
     private X509Certificate apiRoot;
 
     @Test
-    @Tag("smoke")
     void itsRoutersAndIdentitiesWorkWithOurController() throws Exception {
         ZitiPki pki = new ZitiPki();
         PkiFolder api = new PkiFolder(folder.resolve("api"));

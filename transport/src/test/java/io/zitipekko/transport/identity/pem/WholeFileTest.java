@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +54,7 @@ class WholeFileTest {
     }
 
     @Test
+    @Tag("full")
     void aPipeGetsTheTextAndStaysAPipe() throws Exception {
         Path pipe = folder.resolve("pipe");
         assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
@@ -72,6 +74,7 @@ class WholeFileTest {
     }
 
     @Test
+    @Tag("full")
     void aFileThatRootReplacesStillBelongsToItsUser() throws IOException {
         Path file = Files.writeString(folder.resolve("client.json"), "old");
         UserPrincipal nobody =

@@ -34,7 +34,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class IdentityActorTest {
@@ -60,7 +59,6 @@ class IdentityActorTest {
     }
 
     @Test
-    @Tag("volume")
     void aHundredThousandIdleIdentitiesCostNoActor() {
         controller.commit(IntStream.range(0, 100_000)
                 .mapToObj(i -> Samples.put(Samples.identity("idle" + i)))
@@ -229,7 +227,6 @@ class IdentityActorTest {
     }
 
     @Test
-    @Tag("volume")
     void aNewRouterGetsTwentyThousandDevicesWithFewerActors() {
         for (int i = 0; i < 20_000; i++) {
             identities.reportPosture(

@@ -30,7 +30,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LockoutTest {
@@ -113,7 +112,6 @@ class LockoutTest {
     }
 
     @Test
-    @Tag("volume")
     void theEndsOfManyLockoutsDoNotPileUpWhileTheModelIsSlow() {
         controller.commit(IntStream.rangeClosed(0, SessionSweeper.MAX_ENABLINGS)
                 .mapToObj(n -> Samples.put(Samples.identity("i" + n).withDisabled(START.minusSeconds(60), START)))

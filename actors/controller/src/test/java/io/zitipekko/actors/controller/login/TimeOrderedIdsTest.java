@@ -7,12 +7,10 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.SplittableRandom;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TimeOrderedIdsTest {
     @Test
-    @Tag("volume")
     void idsSortInTheOrderInWhichTheyWereMadeAlsoWhenTimeStandsStillAndTheCounterTurnsOver() {
         TimeOrderedIds ids = new TimeOrderedIds(
                 InstantSource.fixed(java.time.Instant.parse("2026-11-22T10:00:00Z")), new SplittableRandom(7));

@@ -35,7 +35,6 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -162,7 +161,6 @@ final class RequestedGrantsTest {
     }
 
     @Test
-    @Tag("volume")
     void aPolicyThatNamesTenThousandHoldersEndsOnlyTheGrantOfTheOneThatItLoses() {
         List<String> ids = IntStream.range(0, 10_000).mapToObj(n -> "i" + n).toList();
         RequestPolicy all =

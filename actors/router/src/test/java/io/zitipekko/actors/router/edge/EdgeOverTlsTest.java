@@ -40,7 +40,6 @@ import java.util.function.Consumer;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The edge listener as SDKs meet it: mutual TLS on a socket, real channels. */
@@ -164,7 +163,6 @@ final class EdgeOverTlsTest {
     }
 
     @Test
-    @Tag("volume")
     void twentyMegabytesArriveUnchangedAndAClosedIdentityLosesItsChannel() throws Exception {
         int size = 20 << 20;
         byte[] data = new byte[size];

@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.function.Consumer;
 import org.apache.pekko.util.ByteString;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -51,7 +50,6 @@ final class FullLinkTest {
 
     /** Uploads as those of OpenZiti's SDKs, which keep 4 MiB under way. */
     @Test
-    @Tag("volume")
     void uploadsToASlowSiteLeaveRoomForTheTrafficToOthers() {
         List<End> uploads = new ArrayList<>();
         for (int i = 0; i < 6; i++) {

@@ -31,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.pekko.util.ByteString;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -283,7 +282,6 @@ final class RouterMetricsTest {
     }
 
     @Test
-    @Tag("volume")
     void theUsageOfManyCircuitsNeedsLittleMemoryWithoutControllers() {
         TrafficReader.Place client = new TrafficReader.Place(Forward.Kind.START, CLIENT);
         TrafficReader.Place host = new TrafficReader.Place(Forward.Kind.END, HOST);

@@ -36,6 +36,7 @@ import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -306,6 +307,7 @@ final class LocalProxyTest {
 
     @ParameterizedTest
     @CsvSource({"curl", "python3", "java"})
+    @Tag("full")
     void otherPeoplesClientsSendSeveralRequestsOverOneCircuit(String program, @TempDir Path folder) throws Exception {
         assumeTrue(LocalProxy.knowsUsers()
                 && (program.equals("java") || Program.find(program).isPresent()));

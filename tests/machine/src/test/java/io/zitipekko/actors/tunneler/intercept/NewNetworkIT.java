@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The way between programs and the tunneler, while the machine's addresses change. {@code RoamingIT} has the whole way. */
@@ -37,7 +36,6 @@ final class NewNetworkIT {
     }
 
     @Test
-    @Tag("smoke")
     void connectionsAndFlowsOutliveEachAddressOfTheMachine() {
         laptop.up("dnsSvcIpRange=fd64::/64");
         laptop.tunneler.send("six fd09::/64 7 7").send("one 192.0.2.77 7 7").send("tied tied.ziti 7 7 $src_ip");

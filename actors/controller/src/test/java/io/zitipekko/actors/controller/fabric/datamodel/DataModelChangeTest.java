@@ -28,7 +28,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class DataModelChangeTest {
@@ -96,7 +95,6 @@ final class DataModelChangeTest {
 
     /** Each commit deletes, makes and changes identities and policies together, as many writers at once do. */
     @Test
-    @Tag("volume")
     void routersFollowTheMembersOfEachPolicy() throws Exception {
         List<Change> first = new ArrayList<>();
         for (int i = 0; i < 2 * RelationEncoder.MANY; i++) {

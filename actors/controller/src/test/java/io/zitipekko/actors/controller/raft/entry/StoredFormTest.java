@@ -103,7 +103,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -497,7 +496,6 @@ class StoredFormTest {
     }
 
     @Test
-    @Tag("volume")
     void answersGarbageWithAnException() {
         Random random = new Random(7);
         byte[] good = LogEntry.encode(

@@ -32,7 +32,6 @@ import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -142,7 +141,6 @@ final class DataModelSubscriptionTest {
     }
 
     @Test
-    @Tag("volume")
     void dropsChangesThatASlowRouterCannotHoldAndCatchesUp() throws Exception {
         String id = subscribed(1);
         part(id, 0, identity("a").setEndIndex(1).setTimelineId("line"));
