@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-tests</artifactId><version>${revision}</version></parent>
   <artifactId>ziti-pekko-tests-static</artifactId>
-  <name>ziti-pekko tests: Error Prone, the architecture and the surface of the SDK</name>
+  <name>ziti-pekko tests: the manual, Error Prone, the architecture and the surface of the SDK</name>
   <properties><checked.phase>${analysis.phase}</checked.phase><skipITs>${full.skipped}</skipITs></properties>
   <dependencies>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-cli</artifactId><scope>test</scope></dependency>
