@@ -142,7 +142,7 @@ public final class InviteCommand implements Runnable {
                 "--person invites one new device: to revoke or re-enroll one, give its name from 'list people' instead");
         refuse(
                 name.isBlank() && !list && uses == null && person == null,
-                "no name given: pass one, as in 'invite alice --role staff'");
+                "no name given: pass one, as in 'invite db1' for a machine, or 'invite --person alice'");
         refuse(
                 router && ofIdentities,
                 "--uses and --ephemeral are for identities: for many routers, see 'fabric create fleet'");
