@@ -149,6 +149,23 @@ class RequestsIT {
         assertThat(run("list request-policies")).containsPattern("wiki.requests +@wiki .*eng .*leads +4h");
     }
 
+    /** {@code DashboardIT} and {@code AdministrationIT} use the same routes with a browser. */
+    @Test
+    void theDashboardListsServicesAndPreviewsWhoWouldLoseThem() {
+        run("expose payroll --on router1 --to 80 --allow person:bob");
+
+        assertThat(run("api GET /dashboard/")).contains("/dashboard/files/main.js");
+        assertThat(run("api GET /dashboard/files/main.js")).contains("import ");
+        await().atMost(PATIENCE).pollInSameThread().untilAsserted(() -> assertThat(
+                        run("api GET /dashboard/data/services?search=payroll"))
+                .contains("payroll"));
+        assertThat(run("api GET /dashboard/data/preview?action=revoke&who=person:bob"))
+                .contains("payroll");
+        assertThat(run("api GET /dashboard/data/preview?action=revoke&who=name:eve"))
+                .doesNotContain("payroll");
+        assertThat(explain(bob)).doesNotContain("revoked");
+    }
+
     /** Without {@code sdkInfo}, a login's token works alone, and routers know it. */
     @Test
     void aTokenThatARouterCouldUseNeitherAsksNorDecidesNorLists() throws IOException {
