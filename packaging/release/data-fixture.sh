@@ -165,6 +165,8 @@ request=$("$ziti" request database --for 2h --reason 'incident 412' -i carol/ide
 # Stores: retired-keys
 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=stolen -days 1 -keyout stolen.key -out stolen.pem 2>/dev/null
 "$ziti" pki retire stolen.pem >/dev/null
+# Stores: direct-modes
+"$ziti" direct on >/dev/null
 # Stores: key-replacements
 "$ziti" pki replace assertion-keys >/dev/null
 # Stores: retired-routers router-exclusions

@@ -16,7 +16,7 @@ final class CommandGroups {
     private static final List<Group> GROUPS = List.of(
             new Group("Start", "server invite sso expose unexpose up down quickstart"),
             new Group("Check", "status explain ping history unused"),
-            new Group("Manage", "login list revoke plan apply export api"),
+            new Group("Manage", "login list revoke plan apply export direct api"),
             new Group("Access for a time", "grant request requests approve deny"),
             new Group("On this machine", "tunnel exec connect"));
 

@@ -20,6 +20,7 @@ import io.zitipekko.command.job.CiCommand;
 import io.zitipekko.command.local.ConnectCommand;
 import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.command.logging.ProcessLog;
+import io.zitipekko.command.network.DirectCommand;
 import io.zitipekko.command.network.ExportCommand;
 import io.zitipekko.command.network.ExposeCommand;
 import io.zitipekko.command.network.FileCommand;
@@ -102,6 +103,7 @@ import picocli.CommandLine.Command;
     AgentCommand.class,
     ExposeCommand.class,
     UnexposeCommand.class,
+    DirectCommand.class,
     RequestCommand.class,
     RequestsCommand.class,
     DecideCommand.Approve.class,
@@ -121,7 +123,7 @@ public final class Main {
 
     /** The commands that use the saved login. */
     private static final Set<String> ADMINISTRATION = Set.of(
-            "edge fabric ops login list ls create update delete invite sso ci expose unexpose explain status history unused grant revoke export plan apply api pki requests approve deny"
+            "edge fabric ops login list ls create update delete invite sso ci expose unexpose direct explain status history unused grant revoke export plan apply api pki requests approve deny"
                     .split(" "));
 
     static {

@@ -49,7 +49,7 @@ public final class OptionGroups {
               Common options: on to allow name port dry-run
               Access requests: requesters approvers max-duration
               Web apps: web.*
-              Restrictions: verified no-verified posture via
+              Restrictions: verified no-verified posture via direct
               Changing a service: rename replace
               Attributes and configs: role-attributes configs
             history

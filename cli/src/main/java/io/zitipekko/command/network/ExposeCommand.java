@@ -123,6 +123,14 @@ public final class ExposeCommand extends ServiceCommand {
     boolean unverified;
 
     @Option(
+            names = "--direct",
+            negatable = true,
+            description =
+                    "Whether its connections may take direct paths, where the network has them on (default: yes).")
+    @Nullable
+    Boolean direct;
+
+    @Option(
             names = "--web",
             negatable = true,
             description =
@@ -202,6 +210,9 @@ public final class ExposeCommand extends ServiceCommand {
         put(fields, "configs", configs);
         put(fields, "roleAttributes", attributes.given());
         put(fields, "webOrigins", webOrigins);
+        if (direct != null) {
+            fields.put("direct", direct);
+        }
         if (web != null) {
             fields.put("web", web);
         }

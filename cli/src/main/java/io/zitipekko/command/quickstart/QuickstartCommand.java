@@ -211,6 +211,7 @@ public final class QuickstartCommand implements Callable<Integer> {
             }
             if (!again) {
                 openToAll(network);
+                network.turnDirectPaths(true);
             }
             report(files);
             if (!once && nodes instanceof ClusteredNetwork several) {

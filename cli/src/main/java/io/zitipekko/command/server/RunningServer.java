@@ -1,5 +1,9 @@
 package io.zitipekko.command.server;
 
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.actors.model.type.DirectModes;
 import io.zitipekko.actors.router.RouterSettings;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.edge.login.SavedLogin;
@@ -169,6 +173,13 @@ final class RunningServer {
     private void createAdministrator() {
         ControllerNode node = latest().node();
         if (!node.hasAdministrator()) {
+            // Only a new network lacks an administrator. This comes first, so that a retry repeats it.
+            Model model = node.context().model();
+            List<Change> direct =
+                    DirectModes.turn(true, model.view(), node.context().clock().instant());
+            if (!direct.isEmpty()) {
+                Foreground.await(model.propose(new Proposal(direct, Proposal.Author.CONTROLLER)));
+            }
             try {
                 String password =
                         SavedText.read(home.passwordFile(), MAX_PASSWORD_BYTES).strip();

@@ -238,6 +238,10 @@ public final class LocalNetwork implements AutoCloseable, NetworkNodes {
         return management().create("services", body).path("id").asText();
     }
 
+    public void turnDirectPaths(boolean on) {
+        management().call("PUT", "direct-paths", JSON.createObjectNode().put("enabled", on));
+    }
+
     /** Creates a policy of one of the three kinds. Returns its id. */
     public String createPolicy(String collection, String name, String type, List<String> left, List<String> right) {
         ObjectNode body = JSON.createObjectNode().put("name", name).put("semantic", "AnyOf");

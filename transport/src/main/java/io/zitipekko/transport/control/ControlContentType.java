@@ -107,6 +107,8 @@ public final class ControlContentType {
     public static final int COMPARE_TERMINATORS = 50_180;
 
     public static final int COMPARE_TERMINATORS_RESPONSE = 50_181;
+    /** Our own message: the ends of the circuit whose id is the body may no longer take a direct path. */
+    public static final int KEEP_ROUTED = 50_190;
 
     private ControlContentType() {}
 }

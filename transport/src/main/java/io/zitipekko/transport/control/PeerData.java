@@ -2,6 +2,7 @@ package io.zitipekko.transport.control;
 
 import com.google.protobuf.ByteString;
 import io.zitipekko.transport.channel.message.Headers;
+import io.zitipekko.transport.edge.EdgeHeader;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -38,6 +39,13 @@ public record PeerData(Map<Integer, ByteString> values) {
 
     public Optional<String> string(int id) {
         return Optional.ofNullable(values.get(id)).map(ByteString::toStringUtf8);
+    }
+
+    /** Whether this data from a controller allows its end a direct path. */
+    public boolean allowsDirectPath() {
+        return string(EdgeHeader.DIRECT)
+                .filter(EdgeHeader.DIRECT_ALLOWED::equals)
+                .isPresent();
     }
 
     public PeerData with(int id, byte[] value) {

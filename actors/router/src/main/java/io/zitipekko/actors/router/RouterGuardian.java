@@ -62,6 +62,8 @@ import io.zitipekko.transport.tls.listener.ClientAuth;
 import io.zitipekko.transport.tls.listener.SharedTlsListener;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;
 import io.zitipekko.transport.trace.Tracer;
+import io.zitipekko.transport.xgress.CircuitId;
+import io.zitipekko.transport.xgress.PathNotice;
 import io.zitipekko.transport.xgress.end.CircuitMemory;
 import io.zitipekko.transport.xgress.end.CircuitTimer;
 import java.time.Clock;
@@ -316,6 +318,8 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
                         .thenAccept(
                                 result -> result.ifPresent(r -> from.channel().reply(Lane.HIGH, m, r))))
                 .on(ControlContentType.UNROUTE, (from, m) -> routes.unroute(from.controller(), m))
+                .on(ControlContentType.KEEP_ROUTED, (from, m) -> CircuitId.parse(m.bodyText())
+                        .ifPresent(circuit -> forwarder.tell(circuit, PathNotice.ROUTED)))
                 .on(ControlContentType.VALIDATE_TERMINATORS_V2, (from, m) -> terminators
                         .answer(m)
                         .thenAccept(

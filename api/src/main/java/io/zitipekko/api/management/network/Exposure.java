@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.model.entity.RoleExpression;
 import io.zitipekko.actors.model.policy.AutoVerification;
+import io.zitipekko.actors.model.policy.DirectRule;
 import io.zitipekko.actors.model.type.ExposedParts;
 import io.zitipekko.actors.model.type.web.WebApps;
 import io.zitipekko.api.entity.Shapes;
@@ -138,7 +139,10 @@ record Exposure(
         web.ifPresent(data -> parts.add(config(WEB, WebApps.CONFIG_TYPE, data)));
         ObjectNode values = lists(Map.of("configs", configs, "roleAttributes", list("roleAttributes")));
         if (fields.path("verified").isBoolean() && !verified) {
-            values.putObject("tags").put(AutoVerification.TAG, AutoVerification.OFF);
+            values.withObjectProperty("tags").put(AutoVerification.TAG, AutoVerification.OFF);
+        }
+        if (!fields.path("direct").asBoolean(true)) {
+            values.withObjectProperty("tags").put(DirectRule.TAG, "false");
         }
         parts.add(
                 part(Sections.SERVICES, "", values, Map.of("configs", "configs", "roleAttributes", "roleAttributes")));

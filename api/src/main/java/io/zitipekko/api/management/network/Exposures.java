@@ -11,6 +11,7 @@ import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.ConfigId;
 import io.zitipekko.actors.model.policy.AutoVerification;
+import io.zitipekko.actors.model.policy.DirectRule;
 import io.zitipekko.actors.model.type.Configs;
 import io.zitipekko.actors.model.type.EdgeRouterPolicies;
 import io.zitipekko.actors.model.type.ExposedParts;
@@ -158,6 +159,9 @@ final class Exposures {
         Optional<ConfigId> verified = ownConfig(name, Exposure.VERIFIED);
         if (verified.isPresent() || AutoVerification.isOff(service)) {
             out.put("verified", verified.isPresent());
+        }
+        if (DirectRule.isOff(service)) {
+            out.put("direct", false);
         }
         set(
                 out,

@@ -46,8 +46,10 @@ public enum CapabilityLevel {
     SHARED(9),
     /** A controller knows the keys of web apps, and tells who has used which service. */
     WEB(10),
-    /** Release 0.5.0. A controller keeps an administrator's decisions beyond the entities that carried them. */
-    DECISIONS(11);
+    /** A controller keeps an administrator's decisions beyond the entities that carried them. */
+    DECISIONS(11),
+    /** Release 0.5.0. A controller decides about direct paths. A router passes that on, and counts their bytes and leases. */
+    DIRECT(12);
 
     /** The level of this build. */
     public static final CapabilityLevel CURRENT = values()[values().length - 1];

@@ -39,6 +39,8 @@ public record CircuitStatus(
 
     /** The tag of a circuit that continues a connection. It has the first circuit's id, as the dialer gave it. */
     public static final String RESUMES = "resumes";
+    /** The tag of a circuit whose ends were allowed a direct path when it was opened. They need not have found one. */
+    public static final String MAY_GO_DIRECT = "mayGoDirect";
 
     public CircuitStatus {
         nodes = List.copyOf(nodes);

@@ -23,10 +23,12 @@ import io.zitipekko.transport.xgress.end.CircuitMemory;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A circuit whose end is in the SDK itself (SDK flow control). The router only passes on its messages and adds the
@@ -76,6 +78,12 @@ public final class SdkRelay implements LocalEnd, SdkEnd {
     private volatile boolean ended;
     /** Whether both ends understand a {@link PathNotice}. */
     private volatile boolean resumable;
+    /** The circuit's tags while its controller allows a direct path; otherwise null. */
+    private volatile @Nullable Map<String, String> allowedDirect;
+    /** The same from the first lease on. The SDK may then report bytes also after a withdrawal or the end. */
+    private volatile @Nullable Map<String, String> leased;
+    /** Whether the ends have begun to search a direct path, which shows that both understand a {@link PathNotice}. */
+    private volatile boolean searches;
 
     // Guarded by this.
     private final CircuitMemory.Part memory;
@@ -115,16 +123,56 @@ public final class SdkRelay implements LocalEnd, SdkEnd {
         resumable = true;
     }
 
+    /** Call it before the SDK learns of the circuit. */
+    public void allowDirect(Map<String, String> tags) {
+        allowedDirect = Map.copyOf(tags);
+    }
+
+    public boolean hasLeased() {
+        return leased != null;
+    }
+
+    /** Handles {@link EdgeContentType#DIRECT_BYTES}. */
+    public void countDirect(Message report) {
+        // After a resume, the first report may be about the former circuit.
+        Map<String, String> tags = leased != null ? leased : allowedDirect;
+        if (tags != null) {
+            forwarder.direct().count(circuit, tags, initiator, report.body().asByteBuffer());
+        }
+    }
+
+    /** Whether a message may pass. Without permission no search and no lease does, so one honest router keeps a circuit routed. */
+    private boolean admits(Message message) {
+        PathNotice notice =
+                message.contentType() == XgressContentType.ACKNOWLEDGEMENT ? PathNotice.in(flags(message)) : null;
+        if (notice != PathNotice.NOTE && notice != PathNotice.LEASE) {
+            return true;
+        }
+        Map<String, String> tags = allowedDirect;
+        if (tags == null) {
+            return false;
+        }
+        searches = true;
+        if (notice == PathNotice.LEASE) {
+            leased = tags;
+            forwarder.direct().leased(tags);
+        }
+        return true;
+    }
+
     @Override
     public void tell(PathNotice notice) {
-        if (resumable) {
+        if (notice == PathNotice.ROUTED) {
+            allowedDirect = null;
+        }
+        if (searches || (resumable && notice != PathNotice.ROUTED)) {
             offer(notice.toMessage(circuit, !initiator));
         }
     }
 
     /** Speaks for the SDK, which cannot. */
     public void tellOtherEnd(PathNotice notice) {
-        if (resumable && !over.get()) {
+        if ((resumable || searches) && !over.get()) {
             forwarder.forward(address, notice.toMessage(circuit, initiator));
         }
     }
@@ -170,7 +218,7 @@ public final class SdkRelay implements LocalEnd, SdkEnd {
 
     @Override
     public boolean offer(Message message) {
-        if (over.get()) {
+        if (over.get() || !admits(message)) {
             return true;
         }
         Message out = forSdk(message);
@@ -286,6 +334,9 @@ public final class SdkRelay implements LocalEnd, SdkEnd {
                     message.withHeaders(message.headers().toBuilder()
                             .int32(XgressHeader.TRACE_USER_VALUE, message.sequence())
                             .build()));
+        } else if (!admits(message)) {
+            // The withdrawal came before the search, when this SDK might not have understood it.
+            offer(PathNotice.ROUTED.toMessage(circuit, !initiator));
         } else {
             note(message);
             transit.forward(address, message);

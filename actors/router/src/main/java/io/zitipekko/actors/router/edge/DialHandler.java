@@ -352,6 +352,9 @@ final class DialHandler {
                     .flatMap(ResumeRequest::parse)
                     .ifPresent(request -> services.parts().refusals().resumes().resumed(request.reason()));
         }
+        if (end instanceof SdkRelay relay && response.peerData().allowsDirectPath()) {
+            relay.allowDirect(services.parts().ends().forwarder().tags(circuit));
+        }
         if (!connection.occupy(dial.connId, pending, end, dial.grant)) {
             // The SDK has given up or disconnected, so nobody needs the circuit.
             dial.span.end("the SDK disconnected");

@@ -31,6 +31,7 @@ import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.logging.LogSubject;
 import io.zitipekko.transport.text.RefusalText;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -55,12 +56,16 @@ public final class EdgeConnection implements ChannelHandler, HostChannel, LogSub
     private static final int LONGEST_TOKEN = 16 * 1024;
 
     private static final int MAX_CONNECTIONS = 100_000;
+    private static final Duration LAST_REPORT_WITHIN = Duration.ofSeconds(5);
 
     private final Channel channel;
     private final EdgeServices services;
     private final RouterSettings.EdgeListener settings;
     private final ConcurrentHashMap<Integer, Entry> connections = new ConcurrentHashMap<>();
     private final SdkRelays relays;
+    /** Ended connections that may still report direct bytes. An end could otherwise hide its peer's last ones by closing first. */
+    private final ConcurrentHashMap<Integer, SdkRelay> lately = new ConcurrentHashMap<>();
+
     private final Subscription subscription = new Subscription();
     private final AtomicInteger nextChild = new AtomicInteger(FIRST_CHILD);
     private final HangUp hangUp = new HangUp(System::nanoTime);
@@ -282,6 +287,8 @@ public final class EdgeConnection implements ChannelHandler, HostChannel, LogSub
             case EdgeContentType.CIRCUIT_STRANDED -> new ResumeHandler(this, services).stranded(owner, message);
             case EdgeContentType.DIALER_ACCESS -> new ResumeHandler(this, services).dialerAccess(owner, message);
             case EdgeContentType.CONNECTION_LOST -> new ResumeHandler(this, services).lost(owner, message);
+            case EdgeContentType.DIRECT_BYTES ->
+                message.headers().int32(EdgeHeader.CONN_ID).ifPresent(id -> countDirect(id, message));
             case EdgeContentType.UPDATE_TOKEN -> tokens.update(owner, message);
             case EdgeContentType.POSTURE_RESPONSE -> services.access().answered(owner, message);
             case EdgeContentType.SUBSCRIBE_TO_SERVICE_UPDATES -> subscription(owner, subscription.subscribe());
@@ -302,6 +309,14 @@ public final class EdgeConnection implements ChannelHandler, HostChannel, LogSub
                 former.onClose(close);
                 connId.ifPresent(listener -> services.terminators().abandonDials(former, listener));
             }
+        }
+    }
+
+    private void countDirect(int connId, Message report) {
+        Entry entry = connections.get(connId);
+        SdkRelay relay = entry != null && entry.end instanceof SdkRelay open ? open : lately.get(connId);
+        if (relay != null) {
+            relay.countDirect(report);
         }
     }
 
@@ -402,6 +417,10 @@ public final class EdgeConnection implements ChannelHandler, HostChannel, LogSub
     public boolean release(int connId, SdkEnd end) {
         if (end instanceof SdkRelay relay) {
             relays.remove(relay);
+            if (relay.hasLeased()) {
+                lately.put(connId, relay);
+                services.parts().ends().forwarder().later(LAST_REPORT_WITHIN, () -> lately.remove(connId, relay));
+            }
         }
         Entry entry = connections.get(connId);
         boolean its = entry != null && entry.end == end && connections.remove(connId, entry);

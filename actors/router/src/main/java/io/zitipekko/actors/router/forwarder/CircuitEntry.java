@@ -33,6 +33,8 @@ final class CircuitEntry {
     private volatile long lastActivity;
     /** Set by an Unroute that lets buffered data drain first. */
     private volatile boolean closing;
+    /** Whether an end here has reported bytes of a direct path. */
+    volatile boolean wentDirect;
 
     CircuitEntry(CircuitId id, ControllerId owner, Map<String, String> tags, long now) {
         this.id = id;

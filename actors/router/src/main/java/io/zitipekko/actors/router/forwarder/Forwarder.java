@@ -48,6 +48,7 @@ public final class Forwarder {
     private final ConcurrentHashMap<CircuitId, CircuitEntry> circuits = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<XgressAddress, Destination> destinations = new ConcurrentHashMap<>();
     private final ForwarderCounters counters = new ForwarderCounters();
+    private final DirectUse direct;
     /** Circuits that were unrouted or removed since the last reading of their traffic. */
     private final ConcurrentLinkedQueue<CircuitEntry> ended = new ConcurrentLinkedQueue<>();
 
@@ -56,6 +57,7 @@ public final class Forwarder {
         this.faults = Objects.requireNonNull(faults, "faults");
         this.scheduler = Objects.requireNonNull(scheduler, "scheduler");
         this.nanoTime = Objects.requireNonNull(nanoTime, "nanoTime");
+        this.direct = new DirectUse(nanoTime);
     }
 
     // ---- forwarding
@@ -214,7 +216,7 @@ public final class Forwarder {
         }
     }
 
-    /** Tells the ends of a circuit at this router, before it is removed. */
+    /** Tells the ends of a circuit at this router. */
     public void tell(CircuitId id, PathNotice notice) {
         CircuitEntry circuit = circuits.get(id);
         if (circuit != null) {
@@ -392,14 +394,25 @@ public final class Forwarder {
         circuits.values().forEach(circuit -> circuit.readTraffic(reader));
     }
 
-    /** Like {@link #readTraffic}, for only the circuits that have ended. */
+    /** Like {@link #readTraffic}, for only the circuits that have ended, and the bytes of direct paths. */
     public void readEnded(TrafficReader reader) {
+        direct.read(reader, id -> {
+            CircuitEntry circuit = circuits.get(id);
+            if (circuit != null) {
+                circuit.wentDirect = true;
+            }
+            return circuit != null && !circuit.isClosing();
+        });
         for (CircuitEntry circuit = ended.poll(); circuit != null; circuit = ended.poll()) {
             circuit.readTraffic(reader);
-            if (circuit.startsHere()) {
+            if (circuit.startsHere() || circuit.wentDirect) {
                 reader.ended(circuit.id);
             }
         }
+    }
+
+    public DirectUse direct() {
+        return direct;
     }
 
     public ForwarderCounters counters() {

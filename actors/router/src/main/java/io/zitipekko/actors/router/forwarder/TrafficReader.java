@@ -21,6 +21,9 @@ public interface TrafficReader {
     void moved(
             CircuitId circuit, Map<String, String> tags, Place from, Place to, long payloads, long bytes, int sample);
 
-    /** A circuit that starts at this router has ended, and its traffic so far has been passed on. */
+    /** An SDK at this router has reported these bytes of a direct path. */
+    void movedDirectly(CircuitId circuit, Map<String, String> tags, boolean initiator, long sent, long received);
+
+    /** A circuit that starts at this router, or has direct bytes here, has ended, and its traffic so far has been passed on. */
     void ended(CircuitId circuit);
 }

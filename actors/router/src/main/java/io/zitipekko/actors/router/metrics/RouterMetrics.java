@@ -53,6 +53,7 @@ public final class RouterMetrics implements TrafficReader {
     private final Rate broken = new Rate();
     private final Rate dropped = new Rate();
     private final Rate repeated = new Rate();
+    private long directBytes;
     private final Map<String, Flow> byLink = new HashMap<>();
     private final Map<String, Counted> counted = new HashMap<>();
     private final List<Supplier<Map<String, Long>>> totals = new ArrayList<>();
@@ -145,6 +146,16 @@ public final class RouterMetrics implements TrafficReader {
         }
     }
 
+    /** Kinds of their own, so that OpenZiti's still count only what routers have carried. */
+    @Override
+    public synchronized void movedDirectly(
+            CircuitId circuit, Map<String, String> tags, boolean initiator, long sent, long received) {
+        String kind = "direct." + name(initiator ? Forward.Kind.START : Forward.Kind.END);
+        usage.add(measured, circuit, tags, kind + ".rx", sent);
+        usage.add(measured, circuit, tags, kind + ".tx", received);
+        directBytes += sent;
+    }
+
     @Override
     public synchronized void ended(CircuitId circuit) {
         ended.add(circuit);
@@ -197,6 +208,7 @@ public final class RouterMetrics implements TrafficReader {
                 .putIntValues("forwarder.circuits", forwarder.circuitCount())
                 .putIntValues("forwarder.messages", forwarder.counters().messages())
                 .putIntValues("forwarder.payload_bytes", forwarder.counters().payloadBytes())
+                .putIntValues("direct.payload_bytes", directBytes)
                 .putMeters("faults.circuit", broken.toMeter())
                 .putMeters("xgress.retransmissions", repeated.toMeter())
                 .putMeters("forwarder.dropped_msgs", dropped.toMeter());

@@ -9,6 +9,7 @@ import io.zitipekko.actors.router.datamodel.Position;
 import io.zitipekko.actors.router.datamodel.StreamedDataModel;
 import io.zitipekko.actors.router.edge.EdgeConnection;
 import io.zitipekko.actors.router.edge.EdgeSide;
+import io.zitipekko.actors.router.forwarder.DirectUse;
 import io.zitipekko.actors.router.forwarder.Forwarder;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
@@ -24,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -52,7 +54,10 @@ public record RevocationConfirmer(
                 (from, request) -> reply(from, request, confirm(from.controller(), request)));
         messages.on(
                 ControlContentType.CONFIRM_EXCLUSION,
-                (from, request) -> reply(from, request, new Deadline(FROM_OWN_CONTROLLER, executor).poll(this::stop)));
+                (from, request) -> reply(
+                        from,
+                        request,
+                        afterLeases(new Deadline(FROM_OWN_CONTROLLER, executor).poll(this::stop), any -> true)));
     }
 
     private static void reply(ControlMessages.From from, Message request, CompletionStage<Optional<String>> outcome) {
@@ -83,13 +88,26 @@ public record RevocationConfirmer(
         }
         Supplier<Optional<String>> obstacle =
                 () -> lacking(identity.get(), wanted.get()).or(() -> close(identity.get()));
-        return new Deadline(FROM_OWN_CONTROLLER, executor).poll(obstacle).thenCompose(found -> {
-            if (found.isEmpty()) {
-                return CompletableFuture.completedFuture(found);
-            }
-            follow.accept(Set.of(controller));
-            return new Deadline(FROM_ANY_CONTROLLER, executor).poll(obstacle);
-        });
+        CompletionStage<Optional<String>> closed = new Deadline(FROM_OWN_CONTROLLER, executor)
+                .poll(obstacle)
+                .thenCompose(found -> {
+                    if (found.isEmpty()) {
+                        return CompletableFuture.completedFuture(found);
+                    }
+                    follow.accept(Set.of(controller));
+                    return new Deadline(FROM_ANY_CONTROLLER, executor).poll(obstacle);
+                });
+        return afterLeases(closed, identity.get().value()::equals);
+    }
+
+    /** An end that has missed the close of its circuit takes data on a direct path until its lease ends. */
+    private CompletionStage<Optional<String>> afterLeases(
+            CompletionStage<Optional<String>> closed, Predicate<String> identity) {
+        return closed.thenCompose(obstacle -> obstacle.isPresent()
+                ? CompletableFuture.completedFuture(obstacle)
+                : new Deadline(DirectUse.LEASE_ENDS.plusMillis(500), executor)
+                        .poll(() -> Optional.of("a direct path still has a lease")
+                                .filter(text -> forwarder.direct().hasLease(identity))));
     }
 
     private Optional<String> lacking(IdentityId identity, Position wanted) {

@@ -130,6 +130,7 @@ final class Adoption {
             }
             CircuitAccess.lost(entry, state.model().view(), state.now())
                     .ifPresent(reason -> context.getSelf().tell(CircuitActor.Remove.ofAccess(reason)));
+            new DirectWithdrawals(state, state.model().view()).check(status);
             return new OpenCircuit(context, state, timers, entry, dial.get(), ends.plan(), status);
         }));
     }

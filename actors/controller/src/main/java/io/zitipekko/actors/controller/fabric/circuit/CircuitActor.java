@@ -7,6 +7,7 @@ import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitDial;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitFailure;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitReply;
 import io.zitipekko.actors.controller.fabric.circuit.dial.DialRequest;
+import io.zitipekko.actors.controller.fabric.circuit.dial.DirectVerdict;
 import io.zitipekko.actors.controller.fabric.circuit.dial.ResumeRouting;
 import io.zitipekko.actors.controller.fabric.circuit.dial.RoutePlan;
 import io.zitipekko.actors.controller.fabric.circuit.dial.TerminatorSelection;
@@ -298,13 +299,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         Map<RouterId, Route> routes = plan.creation(
                 attempt,
                 timeout,
-                TraceHeader.below(
-                        span,
-                        ResumeRouting.withTarget(
-                                dial.toHost(state.model().view(), terminator),
-                                dial,
-                                terminator,
-                                state.model().view())),
+                TraceHeader.below(span, withOwnWords(dial.toHost(state.model().view(), terminator))),
                 dial.routeTags(terminator, state.model().view()),
                 dial.logFields(id, attempt));
         awaited.addAll(routes.keySet());
@@ -321,6 +316,13 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
             }
         }
         return this;
+    }
+
+    /** Adds what only a controller may tell an end. */
+    private PeerData withOwnWords(PeerData ofOtherEnd) {
+        ModelView view = state.model().view();
+        PeerData resumable = ResumeRouting.withTarget(ofOtherEnd, dial, plan().terminator(), view);
+        return DirectVerdict.in(resumable, view, state.routers(), dial, plan());
     }
 
     private Behavior<Command> routed(Routed message) {
@@ -448,11 +450,9 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
     private Behavior<Command> opened() {
         timers.cancel(TIMER);
         Terminator terminator = plan().terminator();
-        PeerData peerData = ResumeRouting.withTarget(
-                PeerData.ofBytes(terminator.peerData()).merge(strategyData).merge(egressData),
-                dial,
-                terminator,
-                state.model().view());
+        ModelView decidedBy = state.model().view();
+        PeerData peerData = withOwnWords(
+                PeerData.ofBytes(terminator.peerData()).merge(strategyData).merge(egressData));
         Optional<String> problem = dial.hostProblem(state.model().view(), peerData);
         if (problem.isPresent()) {
             return fail(
@@ -483,6 +483,9 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         if (Verification.isOffered(dial.clientData()) && Verification.isAnswered(peerData)) {
             tags.put(CircuitStatus.VERIFIED, "true");
         }
+        if (tags.containsKey(CircuitStatus.VERIFIED) && peerData.allowsDirectPath()) {
+            tags.put(CircuitStatus.MAY_GO_DIRECT, "true");
+        }
         CircuitStatus status = new CircuitStatus(
                 id,
                 dial.clientId(),
@@ -512,6 +515,9 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         if (!request.reply(answer)) {
             // The requesting router has disconnected, so nobody would ever close the circuit.
             getContext().getSelf().tell(Remove.ofPath("the requesting router disconnected"));
+        }
+        if (view != decidedBy) {
+            new DirectWithdrawals(state, view).check(status);
         }
         return open;
     }

@@ -205,6 +205,9 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
 
     private Behavior<Command> routerConnected(RouterConnected connected) {
         state.unroutes().connected(connected.router().id());
+        // It may have missed a withdrawal.
+        new DirectWithdrawals(state, state.model().view())
+                .check(circuit -> circuit.nodes().contains(connected.router().id()));
         if (endingAt(connected.router(), connected.router().status().connectedAt())
                 .findAny()
                 .isPresent()) {
@@ -372,6 +375,7 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
             CircuitAccess.lost(entry, view, state.now())
                     .ifPresent(reason -> entry.actor().tell(CircuitActor.Remove.ofAccess(reason)));
         }
+        DirectWithdrawals.after(state, committed.commit());
         return this;
     }
 

@@ -306,7 +306,8 @@ final class OpenCircuit extends AbstractBehavior<CircuitActor.Command> {
      * allowed.
      */
     static void tellEnds(CircuitContext state, CircuitStatus status, PathNotice notice, boolean now) {
-        if (status.tags().containsKey(CircuitStatus.RESUMABLE)) {
+        if (status.tags().containsKey(CircuitStatus.RESUMABLE)
+                || status.tags().containsKey(CircuitStatus.MAY_GO_DIRECT)) {
             for (RouterId end : Adoption.ends(status)) {
                 state.routers().get(end).ifPresent(router -> router.unroute(status.id(), now, notice));
             }

@@ -33,7 +33,7 @@ public record Exclusions(Model model) {
     /** Time for the last message, which may be on another of the channel's connections than the first to close. */
     private static final long READS_WITHIN_MILLIS = 250;
 
-    private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(3);
+    private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(4);
 
     /** The router may be disabled and then deleted while its answer is on the way. */
     private static final int ATTEMPTS = 3;

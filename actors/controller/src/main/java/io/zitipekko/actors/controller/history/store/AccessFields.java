@@ -2,6 +2,7 @@ package io.zitipekko.actors.controller.history.store;
 
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.policy.AutoVerification;
+import io.zitipekko.actors.model.policy.DirectRule;
 import io.zitipekko.actors.model.type.ConfigTypes;
 import io.zitipekko.actors.model.type.Configs;
 import io.zitipekko.actors.model.type.EdgeRouters;
@@ -90,7 +91,7 @@ final class AccessFields {
                 loginPeriodSeconds deviceCodes boundOnly appsForbidden appGrants authPolicyId
                 | preset clientSecret scopes tightenedAt lapsed;
             SsoProvider$Endpoints: keys authorization token;
-            StrictMode: ;
+            StrictMode: ; DirectMode: ;
             Terminator: serviceId binding address instanceId precedence hostId | routerId instanceSecret cost peerData;
             WebKey: | secret;
             """;
@@ -102,7 +103,7 @@ final class AccessFields {
             forwardProtocol allowedAddresses allowedPortRanges allowedProtocols allowedSourceAddresses
             forwardAddressTranslations from to prefixLength terminators name target origins ~ca""");
 
-    static final List<String> TAGS = List.of(AutoVerification.TAG, Ephemeral.TAG);
+    static final List<String> TAGS = List.of(AutoVerification.TAG, DirectRule.TAG, Ephemeral.TAG);
 
     /** The fields that have ids as plain text, with what those refer to. */
     static final Map<String, List<EntityType<?>>> REFERRING = Map.of(

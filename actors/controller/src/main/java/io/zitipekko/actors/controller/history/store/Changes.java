@@ -7,6 +7,7 @@ import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.AccessRequest;
 import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.Controller;
+import io.zitipekko.actors.model.entity.DirectMode;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Grant;
@@ -157,6 +158,9 @@ final class Changes {
         }
         if (entity instanceof StrictMode) {
             return "turned strict mode " + (change.after() == null ? "off" : "on");
+        }
+        if (entity instanceof DirectMode) {
+            return "turned direct paths " + (change.after() == null ? "off" : "on");
         }
         if (entity instanceof RemovedController removed) {
             return (removed.beingAdded() ? "admitted" : "removed") + " controller " + quoted(change.entityId());

@@ -17,6 +17,7 @@ import io.zitipekko.actors.model.entity.AccessRequest;
 import io.zitipekko.actors.model.entity.AuthPolicy;
 import io.zitipekko.actors.model.entity.Device;
 import io.zitipekko.actors.model.entity.DeviceState;
+import io.zitipekko.actors.model.entity.DirectMode;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Group;
@@ -39,6 +40,7 @@ import io.zitipekko.actors.model.entity.WebKey;
 import io.zitipekko.actors.model.id.AccessRequestId;
 import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.actors.model.id.ControllerId;
+import io.zitipekko.actors.model.id.DirectModeId;
 import io.zitipekko.actors.model.id.ExternalJwtSignerId;
 import io.zitipekko.actors.model.id.GroupId;
 import io.zitipekko.actors.model.id.IdentityId;
@@ -57,6 +59,7 @@ import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Cas;
 import io.zitipekko.actors.model.type.Controllers;
+import io.zitipekko.actors.model.type.DirectModes;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.EnrollmentKeys;
 import io.zitipekko.actors.model.type.Enrollments;
@@ -165,6 +168,10 @@ class StoredFormTest {
                         put(Controllers.TYPE, controller("c1")),
                         put(RemovedControllers.TYPE, removedController("c2")),
                         StrictModes.on(Instant.EPOCH),
+                        put(
+                                DirectModes.TYPE,
+                                new DirectMode(
+                                        new DirectModeId("direct"), Entity.Meta.created(Instant.EPOCH, Map.of()))),
                         put(
                                 RevokedAccounts.TYPE,
                                 new RevokedAccount(
@@ -294,6 +301,7 @@ class StoredFormTest {
                         "web-keys",
                         "key-replacements",
                         "strict-modes",
+                        "direct-modes",
                         "spent-tokens",
                         "former-names",
                         "revoked-accounts",

@@ -11,6 +11,7 @@ import io.zitipekko.actors.model.type.Cas;
 import io.zitipekko.actors.model.type.ConfigTypes;
 import io.zitipekko.actors.model.type.Configs;
 import io.zitipekko.actors.model.type.Controllers;
+import io.zitipekko.actors.model.type.DirectModes;
 import io.zitipekko.actors.model.type.EdgeRouterPolicies;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.EnrollmentKeys;
@@ -106,6 +107,7 @@ public final class EntityTypes {
             FormerNames.TYPE,
             RevokedAccounts.TYPE,
             StrictModes.TYPE,
+            DirectModes.TYPE,
             RetiredKeys.TYPE,
             RetiredRouters.TYPE);
 

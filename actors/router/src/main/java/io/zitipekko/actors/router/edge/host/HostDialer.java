@@ -197,6 +197,9 @@ public final class HostDialer implements EgressDialer {
             if (dial.peerData().has(EdgeHeader.RESUME_TARGET)) {
                 relay.markResumable();
             }
+            if (dial.peerData().allowsDirectPath()) {
+                relay.allowDirect(dial.tags());
+            }
             ends.forwarder().attachEgress(dial.address(), relay);
             return new Opened(relay, null);
         }
@@ -236,6 +239,7 @@ public final class HostDialer implements EgressDialer {
         if (t.relayed()) {
             copy(dial.peerData(), EdgeHeader.RESUME, headers, EdgeHeader.RESUME);
             copy(dial.peerData(), EdgeHeader.RESUME_TARGET, headers, EdgeHeader.RESUME_TARGET);
+            copy(dial.peerData(), EdgeHeader.DIRECT, headers, EdgeHeader.DIRECT);
             headers.bool(EdgeHeader.USE_XGRESS_TO_SDK, true)
                     .string(EdgeHeader.XGRESS_CTRL_ID, dial.owner().value())
                     .string(EdgeHeader.XGRESS_ADDRESS, dial.address().value());

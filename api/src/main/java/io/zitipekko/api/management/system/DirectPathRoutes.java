@@ -1,0 +1,45 @@
+package io.zitipekko.api.management.system;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.type.DirectModes;
+import io.zitipekko.actors.model.type.StrictModes;
+import io.zitipekko.api.http.ApiHandler;
+import io.zitipekko.api.http.ApiRoutes;
+import io.zitipekko.api.http.Json;
+import io.zitipekko.api.http.RequestContext;
+import io.zitipekko.api.http.answer.ApiErrors;
+import io.zitipekko.api.http.answer.ApiResponse;
+import io.zitipekko.api.http.caller.Access;
+import io.zitipekko.api.management.entity.ManagementContext;
+import java.util.concurrent.CompletionStage;
+
+/** The network's switch for direct paths. OpenZiti has no such operations. */
+public record DirectPathRoutes(ManagementContext context) {
+    private static final String PATH = "direct-paths";
+
+    public void addTo(ApiRoutes.Builder routes) {
+        routes.get(PATH, Access.permission("service", Access.Action.READ), ApiHandler.direct(request -> state()))
+                .put(PATH, Access.ADMIN, this::turn);
+    }
+
+    private ApiResponse state() {
+        ModelView view = context.model().view();
+        return ApiResponse.ok(
+                Json.object().put("enabled", DirectModes.isOn(view)).put("strict", StrictModes.isOn(view)));
+    }
+
+    private CompletionStage<ApiResponse> turn(RequestContext request) {
+        JsonNode enabled = request.jsonObject().path("enabled");
+        if (!enabled.isBoolean()) {
+            throw ApiErrors.couldNotValidate("enabled", "expected true or false", enabled.asText());
+        }
+        if (enabled.asBoolean() && StrictModes.isOn(context.model().view())) {
+            throw ApiErrors.couldNotValidate(
+                    "enabled", "a strict network has no direct paths: start a server once with --no-strict", "true");
+        }
+        return context.writes()
+                .derived(request.author(), view -> DirectModes.turn(enabled.asBoolean(), view, request.now()))
+                .thenApply(done -> state());
+    }
+}

@@ -1,0 +1,50 @@
+package io.zitipekko.command.network;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
+import io.zitipekko.command.edge.login.SavedLogin;
+import io.zitipekko.management.ManagementClient;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code direct}: the network's switch for direct paths. */
+@Command(
+        name = "direct",
+        description = "Turn direct paths on or off for the whole network, or show whether they are on."
+                + " With them, data bypasses the routers, and the two ends learn each other's addresses.")
+public final class DirectCommand implements Runnable {
+    private static final String PATH = "direct-paths";
+
+    @Parameters(arity = "0..1", paramLabel = "on|off", description = "The new state.")
+    @Nullable
+    String wanted;
+
+    @Override
+    public void run() {
+        if (wanted != null && !wanted.matches("on|off")) {
+            throw new CommandFailure("direct '" + wanted + "' (expected: on or off)");
+        }
+        ManagementClient client = SavedLogin.load().client();
+        JsonNode state = client.getIfPresent(PATH);
+        if (!state.has("enabled")) {
+            throw new CommandFailure("this controller has no direct paths: upgrade it to ziti-pekko 0.5.0");
+        }
+        if (wanted != null) {
+            state = client.call(
+                    "PUT", PATH, JsonNodeFactory.instance.objectNode().put("enabled", wanted.equals("on")));
+        }
+        Invocation.out().println("Direct paths are " + describe(state));
+    }
+
+    private static String describe(JsonNode state) {
+        if (state.path("strict").asBoolean()) {
+            return "off, because the network is strict.";
+        }
+        return state.path("enabled").asBoolean()
+                ? "on. New connections between verified ends look for one."
+                : "off. All data passes through the routers.";
+    }
+}
