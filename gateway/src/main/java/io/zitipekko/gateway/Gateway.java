@@ -148,7 +148,8 @@ public final class Gateway {
                                             identity,
                                             ZitiOptions.DEFAULTS
                                                     .withClock(controller.clock())
-                                                    .withResumeTimeout(RESUME))
+                                                    .withResumeTimeout(RESUME)
+                                                    .withDirectPaths(false))
                                     .thenApply(context -> new Visitor.Login(context, own.id(), own.ca()));
                         },
                         shared.blocking()));

@@ -9,6 +9,7 @@ import io.zitipekko.sdk.watch.Reachability;
 import io.zitipekko.sdk.watch.Watches;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.LimitQuestion;
+import io.zitipekko.transport.direct.DirectPaths;
 import io.zitipekko.transport.resume.WaitingConnections;
 import io.zitipekko.transport.tls.SslContexts;
 import java.nio.file.Path;
@@ -95,6 +96,10 @@ public final class TunnelerView {
 
     public WaitingConnections waiting() {
         return channels.news().resumes().waiting();
+    }
+
+    public DirectPaths directPaths() {
+        return channels.news().direct();
     }
 
     /** See {@link Reachability#problem}. */

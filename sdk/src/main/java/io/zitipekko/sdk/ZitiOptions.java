@@ -26,6 +26,8 @@ import java.util.Optional;
  * @param openTelemetry records the spans of dials; without it, the global instance does, if there is one
  * @param resumeTimeout how long a connection waits for a new circuit after its path is lost, if its other end can
  *     resume too. Zero fails it at once
+ * @param directPaths whether verified connections may bypass the routers where the network allows that. The ends then
+ *     learn each other's addresses
  */
 public record ZitiOptions(
         Duration httpTimeout,
@@ -38,7 +40,8 @@ public record ZitiOptions(
         LoginOptions login,
         boolean renewal,
         Optional<OpenTelemetry> openTelemetry,
-        Duration resumeTimeout) {
+        Duration resumeTimeout,
+        boolean directPaths) {
     /** The default times, the system's clock and {@link LoginOptions#DEFAULTS}. */
     public static final ZitiOptions DEFAULTS = new ZitiOptions(
             Duration.ofSeconds(30),
@@ -142,6 +145,51 @@ public record ZitiOptions(
                 Duration.ZERO);
     }
 
+    /** Options that allow direct paths. */
+    public ZitiOptions(
+            Duration httpTimeout,
+            Duration connectTimeout,
+            Duration probeInterval,
+            Duration probeTimeout,
+            Duration retryMin,
+            Duration retryMax,
+            Clock clock,
+            LoginOptions login,
+            boolean renewal,
+            Optional<OpenTelemetry> openTelemetry,
+            Duration resumeTimeout) {
+        this(
+                httpTimeout,
+                connectTimeout,
+                probeInterval,
+                probeTimeout,
+                retryMin,
+                retryMax,
+                clock,
+                login,
+                renewal,
+                openTelemetry,
+                resumeTimeout,
+                true);
+    }
+
+    /** A copy that takes direct paths where the network allows them, or always stays with the routers. */
+    public ZitiOptions withDirectPaths(boolean allowed) {
+        return new ZitiOptions(
+                httpTimeout,
+                connectTimeout,
+                probeInterval,
+                probeTimeout,
+                retryMin,
+                retryMax,
+                clock,
+                login,
+                renewal,
+                openTelemetry,
+                resumeTimeout,
+                allowed);
+    }
+
     /**
      * A copy whose dialed and hosted connections outlive a new address, an outage or a router's restart for this long.
      * Reads and writes wait meanwhile. Tunnelers use 5 minutes.
@@ -160,7 +208,8 @@ public record ZitiOptions(
                 login,
                 renewal,
                 openTelemetry,
-                timeout);
+                timeout,
+                directPaths);
     }
 
     /** A copy with another clock. */
@@ -176,7 +225,8 @@ public record ZitiOptions(
                 login,
                 renewal,
                 openTelemetry,
-                resumeTimeout);
+                resumeTimeout,
+                directPaths);
     }
 
     /** A copy with other options for the log-in. */
@@ -192,7 +242,8 @@ public record ZitiOptions(
                 other,
                 renewal,
                 openTelemetry,
-                resumeTimeout);
+                resumeTimeout,
+                directPaths);
     }
 
     /** A copy that renews the certificate of an identity file, or leaves it as it is. */
@@ -208,7 +259,8 @@ public record ZitiOptions(
                 login,
                 wanted,
                 openTelemetry,
-                resumeTimeout);
+                resumeTimeout,
+                directPaths);
     }
 
     /** A copy that records the spans of dials with this instance. */
@@ -224,7 +276,8 @@ public record ZitiOptions(
                 login,
                 renewal,
                 Optional.of(instance),
-                resumeTimeout);
+                resumeTimeout,
+                directPaths);
     }
 
     /** @throws IllegalArgumentException when {@code retryMin} is not positive or exceeds {@code retryMax} */

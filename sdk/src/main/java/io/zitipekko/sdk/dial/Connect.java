@@ -201,6 +201,9 @@ record Connect(
 
     private Dialed dialed(
             EdgeConnection connection, Headers connected, @Nullable SessionKeys keys, Optional<VerifiedPeer> host) {
+        if (connection instanceof CircuitConnection circuit) {
+            circuit.opened(service.name(), keys, host);
+        }
         OutgoingConnection info = new OutgoingConnection(
                 service.name(),
                 way.channel().router(),
@@ -228,6 +231,7 @@ record Connect(
             dialed.close("no circuit id");
             throw new ZitiException(what + ": " + e.getMessage(), e);
         }
+        circuit.offerDirect(connected);
         if (!dialed.yieldTo(circuit)) {
             // The connection has already ended. Its stream gets the reason.
             return dialed;

@@ -71,7 +71,7 @@ record ResumeDial(Dialer.Route way, ServiceDetail service, DialedResumes.Attempt
             if (!pending.yieldTo(next)) {
                 throw new ZitiException(what() + ": the new circuit has ended");
             }
-            next.resume();
+            next.resume(headers);
         });
         return Optional.empty();
     }

@@ -7,9 +7,12 @@ import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.LaneShare;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
+import io.zitipekko.transport.direct.Follower;
 import io.zitipekko.transport.edge.EdgeContentType;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.memory.SharedMemory;
+import io.zitipekko.transport.secret.SessionKeys;
+import io.zitipekko.transport.verified.VerifiedPeer;
 import io.zitipekko.transport.xgress.CircuitId;
 import io.zitipekko.transport.xgress.XgressOptions;
 import io.zitipekko.transport.xgress.end.CircuitClosed;
@@ -18,6 +21,9 @@ import io.zitipekko.transport.xgress.end.CircuitMemory;
 import io.zitipekko.transport.xgress.end.Delivery;
 import io.zitipekko.transport.xgress.end.EndStatus;
 import io.zitipekko.transport.xgress.end.PathCondition;
+import java.nio.ByteBuffer;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.util.ByteString;
@@ -54,6 +60,7 @@ public final class CircuitConnection extends EdgeConnection {
     private final ToRouter toRouter = new ToRouter();
     private final CompletableFuture<Void> gone = new CompletableFuture<>();
     private volatile @Nullable Listener listener;
+    private volatile @Nullable Follower follower;
     // Used by the stream that polls, one thread at a time.
     private boolean finished;
     private volatile boolean orderly;
@@ -84,7 +91,23 @@ public final class CircuitConnection extends EdgeConnection {
         this.end = end;
     }
 
-    public void resume() {
+    /**
+     * Lets a new connection take a direct path later. Call it before it is registered in its channel.
+     *
+     * @param verdict the headers of the Dial or StateConnected
+     */
+    public void offerDirect(Headers verdict) {
+        follower = edge.news().direct().follow(end, edge.channel(), verdict);
+    }
+
+    /** The ends have agreed on their keys, which are only read. */
+    public void opened(String service, @Nullable SessionKeys keys, Optional<VerifiedPeer> peer) {
+        Objects.requireNonNull(follower).opened(service, keys, peer);
+    }
+
+    /** @param verdict the headers of the Dial or StateConnected */
+    public void resume(Headers verdict) {
+        edge.news().direct().resumes(end, edge.channel(), verdict);
         if (end.resume(circuit, toRouter) && left != null) {
             // It was lost before the end had taken it.
             end.unrouted(toRouter, left);
@@ -268,6 +291,14 @@ public final class CircuitConnection extends EdgeConnection {
         @Override
         public boolean tellsOfRoom() {
             return true;
+        }
+
+        @Override
+        public void carriedDirectly(long sent, long received) {
+            ByteBuffer counts =
+                    ByteBuffer.allocate(2 * Long.BYTES).putLong(sent).putLong(received);
+            Headers headers = Headers.EMPTY.withInt32(EdgeHeader.CONN_ID, id().value());
+            edge.sendInOrder(Message.of(EdgeContentType.DIRECT_BYTES, headers, counts.array()));
         }
 
         @Override

@@ -12,6 +12,7 @@ import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.control.LimitQuestion;
+import io.zitipekko.transport.direct.DirectPaths;
 import io.zitipekko.transport.edge.EdgeContentType;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.xgress.end.CircuitTimer;
@@ -80,7 +81,7 @@ public final class EdgeChannel implements ChannelHandler {
         this.channel = channel;
         this.timer = timer;
         this.liveness = new Liveness(router, channel);
-        this.news = new RouterNews(Duration.ZERO, timer);
+        this.news = new RouterNews(Duration.ZERO, timer, DirectPaths.off(timer));
     }
 
     /** The router's name. */

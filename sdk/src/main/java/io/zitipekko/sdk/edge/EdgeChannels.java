@@ -10,6 +10,8 @@ import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.channel.Channel;
 import io.zitipekko.transport.control.LimitQuestion;
 import io.zitipekko.transport.dial.OwnRouters;
+import io.zitipekko.transport.direct.DirectPaths;
+import io.zitipekko.transport.direct.PathSearch;
 import io.zitipekko.transport.trace.Tracer;
 import io.zitipekko.transport.xgress.end.CircuitTimer;
 import java.time.Duration;
@@ -82,7 +84,12 @@ public final class EdgeChannels {
     public EdgeChannels(ActorSystem system, ZitiOptions options) {
         this.system = system;
         this.options = options;
-        this.news = new RouterNews(options.resumeTimeout(), TIMER);
+        PathSearch search = (dialer, notes, handler) ->
+                CompletableFuture.failedStage(new IllegalStateException("this release searches no direct paths"));
+        this.news = new RouterNews(
+                options.resumeTimeout(),
+                TIMER,
+                options.directPaths() ? DirectPaths.on(search, TIMER) : DirectPaths.off(TIMER));
         this.tracer = Tracer.ofApplication(system, options.openTelemetry());
         this.shared = new RouterPath.Shared(
                 system, options, peers, event -> listeners.forEach(event), new PathWatch(system, this::look)::start);
@@ -446,6 +453,7 @@ public final class EdgeChannels {
                 .map(channel ->
                         channel.closeWhenDrained("the ziti context is closed").toCompletableFuture())
                 .toArray(CompletableFuture[]::new);
-        return CompletableFuture.allOf(channelsClosed);
+        return CompletableFuture.allOf(channelsClosed)
+                .whenComplete((done, failure) -> news.direct().close());
     }
 }

@@ -3,6 +3,7 @@ package io.zitipekko.sdk.edge;
 import io.zitipekko.sdk.Internal;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
+import io.zitipekko.transport.direct.DirectPaths;
 import io.zitipekko.transport.edge.EdgeContentType;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.resume.Parties;
@@ -31,6 +32,7 @@ public final class RouterNews {
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(5);
 
     private final Resumes resumes;
+    private final DirectPaths direct;
     private final CircuitTimer timer;
     /** Whether each dialer has lost access. An answer is kept until the next question is due. */
     private final Map<Parties, CompletableFuture<Boolean>> answers = new ConcurrentHashMap<>();
@@ -40,7 +42,8 @@ public final class RouterNews {
     private final Map<String, List<CircuitId>> stranded = new HashMap<>();
     private @Nullable EdgeChannel newest;
 
-    RouterNews(Duration timeout, CircuitTimer timer) {
+    RouterNews(Duration timeout, CircuitTimer timer, DirectPaths direct) {
+        this.direct = direct;
         this.resumes = Resumes.of(timeout, timer);
         this.timer = timer;
         resumes.waiting().onLoss(this::report);
@@ -50,9 +53,14 @@ public final class RouterNews {
         return resumes;
     }
 
+    public DirectPaths direct() {
+        return direct;
+    }
+
     /** A channel has opened. */
     synchronized void opened(EdgeChannel channel) {
         newest = channel;
+        direct.reached(channel.router(), channel.channel().peer().local().getAddress());
     }
 
     /** A service is being bound on this channel. */

@@ -100,7 +100,7 @@ final class OpenDial {
                             dial.channel(), connId(), name(), new CircuitId(dial.circuitId()), end);
                     register(next);
                     // The dialer greets the end as soon as it has the answer.
-                    next.resume();
+                    next.resume(dial.message().headers());
                     succeed(next.id(), Headers.builder().bytes(EdgeHeader.RESUME, proof));
                     span.end();
                     return next;
@@ -163,6 +163,7 @@ final class OpenDial {
         try {
             OpenConnection open = withKeys(Objects.requireNonNull(admission));
             if (open.connection() instanceof CircuitConnection circuit) {
+                circuit.opened(dial.service(), open.keys(), verifiedDialer());
                 resumable.ifPresent(terms -> terms.accepted(
                         circuit.end(),
                         open.keys(),
@@ -207,6 +208,9 @@ final class OpenDial {
             return known;
         }
         EdgeConnection opened = connection(connId());
+        if (opened instanceof CircuitConnection circuit) {
+            circuit.offerDirect(dial.message().headers());
+        }
         register(opened);
         Headers.Builder headers = Headers.builder();
         if (!answer.isEmpty()) {

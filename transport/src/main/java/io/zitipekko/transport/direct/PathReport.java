@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param directBytes sent and received on direct paths, also by connections that have closed
  * @param routedBytes the same through routers
  * @param path the direct path that these connections take while data flows
- * @param whyNot why they have none; empty if they have one
+ * @param whyNot why they have none, or why the last one had none; empty if it had one
  */
 public record PathReport(
         String service,

@@ -1,6 +1,7 @@
 package io.zitipekko.transport.xgress;
 
 import io.zitipekko.transport.channel.Message;
+import java.time.Duration;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,9 @@ public enum PathNotice {
     FELL_BACK(10),
     /** From the network: this circuit's ends may no longer take a direct path. */
     ROUTED(11);
+
+    /** How long after its {@link #LEASE} has left an end may use a direct path. */
+    public static final Duration LEASE_TIME = Duration.ofSeconds(2);
 
     /** An IPv6 address, or an IPv4-mapped one. All zeros mean that it is unknown. */
     public static final int SOURCE_BYTES = 16;

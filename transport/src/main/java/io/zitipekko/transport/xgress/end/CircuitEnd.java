@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Resuming.</b> After {@link #allowResume} the end outlives its circuit: that fabric is closed, and the end keeps
  * its data until {@link #resume} gives it another, or {@link #giveUp} closes it.
+ *
+ * <p><b>Direct paths.</b> After {@link #offerDirect} payloads and acknowledgements may also take a {@link DirectEnd.Way}.
+ * Notices and the closing messages always take the fabric, so that a close does not overtake them.
  */
 public final class CircuitEnd {
     /** The role of this end. The terminator sets the originator bit and waits for the initiator's first payload. */
@@ -83,6 +87,9 @@ public final class CircuitEnd {
         default boolean tellsOfRoom() {
             return false;
         }
+
+        /** These bytes have taken a direct path since the last call. */
+        default void carriedDirectly(long sent, long received) {}
 
         /** The end has closed, or has left this circuit. Called exactly once. */
         void onClosed(CircuitClosed how);
@@ -173,17 +180,24 @@ public final class CircuitEnd {
      * @return false when the message was malformed, so that the caller can count it
      */
     public boolean receive(Message message) {
+        return receive(message, false);
+    }
+
+    boolean receive(Message message, boolean direct) {
+        if (direct && message.contentType() == XgressContentType.CONTROL) {
+            return false;
+        }
         // Decode outside the lock.
         Consumer<CircuitState> arrival;
         try {
             arrival = switch (message.contentType()) {
                 case XgressContentType.PAYLOAD -> {
                     Payload payload = Payload.from(message);
-                    yield s -> s.onPayload(payload);
+                    yield s -> s.onPayload(payload, direct);
                 }
                 case XgressContentType.ACKNOWLEDGEMENT -> {
                     Acknowledgement ack = Acknowledgement.from(message);
-                    yield s -> s.onAcknowledgement(ack);
+                    yield s -> s.onAcknowledgement(ack, direct);
                 }
                 case XgressContentType.CONTROL -> {
                     CircuitControl control = CircuitControl.from(message);
@@ -309,6 +323,18 @@ public final class CircuitEnd {
             watcher = onChange;
             path.allowResume(wait.toNanos());
         });
+    }
+
+    /**
+     * Prepares the end for a direct path. Call it once, before the end starts or receives anything.
+     *
+     * @param offer for the other end, which gets it with the first payload
+     * @param refusal why the network allows no direct path; empty if it does
+     */
+    public DirectEnd offerDirect(ByteString offer, String refusal) {
+        synchronized (lock) {
+            return new DirectEnd(this, state.offerDirect(offer, refusal));
+        }
     }
 
     public boolean mayResume() {
@@ -441,7 +467,13 @@ public final class CircuitEnd {
         }
     }
 
-    private void change(Consumer<CircuitState> change) {
+    <T> T read(Supplier<T> value) {
+        synchronized (lock) {
+            return value.get();
+        }
+    }
+
+    void change(Consumer<CircuitState> change) {
         synchronized (lock) {
             change.accept(state);
         }
@@ -479,11 +511,14 @@ public final class CircuitEnd {
             }
             boolean taken = false;
             try {
-                taken = fabric.offer(next.message());
+                taken = next.way() == null
+                        ? fabric.offer(next.message())
+                        : next.way().offer(next.message());
             } finally {
                 if (!taken) {
                     synchronized (lock) {
-                        state.notTaken(next, unblocked, next.entry() == null || !fabric.tellsOfRoom());
+                        state.notTaken(
+                                next, unblocked, next.entry() == null || next.way() == null && !fabric.tellsOfRoom());
                     }
                 }
             }
@@ -496,14 +531,19 @@ public final class CircuitEnd {
         Fabric fabric;
         List<CircuitPath.Left> left;
         Runnable watching;
+        List<Runnable> direct;
         synchronized (lock) {
             news = state.takeNews(sent && !emitting);
+            direct = state.takeDirectCalls(sent && !emitting);
             fabric = path.fabric();
             left = path.takeLeft();
             watching = path.takeChange() ? watcher : null;
         }
         if (!left.isEmpty()) {
             left.forEach(old -> old.fabric().onClosed(old.how()));
+        }
+        if (!direct.isEmpty()) {
+            direct.forEach(Runnable::run);
         }
         if (watching != null) {
             watching.run();

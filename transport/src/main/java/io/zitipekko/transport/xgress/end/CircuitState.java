@@ -11,6 +11,7 @@ import io.zitipekko.transport.xgress.PayloadFlags;
 import io.zitipekko.transport.xgress.XgressHeader;
 import io.zitipekko.transport.xgress.XgressOptions;
 import java.util.ArrayDeque;
+import java.util.List;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class CircuitState {
     /** A message on its way to the fabric, with the entry or acknowledgement to restore when the fabric has no room. */
-    record Outgoing(Message message, SendBuffer.@Nullable Entry entry, @Nullable Acknowledgement ack) {}
+    record Outgoing(
+            Message message,
+            SendBuffer.@Nullable Entry entry,
+            @Nullable Acknowledgement ack,
+            DirectEnd.@Nullable Way way) {
+        Outgoing(Message message, SendBuffer.@Nullable Entry entry, @Nullable Acknowledgement ack) {
+            this(message, entry, ack, null);
+        }
+    }
 
     private static final Headers CAPABILITIES = Headers.builder()
             .bytes(XgressHeader.CAPABILITIES, new byte[] {0, 0, 1, 0})
@@ -61,6 +70,7 @@ final class CircuitState {
     private final Hints hints = new Hints();
     private final ArrayDeque<CircuitControl> controls = new ArrayDeque<>();
 
+    private @Nullable DirectLease lease;
     private long longBytes;
     private boolean started;
     // The terminator sends nothing before the initiator's first payload has arrived.
@@ -104,6 +114,15 @@ final class CircuitState {
         this.acks = new AckBatch(options.ackDelay().toNanos(), options.receiveBuffer() / 8, timer.nanoTime());
     }
 
+    DirectLease offerDirect(ByteString offer, String refusal) {
+        lease = new DirectLease(path, initiator, outbound, timer, offer, refusal);
+        return lease;
+    }
+
+    private Headers firstHeaders() {
+        return lease == null ? CAPABILITIES : lease.withOffer(CAPABILITIES);
+    }
+
     void start() {
         if (started) {
             throw new IllegalStateException("circuit end " + path.id() + " was already started");
@@ -114,7 +133,7 @@ final class CircuitState {
         }
         if (initiator) {
             sendingOpen = true;
-            outbound.addFirst(PayloadFlags.CIRCUIT_START, CAPABILITIES, NO_BODY);
+            outbound.addFirst(PayloadFlags.CIRCUIT_START, firstHeaders(), NO_BODY);
         } else {
             startBy = timer.nanoTime() + options.circuitStartTimeout().toNanos();
         }
@@ -122,17 +141,37 @@ final class CircuitState {
 
     // ---- events from the fabric
 
-    void onPayload(Payload payload) {
-        if (closed != null || (payload.flags() & PayloadFlags.ORIGINATOR) != peerMark) {
-            return;
+    /** Whether a payload or an acknowledgement counts. It is then a sign of life of the way that it came. */
+    private boolean hears(CircuitId circuit, int flags, boolean direct) {
+        if (closed != null || (flags & PayloadFlags.ORIGINATOR) != peerMark) {
+            return false;
+        }
+        if (!direct) {
+            path.heard(circuit);
+        } else if (lease != null && lease.takesDirect()) {
+            lease.heardDirectly();
+        } else {
+            return false;
         }
         heard = true;
-        path.heard(payload.circuitId());
+        return true;
+    }
+
+    void onPayload(Payload payload, boolean direct) {
+        if (!hears(payload.circuitId(), payload.flags(), direct)) {
+            return;
+        }
         boolean gapBefore = inbound.hasGap();
         ReceiveBuffer.Outcome outcome = inbound.accept(payload);
+        if (lease != null) {
+            lease.received(
+                    payload,
+                    direct,
+                    outcome == ReceiveBuffer.Outcome.IN_ORDER || outcome == ReceiveBuffer.Outcome.AHEAD);
+        }
         if (outcome == ReceiveBuffer.Outcome.REFUSED) {
             acks.refused(inbound.storedCount());
-            if (path.mayResume()) {
+            if (path.mayResume() || direct) {
                 // Otherwise the sender would take a slow reader for a dead path.
                 acks.hurry();
             }
@@ -162,7 +201,7 @@ final class CircuitState {
         startBy = SendBuffer.NEVER;
         inbound.capabilities(start.capabilities().orElse(0));
         if (start.capabilities().isPresent()) {
-            outbound.addFirst(0, CAPABILITIES, NO_BODY);
+            outbound.addFirst(0, firstHeaders(), NO_BODY);
         }
     }
 
@@ -175,22 +214,24 @@ final class CircuitState {
         }
     }
 
-    void onAcknowledgement(Acknowledgement ack) {
+    void onAcknowledgement(Acknowledgement ack, boolean direct) {
         if (PathNotice.isIn(ack.flags())) {
             PathNotice notice = PathNotice.in(ack.flags());
-            if (notice != null
+            if (direct) {
+                if (notice == PathNotice.READY && lease != null) {
+                    lease.onReady(ack.encodedSequences());
+                }
+            } else if (notice != null
                     && closed == null
                     && path.fabric() != null
                     && ack.circuitId().equals(path.id())) {
-                onNotice(notice);
+                onNotice(notice, ack.encodedSequences());
             }
             return;
         }
-        if (closed != null || (ack.flags() & PayloadFlags.ORIGINATOR) != peerMark) {
+        if (!hears(ack.circuitId(), ack.flags(), direct)) {
             return;
         }
-        heard = true;
-        path.heard(ack.circuitId());
         long now = timer.nanoTime();
         outbound.remoteStored(ack.receiveBuffer());
         boolean progress = false;
@@ -233,7 +274,7 @@ final class CircuitState {
 
     // ---- losing and replacing the circuit
 
-    private void onNotice(PathNotice notice) {
+    private void onNotice(PathNotice notice, ByteString body) {
         switch (notice) {
             case HELLO -> {
                 if (path.greeted()) {
@@ -251,6 +292,11 @@ final class CircuitState {
             case ENDED, ACCESS_LOST -> {
                 path.endsWithCircuit(notice, timer.nanoTime());
                 closeIfEnded(timer.nanoTime());
+            }
+            case NOTE, LEASE, READY, FELL_BACK, ROUTED -> {
+                if (lease != null) {
+                    lease.onNotice(notice, body);
+                }
             }
         }
     }
@@ -283,6 +329,9 @@ final class CircuitState {
         }
         long now = timer.nanoTime();
         path.replace(circuit, fabric, now);
+        if (lease != null) {
+            lease.newCircuit();
+        }
         outbound.restart();
         // The last report of the reader's progress may have been lost.
         acks.hurry();
@@ -507,9 +556,14 @@ final class CircuitState {
             heard = false;
             heardAt = now;
         }
+        Outgoing ofLease = lease == null ? null : nextOf(lease, now);
+        if (ofLease != null) {
+            return ofLease;
+        }
         if (!acksBlocked && acks.isDue(now)) {
-            Acknowledgement ack = acks.take(path.id(), ownMark, inbound.storedBytes(), now);
-            return new Outgoing(ack.toMessage(), null, ack);
+            DirectEnd.Way way = lease == null ? null : lease.wayOfAcks();
+            Acknowledgement ack = acks.take(idOn(way), ownMark, inbound.storedBytes(), now);
+            return new Outgoing(ack.toMessage(), null, ack, way);
         }
         if (payloadsBlocked) {
             return null;
@@ -522,10 +576,33 @@ final class CircuitState {
         if (entry == null) {
             return null;
         }
-        path.expectAnswer(now, outbound.rtt().smoothed());
+        DirectEnd.Way way = null;
+        if (lease != null) {
+            way = lease.wayOfPayloads();
+            lease.sent(entry, now);
+        }
+        if (way == null) {
+            path.expectAnswer(now, outbound.rtt().smoothed());
+        }
         int flags = entry.flags | ownMark | (entry.isRetransmission() ? PayloadFlags.RETRANSMIT : 0);
-        Payload payload = new Payload(path.id(), entry.sequence(), flags, stamp(), entry.headers, entry.body);
-        return new Outgoing(payload.toMessage(), entry, null);
+        Payload payload = new Payload(idOn(way), entry.sequence(), flags, stamp(), entry.headers, entry.body);
+        return new Outgoing(payload.toMessage(), entry, null, way);
+    }
+
+    private CircuitId idOn(DirectEnd.@Nullable Way way) {
+        return lease == null ? path.id() : lease.idOn(way);
+    }
+
+    private @Nullable Outgoing nextOf(DirectLease direct, long now) {
+        if (direct.choose(now)) {
+            unblock();
+        }
+        Message routed = direct.nextRouted(now);
+        if (routed != null) {
+            return new Outgoing(routed, null, null);
+        }
+        Message ready = direct.nextDirect(now);
+        return ready == null ? null : new Outgoing(ready, null, null, direct.way());
     }
 
     private @Nullable Outgoing nextOfClosed() {
@@ -570,6 +647,9 @@ final class CircuitState {
      */
     void notTaken(Outgoing refused, int unblockedBefore, boolean retry) {
         if (refused.entry != null) {
+            if (lease != null) {
+                lease.notSent(refused.entry, refused.way != null);
+            }
             outbound.giveBack(refused.entry);
             if (outbound.nextTimeout() == SendBuffer.NEVER) {
                 path.expectNothing();
@@ -598,6 +678,11 @@ final class CircuitState {
         return hints.take(inbound.hasDeliveries(), roomy || !isSendOpen(), sent && !closeMessageDue ? closed : null);
     }
 
+    /** @param sent as for {@link #takeNews} */
+    List<Runnable> takeDirectCalls(boolean sent) {
+        return lease == null ? List.of() : lease.takeCalls(sent, sent && !closeMessageDue ? closed : null);
+    }
+
     // ---- time
 
     /** The next time to call {@link #onTime}. */
@@ -610,7 +695,7 @@ final class CircuitState {
             return Math.min(path.nextDeadline(), Math.min(startBy, closeBy));
         }
         long at = Math.min(Math.min(retryAt, startBy), Math.min(closeBy, outbound.nextTimeout()));
-        at = Math.min(at, path.nextDeadline());
+        at = Math.min(at, Math.min(path.nextDeadline(), lease == null ? SendBuffer.NEVER : lease.nextDeadline()));
         if (endWanted && !endQueued && !sendClosed) {
             at = Math.min(at, endBy);
         }

@@ -106,6 +106,14 @@ final class RttEstimator {
         return (Math.min(last, smoothed) - LONG_QUEUE) / 3 > shortest;
     }
 
+    /** Starts anew, because payloads take another way. Its round trip is 0 if it is unknown. */
+    void assume(long nanos, long now) {
+        smoothed = 0;
+        if (nanos > 0) {
+            sample(nanos, now);
+        }
+    }
+
     /** The path has failed for a while. A different path may follow. */
     void forgetLeast() {
         least = Long.MAX_VALUE;

@@ -122,9 +122,9 @@ class CircuitMemoryTest {
     @Test
     void dataOfAnEndedCircuitCountsUntilItsReaderHasTakenIt() {
         CircuitState receiver = sender(shared, "ended");
-        receiver.onPayload(fromTerminator(0, CHUNK));
-        receiver.onPayload(fromTerminator(1, CHUNK));
-        receiver.onPayload(fromTerminator(3, CHUNK));
+        receiver.onPayload(fromTerminator(0, CHUNK), false);
+        receiver.onPayload(fromTerminator(1, CHUNK), false);
+        receiver.onPayload(fromTerminator(3, CHUNK), false);
 
         receiver.close(new CircuitClosed(CircuitClosed.Cause.UNROUTED, "over"), false);
 
