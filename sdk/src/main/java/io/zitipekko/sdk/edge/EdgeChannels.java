@@ -12,6 +12,7 @@ import io.zitipekko.transport.control.LimitQuestion;
 import io.zitipekko.transport.dial.OwnRouters;
 import io.zitipekko.transport.direct.DirectPaths;
 import io.zitipekko.transport.direct.PathSearch;
+import io.zitipekko.transport.direct.search.SocketSearch;
 import io.zitipekko.transport.trace.Tracer;
 import io.zitipekko.transport.xgress.end.CircuitTimer;
 import java.time.Duration;
@@ -84,8 +85,7 @@ public final class EdgeChannels {
     public EdgeChannels(ActorSystem system, ZitiOptions options) {
         this.system = system;
         this.options = options;
-        PathSearch search = (dialer, notes, handler) ->
-                CompletableFuture.failedStage(new IllegalStateException("this release searches no direct paths"));
+        PathSearch search = new SocketSearch(system, this::routerOf);
         this.news = new RouterNews(
                 options.resumeTimeout(),
                 TIMER,
@@ -93,6 +93,13 @@ public final class EdgeChannels {
         this.tracer = Tracer.ofApplication(system, options.openTelemetry());
         this.shared = new RouterPath.Shared(
                 system, options, peers, event -> listeners.forEach(event), new PathWatch(system, this::look)::start);
+    }
+
+    private Optional<SocketSearch.Router> routerOf(Channel channel) {
+        return paths.values().stream()
+                .filter(path -> path.channels().stream().anyMatch(edge -> edge.channel() == channel))
+                .findAny()
+                .map(RouterPath::dialed);
     }
 
     /** Records the dials over these channels, in both directions. */

@@ -5,6 +5,7 @@ import io.zitipekko.sdk.ZitiOptions;
 import io.zitipekko.sdk.auth.ApiSession;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.channel.Channel;
+import io.zitipekko.transport.direct.search.SocketSearch;
 import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.retry.Backoff;
 import java.net.InetAddress;
@@ -114,6 +115,10 @@ final class RouterPath {
         return Stream.concat(Stream.ofNullable(current), superseded.stream())
                 .filter(channel -> !channel.isClosed())
                 .toList();
+    }
+
+    synchronized SocketSearch.Router dialed() {
+        return new SocketSearch.Router(address, session.routerIdentity());
     }
 
     /** Whether a channel is open or on its way. */

@@ -186,8 +186,11 @@ final class AuditIT {
                 AlertEvent.class,
                 e -> e.message().startsWith("connection refused: ")
                         && !e.message().contains("ALPN"));
-        awaited(AlertEvent.class, e -> e.message()
-                .endsWith("client offers ALPN [ziti-ctrl], but this listener serves [, ziti-link, ziti-edge]"));
+        awaited(
+                AlertEvent.class,
+                e -> e.message()
+                        .endsWith(
+                                "client offers ALPN [ziti-ctrl], but this listener serves [, ziti-address, ziti-link, ziti-edge]"));
         assertThat(link.details())
                 .anyMatch(detail -> detail.startsWith("from: 127.0.0.1:"))
                 .anyMatch(detail -> detail.startsWith("what: TLS handshake at ") && detail.endsWith(":" + router));

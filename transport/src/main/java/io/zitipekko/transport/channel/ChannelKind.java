@@ -61,4 +61,8 @@ public record ChannelKind(
             false,
             Duration.ofMillis(250),
             Duration.ofSeconds(30));
+
+    /** Between two verified ends. It has one underlay, and its dialer does not replace it. */
+    public static final ChannelKind DIRECT = new ChannelKind(
+            "ziti-direct", "default", "direct.high", "", Map.of(), true, true, true, Duration.ZERO, Duration.ZERO);
 }

@@ -20,6 +20,7 @@ import io.zitipekko.transport.xgress.XgressContentType;
 import io.zitipekko.transport.xgress.XgressHeader;
 import io.zitipekko.transport.xgress.XgressOptions;
 import io.zitipekko.transport.xgress.end.CircuitMemory;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -28,6 +29,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -339,8 +341,24 @@ public final class SdkRelay implements LocalEnd, SdkEnd {
             offer(PathNotice.ROUTED.toMessage(circuit, !initiator));
         } else {
             note(message);
-            transit.forward(address, message);
+            transit.forward(address, withSource(message));
         }
+    }
+
+    /** The other end connects to the address in a note without a proof, so the SDK must not choose it. */
+    private Message withSource(Message message) {
+        if (message.contentType() != EdgeContentType.XG_ACKNOWLEDGEMENT
+                || PathNotice.in(flags(message)) != PathNotice.NOTE) {
+            return message;
+        }
+        byte[] ip = channel.peer().remote().getAddress().getAddress();
+        ByteBuffer source = ByteBuffer.allocate(PathNotice.SOURCE_BYTES)
+                .putShort(10, (short) -1)
+                .put(PathNotice.SOURCE_BYTES - ip.length, ip);
+        return Message.of(
+                message.contentType(),
+                message.headers(),
+                ByteString.fromByteBuffer(source).concat(message.body().drop(PathNotice.SOURCE_BYTES)));
     }
 
     private void note(Message message) {

@@ -35,6 +35,7 @@ import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.control.DevicePosture;
+import io.zitipekko.transport.direct.search.ObservedAddress;
 import io.zitipekko.transport.edge.EdgeContentType;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.tls.TlsPeer;
@@ -186,11 +187,13 @@ public final class EdgeSide implements AutoCloseable {
                 acceptor(listener),
                 parts.ends().memory().shared());
         TlsServerProtocol protocol = new TlsServerProtocol(
-                Set.of(ChannelKind.EDGE.alpn(), TlsServerProtocol.NO_ALPN),
+                Set.of(ChannelKind.EDGE.alpn(), ObservedAddress.ALPN, TlsServerProtocol.NO_ALPN),
                 parts.identity(),
                 ClientAuth.REQUIRE,
                 services.certificates()::admitsNew,
-                listener.browsers().isPresent() ? channels::handleBrowser : channels::handle);
+                peer -> peer.alpn().equals(ObservedAddress.ALPN)
+                        ? ObservedAddress.answer(peer)
+                        : listener.browsers().isPresent() ? channels.handleBrowser(peer) : channels.handle(peer));
         return listener.browsers()
                 .map(browsers -> WebSocketProtocol.around(protocol, browsers.identity(), browsers.options()))
                 .orElse(protocol);

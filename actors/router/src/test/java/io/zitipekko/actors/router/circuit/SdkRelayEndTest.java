@@ -3,27 +3,36 @@ package io.zitipekko.actors.router.circuit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.router.ControllerId;
 import io.zitipekko.actors.router.forwarder.Faults;
+import io.zitipekko.actors.router.forwarder.Forward;
 import io.zitipekko.actors.router.forwarder.Forwarder;
 import io.zitipekko.transport.channel.Channel;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.edge.EdgeContentType;
+import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import io.zitipekko.transport.memory.SharedMemory;
+import io.zitipekko.transport.tls.TlsPeer;
 import io.zitipekko.transport.xgress.CircuitId;
+import io.zitipekko.transport.xgress.PathNotice;
 import io.zitipekko.transport.xgress.Payload;
 import io.zitipekko.transport.xgress.XgressAddress;
 import io.zitipekko.transport.xgress.end.CircuitMemory;
 import io.zitipekko.transport.xgress.end.CircuitTimer;
 import java.lang.reflect.Proxy;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.Test;
 
 /** Data that waits for an SDK that does not read, after its circuit has ended. */
 class SdkRelayEndTest {
     private static final CircuitId CIRCUIT = new CircuitId("c1");
+    private static final InetSocketAddress SDK = new InetSocketAddress("127.0.0.1", 40_000);
 
     private final List<Runnable> scheduled = new ArrayList<>();
     private final List<Message> sent = new ArrayList<>();
@@ -126,6 +135,26 @@ class SdkRelayEndTest {
                 .satisfies(message -> assertThat(message.body().size()).isEqualTo(write.size()));
     }
 
+    @Test
+    void aNoteGetsItsSendersAddressWhateverThatClaims() {
+        XgressAddress other = new XgressAddress("other");
+        SdkRelay receiver = relay(memory);
+        forwarder.attachEgress(other, receiver);
+        forwarder.route(
+                CIRCUIT,
+                new ControllerId("ctrl"),
+                List.of(new Forward(relay.address(), other, Forward.Kind.END)),
+                Map.of());
+        List.of(relay, receiver).forEach(end -> end.allowDirect(Map.of()));
+        makeRoom();
+
+        relay.fromSdk(PathNotice.NOTE.toMessage(CIRCUIT, false, ByteString.fromString("a claimed source" + "note")));
+
+        ByteString body = sent.get(0).body();
+        assertThat(HexFormat.of().formatHex(body.take(16).toArray())).isEqualTo("00000000000000000000ffff7f000001");
+        assertThat(body.drop(16).utf8String()).isEqualTo("note");
+    }
+
     private void dataThatWaits() {
         for (int i = 0; i < 3; i++) {
             relay.offer(new Payload(CIRCUIT, i, 0, 5, Headers.EMPTY, ByteString.fromString("data")).toMessage());
@@ -148,6 +177,7 @@ class SdkRelayEndTest {
                         waitingForRoom.add((Runnable) arguments[1]);
                         yield null;
                     }
+                    case "peer" -> new TlsPeer(SDK, SDK, "", PresentedCertificates.NONE);
                     case "isClosed" -> false;
                     default -> throw new AssertionError("not expected: " + method);
                 });
