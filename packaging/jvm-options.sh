@@ -2,7 +2,7 @@
 # The JVM's options for each start of the program. The launchers of the source tree and of the packages include this file.
 # design/decisions/0007-jvm-options.md has the reasons. The functions set variables, because a subshell would slow every command.
 
-# Sets 'role' from the program's arguments. Each role has its own options and class archive. Any command works in any role.
+# Sets 'role' and 'has_router' from the program's arguments. Each role has its own options and class archive. Any command works in any role.
 choose_role() {
   case "${1:-} ${2:-}" in
     'controller '* | 'run controller' | 'server '* | 'quickstart '* | 'edge quickstart' | 'run quickstart') role=controller ;;
@@ -13,6 +13,8 @@ choose_role() {
     'explain '* | 'status '*) case " $*" in *' -i'* | *' --identity'*) role=tunneler ;; *) role='command' ;; esac ;;
     *) role='command' ;;
   esac
+  # These controllers have a router in their process.
+  case "${1:-} ${2:-}" in 'server '* | 'quickstart '* | *' quickstart') has_router=yes ;; *) has_router= ;; esac
   case "$*" in 'exec '*) ;; *' --help' | *' -h') role='command' ;; esac
 }
 
@@ -83,6 +85,11 @@ add_memory_options() { # JAVA-VERSION ROLE
       if [ "$2" = controller ]; then add -XX:MaxHeapFreeRatio=50; else add -XX:MaxHeapFreeRatio=30; fi ;;
     g1:*) add -XX:+UseG1GC -Xms64m ;;
   esac
+  # Bulk traffic would make G1 double the heap again and again, only to collect less often. A small heap is its own limit.
+  if [ "$collector:$2:${has_router:-}" = g1:controller:yes ] && [ "$heap_mib" -ge 192 ]; then
+    add -Xms96m -XX:MaxNewSize=32m -XX:MinHeapFreeRatio=40 -XX:+UnlockExperimentalVMOptions -XX:G1ExpandByPercentOfAvailable=0
+    add -XX:+ExplicitGCInvokesConcurrent -Dziti.heap.trim=concurrent
+  fi
   # The C library keeps what the compilers have freed.
   [ "$2" = command ] || [ "$1" -lt 22 ] || add -XX:TrimNativeHeapInterval=2000 -Xlog:trimnative=off
 }

@@ -6,13 +6,16 @@ import java.util.function.LongSupplier;
 import org.slf4j.LoggerFactory;
 
 /**
- * Returns unused heap to the system, for the serial collector. That collector promotes the buffers that are in flight,
- * and lets its old generation grow up to the largest heap before it collects them. This class asks for a full collection
+ * Returns unused heap to the system. The serial collector promotes the buffers that are in flight, and lets its old
+ * generation grow up to the largest heap before it collects them. G1 keeps growing the heap of a {@code server} under bulk
+ * traffic, and shrinks it only after marking. This class asks for a collection of the whole heap
  * when the heap has grown by half, and again at longer and longer intervals, in case the load has ended. Not thread-safe.
  */
 final class HeapTrimmer {
     /** The launcher sets it together with the collector. */
     private static final String WANTED = "ziti.heap.trim";
+    /** Its value for G1, which marks while the program runs. */
+    private static final boolean CONCURRENT = "concurrent".equals(System.getProperty(WANTED));
 
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
     private static final long LEAST_GROWTH = 8 << 20;
@@ -44,7 +47,7 @@ final class HeapTrimmer {
     }
 
     static void startIfWanted() {
-        if (Boolean.getBoolean(WANTED)) {
+        if (CONCURRENT || Boolean.getBoolean(WANTED)) {
             HeapTrimmer trimmer = new HeapTrimmer(Runtime.getRuntime()::totalMemory, System::gc, System::nanoTime);
             Thread thread = new Thread(trimmer::run, "heap-trimmer");
             thread.setDaemon(true);
@@ -81,7 +84,7 @@ final class HeapTrimmer {
         pause = trimmedAt - began;
         boolean wasSmall = trimmedSize < LARGE;
         trimmedSize = heapSize.getAsLong();
-        if (wasSmall && trimmedSize >= LARGE) {
+        if (!CONCURRENT && wasSmall && trimmedSize >= LARGE) {
             LoggerFactory.getLogger(HeapTrimmer.class)
                     .warn(
                             "this process has outgrown the serial garbage collector, which paused it for {} ms: set"

@@ -98,6 +98,23 @@ class JvmOptionsTest {
 
     @ParameterizedTest
     @CsvSource({
+        "server,               1g,  '',               true",
+        "edge quickstart,      1g,  '',               true",
+        "controller run c.yml, 1g,  '',               false",
+        "server --help,        1g,  '',               false",
+        "server,               64m, '',               false",
+        "server,               1g,  -XX:+UseSerialGC, false"
+    })
+    void trafficDoesNotGrowTheHeapOfAControllerWithARouter(String arguments, String heap, String own, boolean held)
+            throws Exception {
+        String options = inPlainShell("ZITI_PEKKO_HEAP=" + heap + " ZITI_PEKKO_JAVA_OPTS='" + own + "'; choose_role "
+                + arguments + "; jvm_options 25 $role; echo \"$options\"");
+
+        assertThat(options.contains("-XX:G1ExpandByPercentOfAvailable=0")).isEqualTo(held);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
         "JAVA_TOOL_OPTIONS,    -Xshare:off,                 ''",
         "_JAVA_OPTIONS,        -XX:SharedArchiveFile=a.jsa, ''",
         "JDK_JAVA_OPTIONS,     @options,                    ''",
