@@ -1,5 +1,6 @@
 package io.zitipekko.transport.eventloop;
 
+import io.zitipekko.transport.memory.SpareArrays;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
@@ -9,8 +10,9 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
  */
 public final class DirectBuffers {
     /** The largest read or write. */
-    public static final int SIZE = 128 << 10;
+    public static final int SIZE = SpareArrays.SIZE;
 
+    private static final int PAGE = 4096;
     private static final AtomicReferenceArray<ByteBuffer> FREE = new AtomicReferenceArray<>(256);
 
     private DirectBuffers() {}
@@ -23,7 +25,8 @@ public final class DirectBuffers {
                 return free.clear();
             }
         }
-        return ByteBuffer.allocateDirect(SIZE);
+        // Copies between the kernel's pages and an address just after the start of a page are very slow on AMD's Zen 3.
+        return ByteBuffer.allocateDirect(SIZE + PAGE).alignedSlice(PAGE).slice(0, SIZE);
     }
 
     public static void giveBack(ByteBuffer buffer) {

@@ -23,7 +23,7 @@ public final class SendTuning {
         YES
     }
 
-    /** Turns it on for a {@link SocketStage}. */
+    /** Turns it on for a {@link SocketStage}. That must be below a TLS stage, to which it lends its arrays. */
     public static final Attributes ON = Attributes.none().and(Wanted.YES);
 
     private static final Logger LOG = LoggerFactory.getLogger(SendTuning.class);

@@ -1,9 +1,12 @@
 package io.zitipekko.transport.tcp;
 
+import io.zitipekko.transport.memory.SpareArrays;
 import java.io.IOException;
 import java.net.SocketException;
 import java.nio.channels.SelectionKey;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -34,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *   out &lt;~~ one read per demand &lt;~~ socket
  * </pre>
  *
- * <p><b>Emits when</b> there is demand and bytes have arrived, up to 128 KiB
+ * <p><b>Emits when</b> there is demand and bytes have arrived, up to 128 KiB, or 160 KiB for TLS
  *
  * <p><b>Back-pressures when</b> 128 KiB wait for room in the kernel; fewer on a slow line, see {@link SendTuning}
  *
@@ -98,6 +101,8 @@ public final class SocketStage
         private @Nullable CompletableFuture<TcpSocket> opened;
         private @Nullable TcpSocket socket;
         private ByteString unsent = ByteString.emptyByteString();
+        /** The {@link SpareArrays} that {@link #unsent} refers to. */
+        private final List<byte[]> claimed = new ArrayList<>(0);
         /** Whether {@link #onReady} is going to write. */
         private boolean writeDue;
 
@@ -112,7 +117,12 @@ public final class SocketStage
             setHandler(in, new AbstractInHandler() {
                 @Override
                 public void onPush() {
-                    unsent = unsent.concat(grab(in));
+                    ByteString bytes = grab(in);
+                    byte[] array = SpareArrays.claim(bytes);
+                    if (array != null) {
+                        claimed.add(array);
+                    }
+                    unsent = unsent.concat(bytes);
                     if (!writeDue) {
                         // After the stream's other events, so that elements in a row share a write.
                         writeDue = true;
@@ -203,9 +213,22 @@ public final class SocketStage
                 if (writeDue) {
                     open.watch.await(SelectionKey.OP_WRITE);
                 }
+                giveBackArrays();
             } catch (IOException e) {
                 onWriteFailure(e);
             }
+        }
+
+        private void giveBackArrays() {
+            if (claimed.isEmpty()) {
+                return;
+            }
+            if (unsent.nonEmpty()) {
+                // The peer may never take the rest, which must not hold several large arrays meanwhile.
+                unsent = ByteString.fromArrayUnsafe(unsent.toArray());
+            }
+            claimed.forEach(SpareArrays::giveBack);
+            claimed.clear();
         }
 
         private void onWriteFailure(IOException failure) {
@@ -217,7 +240,7 @@ public final class SocketStage
         }
 
         private void read(TcpSocket open) throws IOException {
-            ByteString bytes = open.read();
+            ByteString bytes = open.read(tuned);
             if (bytes == null) {
                 // The kernel reports a reset only once.
                 if (writeFailure != null) {

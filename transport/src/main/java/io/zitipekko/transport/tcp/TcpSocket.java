@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.zitipekko.transport.eventloop.DirectBuffers;
 import io.zitipekko.transport.eventloop.Selectors;
 import io.zitipekko.transport.eventloop.Watch;
+import io.zitipekko.transport.memory.SpareArrays;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
@@ -18,6 +19,8 @@ import org.slf4j.LoggerFactory;
 /** A connected socket that never blocks. A {@link SocketStage} takes it over. */
 public final class TcpSocket {
     private static final Logger LOG = LoggerFactory.getLogger(TcpSocket.class);
+    /** The most bytes of one element, and those that are gathered for one write. */
+    private static final int BATCH = 128 << 10;
 
     final Watch watch;
     final SocketKeepalive keepalive;
@@ -57,7 +60,7 @@ public final class TcpSocket {
 
     /** The bytes that are worth gathering for one write. */
     int writeSize() {
-        return tuning == null ? DirectBuffers.SIZE : Math.min(DirectBuffers.SIZE, tuning.unsentLimit() / 4);
+        return tuning == null ? BATCH : Math.min(BATCH, tuning.unsentLimit() / 4);
     }
 
     public InetSocketAddress remote() {
@@ -68,12 +71,22 @@ public final class TcpSocket {
         return local;
     }
 
-    /** What has arrived, which may be nothing. Null at the end of the stream. */
+    /**
+     * What has arrived, which may be nothing. Null at the end of the stream.
+     *
+     * @param records whether the bytes go to a TLS stage, which gives {@link SpareArrays} back
+     */
     @Nullable
-    ByteString read() throws IOException {
+    ByteString read(boolean records) throws IOException {
         ByteBuffer buffer = DirectBuffers.take();
         try {
-            return channel.read(buffer) < 0 ? null : ByteString.fromByteBuffer(buffer.flip());
+            int length = channel.read(records ? buffer : buffer.limit(BATCH));
+            if (!records || length < SpareArrays.LENT_FROM) {
+                return length < 0 ? null : ByteString.fromByteBuffer(buffer.flip());
+            }
+            byte[] array = SpareArrays.take();
+            buffer.get(0, array, 0, length);
+            return SpareArrays.lend(array, length);
         } finally {
             DirectBuffers.giveBack(buffer);
         }

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
@@ -347,6 +348,28 @@ class TlsConnectionTest {
         assertThat(await(length)).isEqualTo((long) blocks << 20);
         assertThat(HexFormat.of().formatHex(received.digest()))
                 .isEqualTo(HexFormat.of().formatHex(sent.digest()));
+    }
+
+    /** They share the arrays of one thread, also while a full socket takes only a part of a write. */
+    @Test
+    void busyConnectionsKeepTheirOwnBytes() {
+        listen(echo("x"));
+        List<ByteString> sent = new ArrayList<>();
+        List<CompletionStage<ByteString>> received = new ArrayList<>();
+        for (int seed = 0; seed < 4; seed++) {
+            byte[] bytes = new byte[8 << 20];
+            new Random(seed).nextBytes(bytes);
+            sent.add(ByteString.fromArrayUnsafe(bytes));
+            received.add(
+                    exchange(dial(CLIENT, "x"), Source.single(sent.get(seed))).second());
+        }
+
+        for (int i = 0; i < sent.size(); i++) {
+            assertThat(await(received.get(i))
+                            .asByteBuffer()
+                            .mismatch(sent.get(i).asByteBuffer()))
+                    .isEqualTo(-1);
+        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.zitipekko.transport.tls.stage;
 
+import io.zitipekko.transport.memory.SpareArrays;
 import java.nio.ByteBuffer;
 import javax.net.ssl.SSLException;
 import org.apache.pekko.util.ByteString;
@@ -21,6 +22,9 @@ final class RecordInput {
     /** The latest socket read, in read mode. */
     private ByteBuffer chunk = NOTHING;
 
+    /** The array of {@link #chunk}, if it is one of the {@link SpareArrays}. */
+    private byte @Nullable [] claimed;
+
     /** An unfinished record in write mode, or null. Its buffer gets the record's size as soon as this is known. */
     private @Nullable ByteBuffer partial;
 
@@ -32,7 +36,17 @@ final class RecordInput {
         if (chunk.hasRemaining()) {
             throw new IllegalStateException("the previous read has not been consumed");
         }
-        chunk = ByteBuffer.wrap(bytes.toArrayUnsafe());
+        dropChunk();
+        claimed = SpareArrays.claim(bytes);
+        chunk = ByteBuffer.wrap(claimed == null ? bytes.toArrayUnsafe() : claimed, 0, bytes.size());
+    }
+
+    private void dropChunk() {
+        chunk = NOTHING;
+        if (claimed != null) {
+            SpareArrays.giveBack(claimed);
+            claimed = null;
+        }
     }
 
     /**
@@ -54,7 +68,7 @@ final class RecordInput {
                 return chunk;
             }
             if (!chunk.hasRemaining()) {
-                chunk = NOTHING;
+                dropChunk();
                 return null;
             }
             partial = ByteBuffer.allocate(HEADER);
@@ -67,7 +81,7 @@ final class RecordInput {
         if (record.capacity() == HEADER) {
             moveFromChunk(record);
             if (record.hasRemaining()) {
-                chunk = NOTHING;
+                dropChunk();
                 return null;
             }
             record = ByteBuffer.allocate(recordLength(record, 0)).put(record.flip());
@@ -75,7 +89,7 @@ final class RecordInput {
         }
         moveFromChunk(record);
         if (record.hasRemaining()) {
-            chunk = NOTHING;
+            dropChunk();
             return null;
         }
         partial = null;
@@ -97,7 +111,7 @@ final class RecordInput {
 
     /** Drops all bytes. */
     void clear() {
-        chunk = NOTHING;
+        dropChunk();
         partial = null;
         joined = null;
     }

@@ -1,5 +1,6 @@
 package io.zitipekko.transport.tls.stage;
 
+import io.zitipekko.transport.memory.SpareArrays;
 import io.zitipekko.transport.text.Explanation;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -233,7 +234,8 @@ final class TlsLogic extends TimerGraphStageLogic {
         if (computing || !isAvailable(stage.cipherOut)) {
             return false;
         }
-        ByteBuffer cipher = ScratchBuffers.take();
+        boolean bulk = phase == Phase.OPEN && !stage.singleRecords && outbound.bytes() >= SpareArrays.LENT_FROM;
+        ByteBuffer cipher = bulk ? ByteBuffer.wrap(SpareArrays.take()) : ScratchBuffers.take();
         Phase before = phase;
         while (cipher.remaining() >= ScratchBuffers.MAX_RECORD && !isWholePiece(cipher)) {
             if (phase == Phase.OPEN && isClosed(stage.plainIn) && outbound.bytes() == 0 && !closing) {
@@ -250,7 +252,8 @@ final class TlsLogic extends TimerGraphStageLogic {
         }
         if (cipher.position() > 0) {
             written += cipher.position();
-            ByteString bytes = ScratchBuffers.copyOf(cipher);
+            ByteString bytes =
+                    bulk ? SpareArrays.lend(cipher.array(), cipher.position()) : ScratchBuffers.copyOf(cipher);
             if (phase == Phase.HANDSHAKE && !client) {
                 serverHello.read(bytes.asByteBuffer());
             }
