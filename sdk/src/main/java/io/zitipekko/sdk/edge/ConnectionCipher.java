@@ -28,6 +28,10 @@ final class ConnectionCipher implements AutoCloseable {
         return encryptor.encrypt(plain);
     }
 
+    boolean takesLongMessages() {
+        return encryptor.takesLongMessages();
+    }
+
     /** The last payload for the peer; empty for a classic connection. */
     Optional<ByteString> end() {
         return keys.marksEnd() ? Optional.of(encryptor.end()) : Optional.empty();
@@ -51,6 +55,7 @@ final class ConnectionCipher implements AutoCloseable {
             return decryptor.decrypt(payload);
         }
         decryptor = new SecretStream.Decryptor(keys, payload);
+        encryptor.follow(decryptor);
         keys.close();
         return ByteString.emptyByteString();
     }

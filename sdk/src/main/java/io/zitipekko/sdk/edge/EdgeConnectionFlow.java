@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class EdgeConnectionFlow<T>
         extends AbstractGraphStageWithMaterializedValue<FlowShape<ByteString, ByteString>, CompletionStage<T>> {
-    /** Longest plain text of one payload in a stream of bytes. Readers of other SDKs have problems with longer ones. */
+    /** Longest plain text of one payload in a stream of bytes, unless {@link PayloadSize} decides. Readers of other SDKs have problems with longer ones. */
     static final int CHUNK = 32 << 10;
 
     /** The most that UDP carries over IPv4. */
@@ -107,6 +107,7 @@ public final class EdgeConnectionFlow<T>
         private @Nullable CompletableFuture<T> opening;
         private @Nullable EdgeConnection connection;
         private @Nullable ConnectionCipher cipher;
+        private @Nullable PayloadSize payloadSize;
         // The part of the last element that is not written yet.
         private ByteString unwritten = ByteString.emptyByteString();
         // Whether the last write waits for room.
@@ -202,8 +203,8 @@ public final class EdgeConnectionFlow<T>
                 // Nothing back-pressures any more, so encrypting this would keep the event loop from all other work.
                 unwritten = ByteString.emptyByteString();
             }
-            int most = framing == Framing.BYTES ? CHUNK : LONGEST_DATAGRAM;
             while (!blocked && !unwritten.isEmpty()) {
+                int most = framing == Framing.BYTES ? nextChunk(own) : LONGEST_DATAGRAM;
                 ByteString next = unwritten.take(most);
                 unwritten = unwritten.drop(most);
                 blocked = !own.write(cipher == null ? next : cipher.encrypt(next));
@@ -222,6 +223,21 @@ public final class EdgeConnectionFlow<T>
                 own.finish();
                 considerClose();
             }
+        }
+
+        private int nextChunk(EdgeConnection own) {
+            // In data mode the routers' buffers are made for short payloads.
+            if (unwritten.size() <= CHUNK
+                    || cipher == null
+                    || !cipher.takesLongMessages()
+                    || !(own instanceof CircuitConnection)) {
+                return CHUNK;
+            }
+            long now = own.edge.timer().nanoTime();
+            if (payloadSize == null) {
+                payloadSize = new PayloadSize(now);
+            }
+            return payloadSize.next(unwritten.size(), now);
         }
 
         private void writeEnd(EdgeConnection own) {

@@ -2,21 +2,40 @@ package io.zitipekko.transport.secret;
 
 import com.sun.jna.Memory;
 import com.sun.jna.Pointer;
+import io.zitipekko.transport.tls.engine.NativeGcm;
 import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.util.Arrays;
 import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One direction of an encrypted connection: XChaCha20-Poly1305 as a stream of messages (protocol/02 sections 15.2 to
  * 15.4). It starts with a header of {@value #HEADER_BYTES} bytes. Each message is {@value #OVERHEAD} bytes longer than
  * its plain text. An altered, missing, repeated or reordered message does not decrypt. Not thread-safe. {@link #close}
  * wipes the key.
+ *
+ * <p>Between verified ends that both have fast AES, a stream that carries much data changes to {@link GcmMessages}
+ * (section 15.9). Each end offers that in its header. Nobody can add or remove the offer, because the header is part of the key.
  */
 public abstract sealed class SecretStream implements AutoCloseable {
     public static final int HEADER_BYTES = Libsodium.HEADER_BYTES;
     public static final int OVERHEAD = Libsodium.OVERHEAD;
 
+    /** The longest plain text that suits a peer who has offered AES-GCM. */
+    public static final int LONG_MESSAGE = 128 << 10;
+
+    /** A shorter stream would gain nothing by the change. */
+    static final int GCM_FROM = 64 << 10;
+
+    private static final ByteString GCM_OFFER = ByteString.fromString("ziti-gcm");
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    /** The message starts with the key of AES-GCM, which all later ones use. */
+    private static final byte TAG_PUSH = 1;
+
     private static final byte TAG_FINAL = 3;
-    private static final int SCRATCH_BYTES = 64 << 10;
+    private static final int SCRATCH_BYTES = LONG_MESSAGE + NativeGcm.KEY_BYTES;
 
     // Native memory for input and output. It belongs to the thread, not to the connection, so thousands of idle
     // connections share a few buffers.
@@ -26,8 +45,15 @@ public abstract sealed class SecretStream implements AutoCloseable {
     private final Memory state = new Memory(Libsodium.STATE_BYTES);
     private boolean closed;
     private boolean failed;
+    /** Null until the change. */
+    @Nullable
+    GcmMessages gcm;
 
     private SecretStream() {}
+
+    private static boolean offersGcm(SessionKeys keys) {
+        return keys.marksEnd() && NativeGcm.isFast();
+    }
 
     Pointer state() {
         if (closed) {
@@ -37,6 +63,10 @@ public abstract sealed class SecretStream implements AutoCloseable {
             throw new SecretStreamException("the secret stream has already failed");
         }
         return state;
+    }
+
+    int overhead() {
+        return gcm == null ? OVERHEAD : NativeGcm.TAG_BYTES;
     }
 
     void fail(String reason) {
@@ -56,6 +86,9 @@ public abstract sealed class SecretStream implements AutoCloseable {
             closed = true;
             state.clear();
             state.close();
+            if (gcm != null) {
+                gcm.close();
+            }
         }
     }
 
@@ -71,12 +104,19 @@ public abstract sealed class SecretStream implements AutoCloseable {
     /** The sending direction. */
     public static final class Encryptor extends SecretStream {
         private final ByteString header;
+        private boolean peerTakesGcm;
+        private long sent;
 
         /** Starts with a fresh random header and the sending key of {@code keys}. */
         public Encryptor(SessionKeys keys) {
             byte[] fresh = new byte[HEADER_BYTES];
             if (Libsodium.crypto_secretstream_xchacha20poly1305_init_push(state(), fresh, keys.send()) != 0) {
                 fail("the encryption cannot be started");
+            }
+            if (offersGcm(keys)) {
+                // The first 16 bytes, which make the subkey, stay random. These keys serve no other stream anyway.
+                GCM_OFFER.copyToArray(fresh, HEADER_BYTES - GCM_OFFER.size(), GCM_OFFER.size());
+                Libsodium.crypto_secretstream_xchacha20poly1305_init_pull(state(), fresh, keys.send());
             }
             this.header = ByteString.fromArrayUnsafe(fresh);
         }
@@ -93,9 +133,27 @@ public abstract sealed class SecretStream implements AutoCloseable {
             return header;
         }
 
-        /** Encrypts one message. */
+        /** Learns from the other direction whether the ends have agreed on AES-GCM. */
+        public void follow(Decryptor opposite) {
+            peerTakesGcm = opposite.agreed;
+        }
+
+        /** Whether the peer takes {@link SecretStream#LONG_MESSAGE} bytes in one message. */
+        public boolean takesLongMessages() {
+            return gcm != null;
+        }
+
+        /** Encrypts one message. On a verified connection it must not be empty. */
         public ByteString encrypt(ByteString plain) {
-            return encrypt(plain, (byte) 0);
+            sent += plain.size();
+            if (gcm != null || !peerTakesGcm || sent < GCM_FROM) {
+                return encrypt(plain, (byte) 0);
+            }
+            byte[] key = new byte[NativeGcm.KEY_BYTES];
+            RANDOM.nextBytes(key);
+            ByteString change = encrypt(ByteString.fromArrayUnsafe(key).concat(plain), TAG_PUSH);
+            gcm = new GcmMessages(key);
+            return change;
         }
 
         /** The last message of a verified connection. It is empty. */
@@ -107,16 +165,22 @@ public abstract sealed class SecretStream implements AutoCloseable {
             int length = plain.size();
             Scratch scratch = scratch(length + OVERHEAD);
             try {
+                Pointer state = state();
                 scratch.load(plain);
-                if (tag == 0 && OpensslMessages.suits(state(), length)) {
-                    OpensslMessages.ofThisThread().encrypt(state(), scratch.input, length, scratch.output);
+                if (gcm != null) {
+                    if (length == 0 && tag != TAG_FINAL) {
+                        throw new IllegalArgumentException("an empty message would end the stream");
+                    }
+                    gcm.seal(scratch.inputView, scratch.outputView);
+                } else if (tag == 0 && OpensslMessages.suits(state, length)) {
+                    OpensslMessages.ofThisThread().encrypt(state, scratch.input, length, scratch.output);
                 } else if (Libsodium.crypto_secretstream_xchacha20poly1305_push(
-                                state(), scratch.output, null, scratch.input, length, null, 0, tag)
+                                state, scratch.output, null, scratch.input, length, null, 0, tag)
                         != 0) {
                     fail("the encryption failed");
                 }
                 scratch.wipeInput(length);
-                return scratch.result(length + OVERHEAD);
+                return scratch.result(length + overhead());
             } finally {
                 scratch.release();
             }
@@ -126,6 +190,8 @@ public abstract sealed class SecretStream implements AutoCloseable {
     /** The receiving direction. */
     public static final class Decryptor extends SecretStream {
         private final byte[] lastTag = new byte[1];
+        /** Whether both ends have offered AES-GCM. */
+        private boolean agreed;
 
         /**
          * Starts with the peer's header and the receiving key of {@code keys}.
@@ -134,6 +200,7 @@ public abstract sealed class SecretStream implements AutoCloseable {
          */
         public Decryptor(SessionKeys keys, ByteString header) {
             this(keys.receive(), header);
+            agreed = header.takeRight(GCM_OFFER.size()).equals(GCM_OFFER) && offersGcm(keys);
         }
 
         Decryptor(byte[] key, ByteString header) {
@@ -160,21 +227,32 @@ public abstract sealed class SecretStream implements AutoCloseable {
          */
         public ByteString decrypt(ByteString cipher) {
             int length = cipher.size();
-            if (length < OVERHEAD) {
-                fail("encrypted message of " + length + " bytes (expected: at least " + OVERHEAD + ")");
+            int plainLength = length - overhead();
+            if (plainLength < 0) {
+                fail("encrypted message of " + length + " bytes (expected: at least " + overhead() + ")");
             }
             Scratch scratch = scratch(length);
             try {
                 scratch.load(cipher);
-                if (!opened(scratch, length - OVERHEAD)) {
+                if (!opened(scratch, plainLength)) {
                     fail("an encrypted message of " + length + " bytes was altered or is out of order");
                 }
-                ByteString plain = scratch.result(length - OVERHEAD);
-                scratch.wipeOutput(length - OVERHEAD);
-                return plain;
+                ByteString plain = scratch.result(plainLength);
+                scratch.wipeOutput(plainLength);
+                return agreed && gcm == null && lastTag[0] == TAG_PUSH ? changeToGcm(plain) : plain;
             } finally {
                 scratch.release();
             }
+        }
+
+        private ByteString changeToGcm(ByteString message) {
+            if (message.size() < NativeGcm.KEY_BYTES) {
+                fail("the peer's change to AES-GCM has no key");
+            }
+            byte[] bytes = message.toArrayUnsafe();
+            gcm = new GcmMessages(Arrays.copyOf(bytes, NativeGcm.KEY_BYTES));
+            Arrays.fill(bytes, 0, NativeGcm.KEY_BYTES, (byte) 0);
+            return message.drop(NativeGcm.KEY_BYTES);
         }
 
         /**
@@ -182,10 +260,16 @@ public abstract sealed class SecretStream implements AutoCloseable {
          * then decides.
          */
         private boolean opened(Scratch scratch, int length) {
-            return (OpensslMessages.suits(state(), length)
-                            && OpensslMessages.ofThisThread().decrypt(state(), scratch.input, length, scratch.output))
+            Pointer state = state();
+            if (gcm != null) {
+                boolean genuine = gcm.open(scratch.inputView, scratch.outputView);
+                lastTag[0] = genuine && length == 0 ? TAG_FINAL : 0;
+                return genuine;
+            }
+            return (OpensslMessages.suits(state, length)
+                            && OpensslMessages.ofThisThread().decrypt(state, scratch.input, length, scratch.output))
                     || Libsodium.crypto_secretstream_xchacha20poly1305_pull(
-                                    state(), scratch.output, null, lastTag, scratch.input, length + OVERHEAD, null, 0)
+                                    state, scratch.output, null, lastTag, scratch.input, length + OVERHEAD, null, 0)
                             == 0;
         }
     }
@@ -194,13 +278,15 @@ public abstract sealed class SecretStream implements AutoCloseable {
     private static final class Scratch {
         final Memory input;
         final Memory output;
-        private final ByteBuffer inputView;
+        final ByteBuffer inputView;
+        final ByteBuffer outputView;
 
         Scratch(int bytes) {
             // Allocate at least one byte, because an empty message needs an address, too.
             this.input = new Memory(Math.max(1, bytes));
             this.output = new Memory(Math.max(1, bytes));
             this.inputView = input.getByteBuffer(0, input.size());
+            this.outputView = output.getByteBuffer(0, output.size());
         }
 
         /**
@@ -217,11 +303,12 @@ public abstract sealed class SecretStream implements AutoCloseable {
         void load(ByteString bytes) {
             inputView.clear();
             bytes.copyToBuffer(inputView);
+            inputView.flip();
         }
 
         ByteString result(int length) {
             byte[] out = new byte[length];
-            output.read(0, out, 0, length);
+            outputView.get(0, out);
             return ByteString.fromArrayUnsafe(out);
         }
 

@@ -179,6 +179,7 @@ public final class SecretStreamFlow extends GraphStage<BidiShape<ByteString, Byt
                 pull(cipherIn);
             } else if (decryptor == null) {
                 decryptor = new SecretStream.Decryptor(keys, message);
+                encryptor.follow(decryptor);
                 keys.close();
                 pull(cipherIn);
             } else {

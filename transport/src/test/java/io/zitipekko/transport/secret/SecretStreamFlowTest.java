@@ -2,7 +2,10 @@ package io.zitipekko.transport.secret;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.zitipekko.transport.tls.engine.NativeGcm;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.stream.BidiShape;
@@ -14,6 +17,7 @@ import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +50,29 @@ class SecretStreamFlowTest {
                 .get(60, TimeUnit.SECONDS);
 
         assertThat(answers).containsExactly(text("a"), text("bc"));
+    }
+
+    @Test
+    void verifiedEndsChangeToAesGcm() throws Exception {
+        Assumptions.assumeTrue(NativeGcm.isFast(), "this machine has no fast AES");
+        List<ByteString> sent = Collections.nCopies(4, ByteString.fromArray(new byte[SecretStream.GCM_FROM]));
+        List<Integer> wire = new CopyOnWriteArrayList<>();
+        Flow<ByteString, ByteString, ?> echo = SecretStreamFlow.of(hostKeys().verified(byte[]::clone))
+                .reversed()
+                .join(Flow.<ByteString>create())
+                .map(message -> {
+                    wire.add(message.size());
+                    return message;
+                });
+
+        List<ByteString> answers = Source.from(sent)
+                .via(SecretStreamFlow.of(dialerKeys().verified(byte[]::clone)).join(echo))
+                .runWith(Sink.seq(), kit.system())
+                .toCompletableFuture()
+                .get(60, TimeUnit.SECONDS);
+
+        assertThat(answers).isEqualTo(sent);
+        assertThat(wire).endsWith(SecretStream.GCM_FROM + NativeGcm.TAG_BYTES, NativeGcm.TAG_BYTES);
     }
 
     @Test

@@ -1,0 +1,44 @@
+package io.zitipekko.sdk.edge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class PayloadSizeTest {
+    private static final int SHORT = 32 << 10;
+    private static final int LONG = 128 << 10;
+    private static final long SECOND = 1_000_000_000;
+
+    private long now = -SECOND / 2;
+    private final PayloadSize size = new PayloadSize(now);
+
+    @Test
+    void aFastConnectionGetsLongPayloadsUntilItSlowsDown() {
+        assertThat(afterASecondAt(40_000_000)).isEqualTo(LONG);
+        assertThat(afterASecondAt(10_000_000)).isEqualTo(SHORT);
+    }
+
+    @Test
+    void aBurstThatFitsIntoTheWindowIsNoProofOfSpeed() {
+        for (int sent = 0; sent < 4 << 20; ) {
+            sent += size.next(LONG, now);
+        }
+
+        assertThat(size.next(LONG, now + SECOND / 5)).isEqualTo(SHORT);
+    }
+
+    @Test
+    void aConnectionStartsWithShortPayloadsAfterAPause() {
+        afterASecondAt(400_000_000);
+
+        assertThat(size.next(LONG, now + SECOND)).isEqualTo(SHORT);
+    }
+
+    private int afterASecondAt(long bytesPerSecond) {
+        int length = 0;
+        for (long end = now + SECOND; now < end; now += length * SECOND / bytesPerSecond) {
+            length = size.next(1 << 20, now);
+        }
+        return length;
+    }
+}
