@@ -5,7 +5,7 @@
   <artifactId>ziti-pekko-tests-network</artifactId>
   <name>ziti-pekko tests: whole networks in one JVM</name>
   <!-- Its tests often wait for elections and timers. -->
-  <properties><test.jvms>3</test.jvms></properties>
+  <properties><test.jvms>4</test.jvms></properties>
   <dependencies>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-tests-support</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-model</artifactId><type>test-jar</type><scope>test</scope></dependency>

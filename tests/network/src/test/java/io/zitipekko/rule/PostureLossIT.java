@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,11 +25,24 @@ final class PostureLossIT {
     /** A busy machine pauses now and then, so the median counts. A look from time to time would take longer. */
     private static final Duration ALLOWED = Duration.ofSeconds(1);
 
+    private static MiniOverlay overlay;
+
+    @BeforeAll
+    static void start() {
+        overlay = MiniOverlay.start();
+    }
+
+    @AfterAll
+    static void stop() {
+        if (overlay != null) {
+            overlay.close();
+        }
+    }
+
     @ParameterizedTest(name = "by access token: {0}")
     @ValueSource(booleans = {true, false})
     void aLossEndsTheCircuitAtOnce(boolean byToken) {
-        try (MiniOverlay overlay = MiniOverlay.start();
-                RuleScene scene = byToken ? RuleScene.byToken(overlay) : RuleScene.open(overlay)) {
+        try (RuleScene scene = byToken ? RuleScene.byToken(overlay) : RuleScene.open(overlay)) {
             scene.wantDomain("dial", scene.client);
             List<Duration> times = new ArrayList<>();
 
@@ -43,8 +58,7 @@ final class PostureLossIT {
     /** The C SDK from 1.9.5 to 1.18.0 and the Java SDK do so. */
     @Test
     void aDeviceWithAnAccessTokenMayReportToTheController() {
-        try (MiniOverlay overlay = MiniOverlay.start();
-                RuleScene scene = RuleScene.byToken(overlay)) {
+        try (RuleScene scene = RuleScene.byToken(overlay)) {
             scene.wantDomain("dial");
             await().until(() -> dial(scene, FIRST_CIRCUIT, true).contentType() == EdgeContentType.STATE_CLOSED);
 
