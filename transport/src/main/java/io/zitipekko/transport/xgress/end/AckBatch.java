@@ -11,14 +11,18 @@ import java.util.Arrays;
  *
  * <p>Each acknowledgement is a separate message through all hops, so a steady stream gets larger batches: twice the
  * size, within twice the time. A stream is steady after 4 MiB in order, until a payload is missing or the sender slows
- * down. Its window is then about 1 MiB, so acknowledging a quarter of that at once causes no burst. Not thread-safe.
+ * down. Its window is then about 1 MiB, so acknowledging a quarter of that at once causes no burst.
+ *
+ * <p>In a quick exchange of short requests and answers, the acknowledgement waits for the next answer and shares its write. A
+ * timer and a write of its own would wake two more threads in the middle of a round trip. Not thread-safe.
  */
 final class AckBatch {
     private static final int MAX_WAITING = 16;
     private static final int MAX_WAITING_BYTES = 128 << 10;
     private static final long STEADY_FROM = 4 << 20;
     private static final int STEADY_FACTOR = 2;
-    private static final int STEADY_DEADLINE_FACTOR = 8;
+    private static final int LONG_DEADLINE_FACTOR = 8;
+    private static final int SHORT_PAYLOAD = 4 << 10;
     /**
      * Limit on sequences collected while the fabric takes no acknowledgement. The sender repeats the payloads beyond
      * it, which are acknowledged then.
@@ -32,6 +36,8 @@ final class AckBatch {
     private long bytes;
     // Bytes received in order and fast enough since the last interruption.
     private long steadyBytes;
+    // Of short payloads since this end's last one. Anything else makes it 2, which means that this is no conversation.
+    private int unanswered = 2;
     private int stamp;
     private boolean urgent;
     private long lastSent;
@@ -53,6 +59,7 @@ final class AckBatch {
         urgent |= atOnce;
         stamp = payloadStamp;
         bytes += size;
+        unanswered = unanswered == 0 && size < SHORT_PAYLOAD ? 1 : 2;
         steadyBytes = atOnce ? 0 : steadyBytes + size;
         if (count == MAX_HELD) {
             return;
@@ -80,11 +87,16 @@ final class AckBatch {
         refusedAt = payloadsNow;
     }
 
+    /** This end sends a payload. */
+    void sent(int size) {
+        unanswered = size > 0 ? 0 : unanswered;
+    }
+
     boolean isDue(long now) {
         return urgent
                 || count >= MAX_WAITING * factor()
                 || bytes >= (long) MAX_WAITING_BYTES * factor()
-                || (count > 0 && now - lastSent >= delayNanos * factor());
+                || (count > 0 && now - lastSent >= delayNanos * (unanswered == 1 ? LONG_DEADLINE_FACTOR : factor()));
     }
 
     private int factor() {
@@ -102,14 +114,14 @@ final class AckBatch {
     }
 
     /**
-     * The latest time to send the acknowledgement; {@link SendBuffer#NEVER} when there is none. In a steady stream the
+     * The latest time to send the acknowledgement; {@link SendBuffer#NEVER} when there is none. In a steady stream or a conversation the
      * next payload comes before any timer, which would only matter at the end of the stream. Its deadline is therefore
      * longer, to save wake-ups.
      */
     long deadline() {
         return count == 0 && !urgent
                 ? SendBuffer.NEVER
-                : lastSent + delayNanos * (factor() == 1 ? 1 : STEADY_DEADLINE_FACTOR);
+                : lastSent + delayNanos * (factor() == 1 && unanswered == 2 ? 1 : LONG_DEADLINE_FACTOR);
     }
 
     Acknowledgement take(CircuitId circuitId, int flags, long storedBytes, long now) {

@@ -584,6 +584,7 @@ final class CircuitState {
         if (way == null) {
             path.expectAnswer(now, outbound.rtt().smoothed());
         }
+        acks.sent(entry.body.size());
         int flags = entry.flags | ownMark | (entry.isRetransmission() ? PayloadFlags.RETRANSMIT : 0);
         Payload payload = new Payload(idOn(way), entry.sequence(), flags, stamp(), entry.headers, entry.body);
         return new Outgoing(payload.toMessage(), entry, null, way);

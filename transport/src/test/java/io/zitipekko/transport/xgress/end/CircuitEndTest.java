@@ -173,6 +173,27 @@ class CircuitEndTest {
     }
 
     @Test
+    void theAcknowledgementsOfAQuickConversationLeaveWithItsAnswers() {
+        connectTerminator();
+        terminator.end.send(text("greeting"));
+        terminator.sent.clear();
+
+        for (int i = 1; i <= 20; i++) {
+            int before = terminator.acks().size();
+            time.advance(MILLI / 5);
+            terminator.end.receive(data(i, "request"));
+            time.advance(MILLI / 10);
+            assertThat(terminator.acks()).hasSize(before);
+            terminator.end.send(text("answer"));
+        }
+
+        assertThat(terminator.acks()).hasSizeBetween(4, 6);
+        terminator.end.receive(data(21, "a request without an answer"));
+        time.advance(8 * MILLI);
+        assertThat(acknowledged(terminator)).isEqualTo(21);
+    }
+
+    @Test
     void advertisesTheBytesThatTheLocalSideHasNotTaken() {
         connectTerminator();
         time.advance(5 * MILLI);
