@@ -23,6 +23,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -138,6 +139,7 @@ class SystemResolverTest {
                 "\u00ef\u00bb\u00bfnameserver 192.0.2.1\r\noptions rotate\r\n# caf\u00e9 %s \\n\r\n",
                 "search a\nnameserver 192.0.2.1\nnameserver 192.0.2.2\nnameserver ::1\noptions ndots:2 rotate\n"
             })
+    @Tag("full")
     void theFileIsRestoredExactlyByUsAndByTheWatchdog(String original) throws IOException {
         write(FILE, original);
         try (EditedFile orderly = new EditedFile(machine, SERVER.getAddress(), false)) {
