@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +58,7 @@ final class ProtocolChoice {
         if (chosen.isPresent()) {
             return chosen.get();
         }
-        Set<String> served = offered.keySet();
+        Set<String> served = new TreeSet<>(offered.keySet());
         if (served.isEmpty()) {
             throw new RefusedClientHelloException(
                     TlsAlert.NO_APPLICATION_PROTOCOL, "this listener serves only the hosts " + byHost.keySet());
