@@ -251,7 +251,8 @@ final class Attempt {
         private void connect() throws IOException {
             if (publicSource.isPresent() && theirPort != null && ownPort != null && !isHidden()) {
                 InetSocketAddress peer = new InetSocketAddress(publicSource.get(), theirPort.port());
-                if (networks.leadTo(peer)) {
+                // A peer whose gateway is this machine must not reach its servers from the inside.
+                if (!networks.has(peer.getAddress()) && networks.leadTo(peer)) {
                     tried.add(peer.getAddress());
                     rendezvous.connect(null, peer);
                 }
