@@ -51,6 +51,7 @@ const COLUMNS = {
   SERVICE_ID: (row) => row.service?.id,
   ACTION_ID: (row) => row.actionId,
   ADDRESS: (row) => row.address,
+  BYTES_DIRECT: (row) => row.bytesDirect,
 };
 
 export const HEAD = `${Object.keys(COLUMNS).join(',')}\n`;

@@ -15,7 +15,7 @@ const WHO = 'One on each line: group:NAME, person:NAME, an identity, or #role.';
 const LISTS = { on: 'Hosts', allow: 'Who may reach it', requesters: 'Who may ask for it', approvers: 'Approvers' };
 
 /** @type {Record<string, string>} */
-const LABELS = { ...LISTS, to: 'Target', web: 'Web app', name: 'Name', webName: 'Name' };
+const LABELS = { ...LISTS, to: 'Target', web: 'Web app', direct: 'Direct paths', name: 'Name', webName: 'Name' };
 
 /** @type {(finding: Finding) => string} */
 function worded({ pointer, message }) {
@@ -54,11 +54,12 @@ export function expose(existing) {
   const name = input('name', { required: '' });
   const target = input('to', { required: '' });
   const web = input('web', { type: 'checkbox' });
+  const direct = input('direct', { type: 'checkbox', checked: '' });
   const lists = Object.fromEntries(Object.keys(LISTS).map((key) => [key, list(key)]));
   lists.on.required = true;
   /** @type {string[]} */
   const stored = [];
-  const values = () => ({ to: target.value.trim(), ...Object.fromEntries(Object.entries(lists).map(([key, each]) => [key, entries(each, stored)])), web: web.checked });
+  const values = () => ({ to: target.value.trim(), ...Object.fromEntries(Object.entries(lists).map(([key, each]) => [key, entries(each, stored)])), web: web.checked, direct: direct.checked });
   /** @type {Record<string, unknown>} */
   let before = values();
   /** @type {Record<string, unknown>} */
@@ -77,6 +78,7 @@ export function expose(existing) {
     stored.push(...Object.values(lists).flatMap((each) => each.value.split('\n')));
     target.value = now.options.to;
     web.checked = now.options.web === true;
+    direct.checked = now.options.direct !== false;
     before = values();
     loaded = now.options;
   }
@@ -93,7 +95,7 @@ export function expose(existing) {
     const { version, options: stands } = existing ? await current() : { version: '', options: loaded };
     const byOthers = Object.keys({ ...loaded, ...stands }).filter((key) => JSON.stringify(loaded[key]) !== JSON.stringify(stands[key]));
     const request = { merge: true, versions: { [service]: version }, file: { expose: { [service]: Object.fromEntries(changed) } } };
-    const options = changed.map(([key, value]) => (key === 'web' ? [value ? 'web' : 'no-web', true] : [key, [value].flat().join(',')]));
+    const options = changed.map(([key, value]) => (typeof value === 'boolean' ? [value ? key : `no-${key}`, true] : [key, [value].flat().join(',')]));
     return {
       report: await plan(request).catch(explained),
       about: [
@@ -114,6 +116,7 @@ export function expose(existing) {
     field(LISTS.requesters, lists.requesters, 'They get it for a time, once a request is approved.'),
     field(LISTS.approvers, lists.approvers, 'Besides administrators.'),
     el('label', { class: 'check' }, 'A web app, which a browser alone can open. The controller then sees its plain text.', web),
+    el('label', { class: 'check' }, 'Allow direct paths, if the network has them on. Clients and hosts then learn each other’s addresses.', direct),
   ];
   return { title: existing || 'Expose a service', kind: existing && 'Change a service', tab: 'services', parts: [change(fields, prepare, load)] };
 }

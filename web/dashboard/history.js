@@ -11,7 +11,7 @@ import { field, input } from './form.js';
 /** @typedef {import('../shared/dom.js').Child} Child */
 /** @typedef {{id: string, name: string} | null} Named */
 /** @typedef {{type: string, id: string, name: string, reason: string}} Permit */
-/** @typedef {{at: string, kind: string, result: string, person: Named, device: Named, service: Named, host: Named, allowedBy: Permit[], durationMillis: number | null, bytesSent: number | null, bytesReceived: number | null, verified: boolean, connectionId: string, count: number, detail: string, actionId: string, address: string, summary: string, said?: string[], records?: number}} Row */
+/** @typedef {{at: string, kind: string, result: string, person: Named, device: Named, service: Named, host: Named, allowedBy: Permit[], durationMillis: number | null, bytesSent: number | null, bytesReceived: number | null, bytesDirect: number, verified: boolean, connectionId: string, count: number, detail: string, actionId: string, address: string, summary: string, said?: string[], records?: number}} Row */
 /** @typedef {{from: string, to: string, cause: string, text: string, lost: number | null, device: Named}} Gap */
 /** @typedef {{id: string, problem: string, oldest: string | null, gaps: Gap[]}} Coverage */
 /** @typedef {import('../shared/table.js').Column<Row>} Column */
@@ -39,7 +39,7 @@ function duration(millis) {
 function event(row) {
   const text = row.result !== 'ok' ? `${label(row.kind)} ${row.result}` : label(row.kind);
   const tone = row.result === 'ok' ? 'good' : row.result === 'refused' ? 'bad' : 'warn';
-  return lines(el('span', { class: 'words' }, state(tone, text)), row.count > 1 ? `${count(row.count)} times` : '', row.verified ? 'Verified ends' : '');
+  return lines(el('span', { class: 'words' }, state(tone, text)), row.count > 1 ? `${count(row.count)} times` : '', row.verified ? 'Verified ends' : '', row.bytesDirect > 0 ? `${bytes(row.bytesDirect)} direct` : '');
 }
 
 /** @type {(row: Row) => Child} */

@@ -1,6 +1,6 @@
 // The pages of services. The rows' types are the records of Tables.java.
 import { named } from '../shared/cells.js';
-import { count, el, label, muted, protection, time } from '../shared/dom.js';
+import { bytes, count, el, label, muted, protection, time } from '../shared/dom.js';
 import { accessTo } from './access.js';
 import { addresses, health, tags, to, toRouter } from './cells.js';
 import { actions } from './form.js';
@@ -13,7 +13,7 @@ import { facts, table } from './views.js';
  * @typedef {import('../shared/table.js').Column<R>} Column
  */
 /** @typedef {import('../shared/rows.js').Names} Names */
-/** @typedef {{name: string, addresses: Names, targets: Names, problem: string, hosts: Names, allowed: Names, roles: Names, ends: string, circuits: number}} Service */
+/** @typedef {{name: string, addresses: Names, targets: Names, problem: string, hosts: Names, allowed: Names, roles: Names, ends: string, noDirect: string, circuits: number}} Service */
 
 /** @type {Column<Service>} */
 const STATUS = ['Status', (row) => health(row.problem, 'Hosted')];
@@ -45,6 +45,7 @@ export function oneService(service) {
     ['Target', (row) => (row.targets.total > 0 ? addresses(row.targets) : muted('Chosen by its hosts'))],
     STATUS,
     ['Ends', (row) => protection(row.ends)],
+    ['Direct paths', (row) => (row.noDirect ? `None: ${row.noDirect}` : 'Allowed between verified ends')],
     ALLOWED,
     ['Roles', (row) => (row.roles.total > 0 ? tags(row.roles) : '')],
   ];
@@ -56,12 +57,13 @@ export function oneService(service) {
     ['Precedence', (row) => label(row.precedence)],
     ['Cost', (row) => count(row.cost), 'end'],
   ];
-  /** @type {Column<{id: string, client: string, host: string, path: string[], verified: boolean, createdAt: string}>[]} */
+  /** @type {Column<{id: string, client: string, host: string, path: string[], verified: boolean, mayGoDirect: boolean, directBytes: number, createdAt: string}>[]} */
   const circuit = [
     ['Client', (row) => (row.client ? named(row.client) : muted('–'))],
-    ['Path', (row) => el('span', { class: 'some' }, ...row.path.flatMap((router) => [muted('→'), named(router)]).slice(1))],
+    ['Routers', (row) => el('span', { class: 'some' }, ...row.path.flatMap((router) => [muted('→'), named(router)]).slice(1))],
     ['Host', (row) => (row.host ? named(row.host) : muted('–'))],
     ['Ends, as reported', (row) => protection(row.verified ? 'verified' : 'not verified')],
+    ['Direct', (row) => (row.directBytes > 0 ? bytes(row.directBytes) : muted(row.mayGoDirect ? 'None reported' : 'Not allowed')), 'end'],
     ['Circuit', (row) => named(row.id, 'muted')],
     ['Opened', (row) => time(row.createdAt, true), 'end'],
   ];

@@ -127,6 +127,7 @@ final class Snapshot {
             .thenComparingDouble(link -> Objects.requireNonNullElse(link.latency(), Double.MAX_VALUE));
 
     final ModelView view;
+    final Traffic traffic;
     final Health health;
     final List<Controller> controllers;
     final List<Router> routers;
@@ -165,6 +166,7 @@ final class Snapshot {
             Duration unmeasured,
             Optional<WebDomain> webDomain) {
         this.webDomain = webDomain;
+        this.traffic = traffic;
         this.view = view;
         this.fabric = fabric;
         this.health = health;

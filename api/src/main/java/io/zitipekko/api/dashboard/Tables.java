@@ -9,6 +9,7 @@ import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.policy.DirectRule;
 import io.zitipekko.api.dashboard.Search.Found;
 import java.time.Instant;
 import java.util.Comparator;
@@ -26,6 +27,7 @@ record Tables(Snapshot network, FabricDirectory fabric, Search search, Instant n
     /**
      * @param allowed the roles of its Dial policies
      * @param ends what it demands of the ends of its connections; empty in a list
+     * @param noDirect why it has no direct paths; empty if it may have them, and in a list
      */
     record ServiceRow(
             String name,
@@ -36,12 +38,21 @@ record Tables(Snapshot network, FabricDirectory fabric, Search search, Instant n
             Names allowed,
             Names roles,
             String ends,
+            String noDirect,
             int circuits) {}
 
     /** @param problem empty if dials may use it */
     record HostRow(String name, String router, String precedence, int cost, String problem) {}
 
-    record CircuitRow(String id, String client, String host, List<String> path, boolean verified, Instant createdAt) {}
+    record CircuitRow(
+            String id,
+            String client,
+            String host,
+            List<String> path,
+            boolean verified,
+            boolean mayGoDirect,
+            long directBytes,
+            Instant createdAt) {}
 
     Found<Snapshot.Problem> problems() {
         return search.in(network.problems, problem -> Stream.of(problem.name(), problem.text()), Function.identity());
@@ -107,6 +118,7 @@ record Tables(Snapshot network, FabricDirectory fabric, Search search, Instant n
                 Names.of(new AccessTables(network, now).roles(service, PolicyType.DIAL), mostNames),
                 Names.of(Names.roles(service.roleAttributes()), mostNames),
                 ends,
+                ends.isEmpty() ? "" : DirectRule.refusal(network.view, service).orElse(""),
                 circuitsOf(service).size());
     }
 
@@ -120,6 +132,7 @@ record Tables(Snapshot network, FabricDirectory fabric, Search search, Instant n
     }
 
     Found<CircuitRow> circuits(Service service) {
+        boolean allowed = DirectRule.refusal(network.view, service).isEmpty();
         return search.in(
                 circuitsOf(service),
                 circuit -> Stream.of(circuit.id().value(), tagged(circuit, "clientId"), tagged(circuit, "hostId")),
@@ -129,6 +142,8 @@ record Tables(Snapshot network, FabricDirectory fabric, Search search, Instant n
                         tagged(circuit, "hostId"),
                         circuit.nodes().stream().map(network::routerName).toList(),
                         circuit.verified(),
+                        allowed && circuit.tags().containsKey(CircuitStatus.MAY_GO_DIRECT),
+                        network.traffic.direct(circuit.id()),
                         circuit.createdAt()));
     }
 

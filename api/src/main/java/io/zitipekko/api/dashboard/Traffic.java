@@ -1,14 +1,19 @@
 package io.zitipekko.api.dashboard;
 
 import io.zitipekko.actors.controller.event.Event;
+import io.zitipekko.actors.controller.event.fabric.DirectBytes;
 import io.zitipekko.actors.controller.event.fabric.MetricsEvent;
 import io.zitipekko.actors.controller.event.fabric.RouterEvent;
+import io.zitipekko.actors.controller.event.fabric.UsageCopy;
+import io.zitipekko.actors.controller.event.fabric.UsageEvent;
 import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.transport.metrics.Metric;
 import io.zitipekko.transport.metrics.TlsCounts;
 import io.zitipekko.transport.tls.stage.NegotiatedTls;
+import io.zitipekko.transport.xgress.CircuitId;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,11 +27,37 @@ final class Traffic {
 
     private final Map<String, Report> reports = new ConcurrentHashMap<>();
 
+    private static final int MOST_CIRCUITS = 20_000;
+
+    /** By circuit, the most recently used last. Guarded by itself. */
+    private final Map<String, DirectBytes> direct = new LinkedHashMap<>(16, 0.75f, true);
+
     void on(Event event) {
         if (event instanceof MetricsEvent metrics) {
             reports.put(metrics.routerId(), read(metrics));
         } else if (event instanceof RouterEvent router && router.eventType().equals("router-offline")) {
             reports.remove(router.routerId().value());
+        } else if ((event instanceof UsageCopy copy ? copy.usage() : event) instanceof UsageEvent usage) {
+            usage.circuits().forEach(this::count);
+        }
+    }
+
+    private void count(UsageEvent.Circuit usage) {
+        DirectBytes more = DirectBytes.ofClient(usage).plus(DirectBytes.ofHost(usage));
+        if (more.total() > 0) {
+            synchronized (direct) {
+                direct.merge(usage.id(), more, DirectBytes::plus);
+                if (direct.size() > MOST_CIRCUITS) {
+                    direct.remove(direct.keySet().iterator().next());
+                }
+            }
+        }
+    }
+
+    /** The bytes of its direct path that routers have reported since this controller's start. */
+    long direct(CircuitId circuit) {
+        synchronized (direct) {
+            return direct.getOrDefault(circuit.value(), DirectBytes.NONE).total();
         }
     }
 

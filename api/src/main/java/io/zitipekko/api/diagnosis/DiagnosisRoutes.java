@@ -16,6 +16,7 @@ import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.policy.DirectRule;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.RequestRights;
@@ -260,6 +261,9 @@ public final class DiagnosisRoutes {
 
     private ApiResponse status(Health health) {
         ObjectNode status = ((ObjectNode) Json.tree(health)).put("healthy", health.healthy());
+        status.put(
+                "noDirectPaths",
+                DirectRule.refusal(context.api().model().view()).orElse(""));
         return ApiResponse.ok(status.set(
                 "security",
                 Json.tree(Gaps.of(

@@ -50,6 +50,7 @@ final class HistoryJson {
                 .put("durationMillis", duration == null ? null : Long.valueOf(duration.toMillis()))
                 .put("bytesSent", record.sent())
                 .put("bytesReceived", record.received())
+                .put("bytesDirect", record.direct())
                 .put("verified", record.verified())
                 .put("count", record.count())
                 .put("detail", detail(record))

@@ -1,6 +1,7 @@
 package io.zitipekko.command.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.command.ByteText;
 import io.zitipekko.command.Table.Column;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,7 +17,6 @@ import java.util.stream.StreamSupport;
 /** The columns of the history: short ones for people, and exact ones for CSV. */
 final class Cells {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ssXXX", Locale.ROOT);
-    private static final List<String> UNITS = List.of("B", "kB", "MB", "GB", "TB", "PB", "EB");
 
     static final List<Column<JsonNode>> TABLE = List.of(
             new Column<>("TIME", record -> time(record.path("at"))),
@@ -26,8 +26,8 @@ final class Cells {
             named("DEVICE", "device"),
             named("SERVICE", "service"),
             new Column<>("DURATION", record -> duration(record.path("durationMillis"))),
-            new Column<>("SENT", record -> bytes(record.path("bytesSent"))),
-            new Column<>("RECEIVED", record -> bytes(record.path("bytesReceived"))),
+            new Column<>("SENT", record -> ByteText.of(record.path("bytesSent"))),
+            new Column<>("RECEIVED", record -> ByteText.of(record.path("bytesReceived"))),
             new Column<>("DETAIL", Cells::detail));
 
     static final List<Column<JsonNode>> CSV = List.of(
@@ -51,7 +51,8 @@ final class Cells {
             id("DEVICE_ID", "device"),
             id("SERVICE_ID", "service"),
             plain("ACTION_ID", "actionId"),
-            plain("ADDRESS", "address"));
+            plain("ADDRESS", "address"),
+            plain("BYTES_DIRECT", "bytesDirect"));
 
     private Cells() {}
 
@@ -99,6 +100,9 @@ final class Cells {
                         permits(record, "grant", grant -> "grant " + grant(grant)),
                         record.path("host").isObject() ? "host " + name(record.path("host")) : "",
                         verified(record).equals("yes") ? "verified" : "",
+                        record.path("bytesDirect").asLong() > 0
+                                ? ByteText.of(record.path("bytesDirect")) + " direct"
+                                : "",
                         detail,
                         // Not anywhere in the detail, because a name could then hide the real address.
                         address.isEmpty() || detail.endsWith(" from " + address) ? "" : "from " + address)
@@ -130,14 +134,5 @@ final class Cells {
             return time.toMinutes() + "m" + time.toSecondsPart() + "s";
         }
         return time.toSeconds() > 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
-    }
-
-    private static String bytes(JsonNode count) {
-        if (!count.isNumber()) {
-            return "";
-        }
-        int power = (int) Math.log10((double) Math.max(1, count.asLong())) / 3;
-        double value = count.asLong() / Math.pow(1000, power);
-        return String.format(Locale.ROOT, power > 0 && value < 10 ? "%.1f %s" : "%.0f %s", value, UNITS.get(power));
     }
 }

@@ -34,7 +34,7 @@ final class HistoryOutputTest {
                  "person": {"id": "p", "name": "=cmd|' /c calc'!A0"}, "device": {"id": "d", "name": "@Jörg"},
                  "service": {"id": "s", "name": ""}, "host": null, "connectionId": "c", "verified": true,
                  "allowedBy": [{"type": "grant", "id": "g", "name": "", "reason": "\\",=1+1\\nnext"}],
-                 "durationMillis": 61500, "bytesSent": 1500, "bytesReceived": null}""");
+                 "durationMillis": 61500, "bytesSent": 1500, "bytesDirect": 1200, "bytesReceived": null}""");
         return record.put("detail", ACTIVE);
     }
 
@@ -67,11 +67,11 @@ final class HistoryOutputTest {
     @Test
     void csvHasOneHeadAndRunsNoFormula() throws IOException {
         String row = "2026-12-24T10:00:00.123Z,connection,ok,1,'=cmd|' /c calc'!A0,'@Jörg,s,,,\"g (\"\",=1+1\nnext)\","
-                + "61500,1500,,yes,\\u001b[2J\\r\\u009b\\u202e,c,p,d,s,,\n";
+                + "61500,1500,,yes,\\u001b[2J\\r\\u009b\\u202e,c,p,d,s,,,1200\n";
 
         assertThat(printed(new HistoryOutput.Csv(out), 2))
                 .startsWith("TIME,")
-                .endsWith("SERVICE_ID,ACTION_ID,ADDRESS\n" + row + row);
+                .endsWith("SERVICE_ID,ACTION_ID,ADDRESS,BYTES_DIRECT\n" + row + row);
     }
 
     @ParameterizedTest

@@ -65,6 +65,7 @@ public final class StatusCommand implements Callable<Integer> {
             Stream.of("webhooks", "providers")
                     .filter(kind -> health.path(kind).path("total").asInt() > 0)
                     .forEach(kind -> print(kind, health.path(kind)));
+            printDirectPaths(health.path("noDirectPaths"));
             printGaps(health.path("security"));
             Invocation.out()
                     .println("Unchecked: clients, and servers that no recent dial through this controller has tried. '"
@@ -87,6 +88,15 @@ public final class StatusCommand implements Callable<Integer> {
                         total,
                         unlisted == 0 ? "" : " (raise --limit to see " + unlisted + " more)");
         section.path("problems").forEach(StatusCommand::printItem);
+    }
+
+    private static void printDirectPaths(JsonNode refusal) {
+        // Controllers before 0.5.0 do not tell.
+        if (refusal.isTextual()) {
+            boolean on = refusal.asText().isEmpty();
+            Invocation.out()
+                    .printf("%-8s %-13s %s%n", on ? "ok" : "off", "direct paths", on ? "on" : Terminal.text(refusal));
+        }
     }
 
     private static void printGaps(JsonNode security) {

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param endUnknown whether the connection is over, although no duration says when
  * @param sent bytes from the client; null until a router has reported some
  * @param received bytes to the client, likewise
+ * @param direct how many of these bytes, in both directions, took a direct path
  * @param verified whether the service demanded that the two ends verify each other
  * @param count how often the same thing happened within a minute of the start; at least 1
  * @param detail the reason of a refusal, the method and address of a login, or what was decided or changed
@@ -49,6 +50,7 @@ public record HistoryRecord(
         boolean endUnknown,
         @Nullable Long sent,
         @Nullable Long received,
+        long direct,
         boolean verified,
         int count,
         String detail,

@@ -27,7 +27,15 @@ public record UsageEvent(Instant at, String routerId, long start, Duration lengt
      * @param tags the circuit's tags: ids of client, host and service
      * @param bytes by place and direction, e.g. {@code ingress.rx}
      */
-    public record Circuit(String id, Map<String, String> tags, Map<String, Long> bytes) {}
+    public record Circuit(String id, Map<String, String> tags, Map<String, Long> bytes) {
+        /** More than a router can move in a report's interval. Keeps sums from overflowing. */
+        private static final long MAX_BYTES = 1L << 44;
+
+        /** The bytes of one kind, as far as they can be true. */
+        public long bounded(String kind) {
+            return Math.max(0, Math.min(bytes.getOrDefault(kind, 0L), MAX_BYTES));
+        }
+    }
 
     @Override
     public long weight() {

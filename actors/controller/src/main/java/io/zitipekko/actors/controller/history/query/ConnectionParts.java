@@ -137,6 +137,7 @@ final class ConnectionParts {
                 .endUnknown(duration == null && parts.get(parts.size() - 1).endUnknown())
                 .sent(sum(parts, HistoryRecord::sent))
                 .received(sum(parts, HistoryRecord::received))
+                .direct(parts.stream().mapToLong(HistoryRecord::direct).sum())
                 .build();
     }
 

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.history.store;
 
+import io.zitipekko.actors.controller.event.fabric.DirectBytes;
 import io.zitipekko.actors.controller.history.HistoryPage.Cause;
 import io.zitipekko.actors.controller.history.HistoryPage.Gap;
 import io.zitipekko.actors.controller.history.HistoryRecord;
@@ -113,7 +114,7 @@ public final class HistoryFile implements AutoCloseable {
             if (version < VERSION) {
                 sql.script(TO_FORMAT_2 + "PRAGMA user_version = " + VERSION);
             }
-            sql.script(COPIED + Actions.TABLES);
+            sql.script(COPIED + Actions.TABLES + StoredConnections.DIRECT);
             Uses.create(sql);
             return new HistoryFile(sql);
         } catch (SQLException | IOException e) {
@@ -162,6 +163,10 @@ public final class HistoryFile implements AutoCloseable {
         }
         if (!record.action().id().isEmpty()) {
             Actions.add(this, position, record.action());
+        }
+        if (record.direct() > 0) {
+            // It comes from another controller, and gets no more reports, so only the sum matters.
+            new StoredConnections(sql).setDirect(position, new DirectBytes(record.direct(), 0, 0, 0));
         }
         lastWanted = wanted;
         lastGiven = position;

@@ -60,7 +60,7 @@ final class HistoryReader {
             sql.interruptWhen(isLate);
             sql.script("BEGIN");
             long version = sql.number("PRAGMA user_version").orElseThrow();
-            if (sql.number("SELECT 1 FROM sqlite_schema WHERE name = 'actions'").isEmpty()) {
+            if (sql.number("SELECT 1 FROM sqlite_schema WHERE name = 'direct'").isEmpty()) {
                 // The tables come with the first commit.
                 throw new IOException(
                         "'" + file + "' is still being " + (version == 0 ? "created" : "upgraded") + "; try again");
@@ -125,7 +125,8 @@ final class HistoryReader {
                 "SELECT position, kind, result, p.ref, p.name, d.ref, d.name, s.ref, s.name, h.ref, h.name, a.ref,"
                         + " connection, millis, sent, received, verified, count, detail,"
                         + " op.ref, op.name, od.ref, od.name, kind = 0 AND result = 0 AND millis IS NULL AND span >= 0,"
-                        + " person, device, other_person, other_device, service, host, permits"
+                        + " person, device, other_person, other_device, service, host, permits, "
+                        + StoredConnections.DIRECT_BYTES
                         + " FROM records LEFT JOIN names p ON p.id = person LEFT JOIN names d ON d.id = device"
                         + " LEFT JOIN names op ON op.id = other_person LEFT JOIN names od ON od.id = other_device"
                         + " LEFT JOIN names s ON s.id = service LEFT JOIN names h ON h.id = host"
@@ -247,6 +248,7 @@ final class HistoryReader {
                 row.getBoolean(24),
                 Sql.number(row, 15),
                 Sql.number(row, 16),
+                row.getLong(32),
                 row.getBoolean(17),
                 row.getInt(18),
                 row.getString(19),

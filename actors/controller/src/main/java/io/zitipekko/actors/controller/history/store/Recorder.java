@@ -4,6 +4,7 @@ import io.zitipekko.actors.controller.event.AlertEvent;
 import io.zitipekko.actors.controller.event.EntityChangeEvent;
 import io.zitipekko.actors.controller.event.access.AuthenticationEvent;
 import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
+import io.zitipekko.actors.controller.event.fabric.DirectBytes;
 import io.zitipekko.actors.controller.event.fabric.UsageEvent;
 import io.zitipekko.actors.controller.history.HistoryPage.Cause;
 import io.zitipekko.actors.controller.history.HistoryPage.Gap;
@@ -43,8 +44,6 @@ final class Recorder {
     private static final Pattern QUOTING = Pattern.compile("['\\[:]|\\b[a-f]*\\d");
 
     private static final int FOLDED_CIRCUITS = 50_000;
-    /** More than a router can move in a report's interval. Keeps the sums from overflowing. */
-    private static final long MAX_BYTES = 1L << 44;
 
     private final HistoryFile file;
     private final StoredConnections connections;
@@ -258,8 +257,9 @@ final class Recorder {
 
     private void meter(UsageEvent usage) throws SQLException {
         for (UsageEvent.Circuit circuit : usage.circuits()) {
-            long sent = bytes(circuit, "ingress.rx");
-            long received = bytes(circuit, "ingress.tx");
+            meterDirect(usage.routerId(), circuit);
+            long sent = circuit.bounded("ingress.rx");
+            long received = circuit.bounded("ingress.tx");
             if (sent + received > 0) {
                 Folded folded = folded(circuit.id());
                 if (folded != null && folded.ingress().equals(usage.routerId())) {
@@ -276,8 +276,26 @@ final class Recorder {
         }
     }
 
-    private static long bytes(UsageEvent.Circuit circuit, String kind) {
-        return Math.max(0, Math.min(circuit.bytes().getOrDefault(kind, 0L), MAX_BYTES));
+    /** A record does not name its host's router. But only routers of the path know a circuit, and they can only raise a count. */
+    private void meterDirect(String router, UsageEvent.Circuit circuit) throws SQLException {
+        DirectBytes ofClient = DirectBytes.ofClient(circuit);
+        DirectBytes ofHost = DirectBytes.ofHost(circuit);
+        Folded folded = folded(circuit.id());
+        if (ofClient.total() > 0) {
+            connections.movedDirectly(
+                    folded != null && folded.ingress().equals(router)
+                            ? OptionalLong.of(folded.fold().position)
+                            : connections.meteredBy(router, circuit.id()),
+                    ofClient);
+        }
+        if (ofHost.total() > 0) {
+            String dialer = circuit.tags().getOrDefault("clientId", "");
+            connections.movedDirectly(
+                    folded != null && folded.fold().dialer.equals(dialer)
+                            ? OptionalLong.of(folded.fold().position)
+                            : connections.dialedBy(dialer, circuit.id()),
+                    ofHost);
+        }
     }
 
     private @Nullable Folded folded(String circuit) {

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.history.store;
 
+import io.zitipekko.actors.controller.event.fabric.DirectBytes;
 import io.zitipekko.actors.controller.history.HistoryRecord;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -12,6 +13,20 @@ import java.util.Set;
  * choose circuit ids, so an id alone never finds a record: the device and service must match too, or the ingress router.
  */
 record StoredConnections(Sql sql) {
+    /** Needs no new format: an earlier release does not notice the table, and the trigger cleans up after it. */
+    static final String DIRECT =
+            """
+            -- What each end has reported about a direct path. The record's "sent" and "received" include the larger counts.
+            CREATE TABLE IF NOT EXISTS direct(position INTEGER PRIMARY KEY, client_sent INT NOT NULL,
+                client_received INT NOT NULL, host_sent INT NOT NULL, host_received INT NOT NULL);
+            CREATE TRIGGER IF NOT EXISTS direct_removed AFTER DELETE ON records WHEN old.kind = 0 BEGIN
+                DELETE FROM direct WHERE position = old.position; END;
+            """;
+
+    /** The direct bytes of the current row of {@code records}, or null. */
+    static final String DIRECT_BYTES = "(SELECT max(client_sent, host_received) + max(client_received, host_sent)"
+            + " FROM direct WHERE direct.position = records.position)";
+
     /** Bounds the work of a search, however many records have the same id or hash. */
     private static final String WITH_ID = "SELECT position FROM"
             + " (SELECT * FROM records WHERE hash = ? ORDER BY position DESC LIMIT 32) WHERE connection = ?";
@@ -119,6 +134,50 @@ record StoredConnections(Sql sql) {
                         + " WHERE position = ?",
                 sent,
                 received,
+                position);
+    }
+
+    /** The record of this device that has the circuit as its first or a later one. */
+    OptionalLong dialedBy(String deviceId, String circuit) throws SQLException {
+        String ofDevice = " AND (SELECT ref FROM names WHERE id = device) = ?";
+        Object id = Columns.ofCircuit(circuit);
+        return sql.number(
+                WITH_ID + ofDevice
+                        + " UNION ALL SELECT position FROM resumes JOIN records USING (position) WHERE circuit = ?"
+                        + ofDevice,
+                Columns.hashOfCircuit(circuit),
+                id,
+                deviceId,
+                id,
+                deviceId);
+    }
+
+    /** @param record its position; empty if there is none */
+    void movedDirectly(OptionalLong record, DirectBytes more) throws SQLException {
+        if (record.isPresent()) {
+            long position = record.getAsLong();
+            DirectBytes before = sql
+                    .rows(
+                            "SELECT * FROM direct WHERE position = ?",
+                            row -> new DirectBytes(row.getLong(2), row.getLong(3), row.getLong(4), row.getLong(5)),
+                            position)
+                    .stream()
+                    .findAny()
+                    .orElse(DirectBytes.NONE);
+            DirectBytes now = before.plus(more);
+            setDirect(position, now);
+            moved(position, now.toHost() - before.toHost(), now.toClient() - before.toClient());
+        }
+    }
+
+    /** Does nothing if the record has been removed. */
+    void setDirect(long position, DirectBytes bytes) throws SQLException {
+        sql.change(
+                "INSERT OR REPLACE INTO direct SELECT position, ?, ?, ?, ? FROM records WHERE position = ?",
+                bytes.clientSent(),
+                bytes.clientReceived(),
+                bytes.hostSent(),
+                bytes.hostReceived(),
                 position);
     }
 }

@@ -903,6 +903,47 @@ class RecordedHistoryTest {
                 false);
     }
 
+    private void direct(String router, String end, String circuit, String dialer, long sent, long received) {
+        Map<String, Long> bytes = Map.of("direct." + end + ".rx", sent, "direct." + end + ".tx", received);
+        events.publish(new UsageEvent(
+                now,
+                router,
+                0,
+                Duration.ofMinutes(1),
+                List.of(new UsageEvent.Circuit(circuit, Map.of("clientId", dialer), bytes))));
+    }
+
+    @Test
+    void directBytesCountOnceAndNeitherEndCanHideThem() {
+        open(FIRST, "laptop", "db");
+        events.publish(usage("r1", FIRST, 1, 2));
+        direct("r1", "ingress", FIRST, "laptop", 100, 0);
+        direct("r2", "egress", FIRST, "laptop", 5000, 60);
+        open("second", "laptop", "db", "resumes", FIRST);
+        direct("r2", "egress", "second", "laptop", 1000, 40);
+        // Neither another router's word about the client counts, nor a report about another client.
+        direct("r2", "ingress", FIRST, "laptop", 1 << 20, 0);
+        direct("r2", "egress", FIRST, "bob", 1 << 20, 0);
+        direct("r2", "egress", FIRST, "laptop", -1, Long.MIN_VALUE);
+
+        assertThat(only(query()))
+                .extracting(r -> r.sent(), r -> r.received(), r -> r.direct())
+                .containsExactly(101L, 6002L, 6100L);
+    }
+
+    @Test
+    void aSharedRecordHasTheDirectBytesOfItsConnections() {
+        IntStream.range(0, Recorder.SINGLE_CONNECTIONS + 2).forEach(i -> open("c" + i, "bob", "web"));
+        for (int i = Recorder.SINGLE_CONNECTIONS; i < Recorder.SINGLE_CONNECTIONS + 2; i++) {
+            direct("r1", "ingress", "c" + i, "bob", 10, 0);
+            direct("r2", "egress", "c" + i, "bob", 700, 10);
+        }
+
+        assertThat(only(query().limit(1)))
+                .extracting(r -> r.sent(), r -> r.received(), r -> r.direct())
+                .containsExactly(20L, 1400L, 1420L);
+    }
+
     private UsageEvent usage(String router, String circuit, long sent, long received) {
         Map<String, Long> bytes = Map.of("ingress.rx", sent, "ingress.tx", received, "egress.tx", 77L);
         return new UsageEvent(
