@@ -21,6 +21,8 @@ import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.edge.EdgeContentType;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.identity.Identity;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Each event that ends a right, with its effects: the matrix of the session rule. All rows share one network. Each row
@@ -68,6 +71,7 @@ final class LostAccessMatrixIT {
     @BeforeAll
     static void start() {
         overlay = MiniOverlay.start();
+        overlay.network().turnDirectPaths(true);
         // Each scene decides which routers may carry its service.
         overlay.management()
                 .delete("service-edge-router-policies", overlay.policyId("service-edge-router-policies", "all"));
@@ -613,6 +617,47 @@ final class LostAccessMatrixIT {
             row.happens().accept(scene);
 
             assertLost(scene, row.loser(), RuleScene::assertShutOut);
+        }
+    }
+
+    /** Leaves out the rows about one login of the scene, because our SDK has its own, and those that only add a load. */
+    static Stream<Row> directRows() {
+        Set<String> seen = new HashSet<>();
+        return Stream.concat(rows(), tokenRows())
+                .filter(row ->
+                        !row.event().matches(".*(session|token|logs out|logged out|device does not pass|has held).*"))
+                .filter(row -> seen.add(row.event()));
+    }
+
+    @ParameterizedTest(name = "on a direct path: {0}")
+    @MethodSource("directRows")
+    void closesADirectConnectionWithinASecond(Row row) {
+        try (RuleScene scene = RuleScene.byToken(overlay);
+                DirectScene direct = new DirectScene(scene)) {
+            row.happens().accept(scene);
+            direct.assertBothEndsClose();
+        }
+    }
+
+    @ParameterizedTest(name = "of the client: {0}")
+    @ValueSource(booleans = {true, false})
+    void aRevokedApiSessionClosesADirectConnectionWithinASecond(boolean ofClient) {
+        try (RuleScene scene = RuleScene.byToken(overlay);
+                DirectScene direct = new DirectScene(scene)) {
+            scene.revoke("API_SESSION", direct.apiSessionId(ofClient));
+            direct.assertBothEndsClose();
+        }
+    }
+
+    @ParameterizedTest(name = "on a direct path: {0}")
+    @MethodSource("authorityRows")
+    void aWithdrawnAuthorityClosesADirectConnectionWithinASecond(CaRow row) {
+        boolean ofClient = row.loser() == Loser.CLIENT_SHUT_OUT;
+        ThirdPartyCa authority = ThirdPartyCa.register(overlay.network(), "direct: " + row.event());
+        try (RuleScene scene = RuleScene.under(overlay, ofClient ? authority : null, ofClient ? null : authority);
+                DirectScene direct = new DirectScene(scene)) {
+            row.happens().accept(scene, authority);
+            direct.assertBothEndsClose();
         }
     }
 

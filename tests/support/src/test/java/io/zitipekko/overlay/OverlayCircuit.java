@@ -3,6 +3,7 @@ package io.zitipekko.overlay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.sdk.ZitiContext;
+import io.zitipekko.sdk.dial.DialOptions;
 import io.zitipekko.sdk.dial.OutgoingConnection;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
@@ -45,10 +46,15 @@ public final class OverlayCircuit implements AutoCloseable {
 
     /** Dials. Completes when the host has accepted, and fails with the SDK's refusal. */
     public static CompletionStage<OverlayCircuit> open(ActorSystem<?> system, ZitiContext ziti, String service) {
+        return open(system, ziti, service, DialOptions.DEFAULTS);
+    }
+
+    public static CompletionStage<OverlayCircuit> open(
+            ActorSystem<?> system, ZitiContext ziti, String service, DialOptions options) {
         BlockingQueue<ByteString> output = new LinkedBlockingQueue<>();
         Pair<Pair<SourceQueueWithComplete<ByteString>, CompletionStage<OutgoingConnection>>, CompletionStage<Done>>
                 run = Source.<ByteString>queue(QUEUED, OverflowStrategy.backpressure())
-                        .viaMat(ziti.outgoingConnection(service), Keep.both())
+                        .viaMat(ziti.outgoingConnection(service, options), Keep.both())
                         .toMat(Sink.foreach(output::add), Keep.both())
                         .run(system);
         CompletableFuture<Done> ended =

@@ -86,9 +86,10 @@ final class CircuitPath {
         return !initiator;
     }
 
-    void endsWithCircuit(PathNotice why, long now) {
+    /** @param mayGoDirect such an end must not wait for an unroute, even if it cannot resume */
+    void endsWithCircuit(PathNotice why, boolean mayGoDirect, long now) {
         ending = ending == PathNotice.ACCESS_LOST ? ending : why;
-        if (waitNanos > 0) {
+        if (waitNanos > 0 || (mayGoDirect && why == PathNotice.ACCESS_LOST)) {
             endsAt = Math.min(endsAt, why == PathNotice.ACCESS_LOST ? now : now + UNROUTE_WITHIN);
         }
     }

@@ -290,7 +290,7 @@ final class CircuitState {
                 }
             }
             case ENDED, ACCESS_LOST -> {
-                path.endsWithCircuit(notice, timer.nanoTime());
+                path.endsWithCircuit(notice, lease != null, timer.nanoTime());
                 closeIfEnded(timer.nanoTime());
             }
             case NOTE, LEASE, READY, FELL_BACK, ROUTED -> {

@@ -1,0 +1,40 @@
+package io.zitipekko.overlay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.zitipekko.sdk.TunnelerView;
+import io.zitipekko.sdk.ZitiContext;
+import io.zitipekko.transport.direct.PathReport;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Judges by the SDK's byte counts which way a connection takes. */
+public final class DirectEcho {
+    private DirectEcho() {}
+
+    /** The context's connections of this service, which must all have one peer. */
+    public static PathReport report(ZitiContext ziti, String service) {
+        return TunnelerView.of(ziti).directPaths().reports().stream()
+                .filter(report -> report.service().equals(service))
+                .findAny()
+                .orElseThrow();
+    }
+
+    /** Echoes until a whole echo has bypassed the routers. Returns the bytes sent. */
+    public static long awaitDirect(ZitiContext client, String service, OverlayCircuit circuit) {
+        String text = "is this direct?";
+        AtomicLong sent = new AtomicLong();
+        await().atMost(Duration.ofSeconds(30))
+                .pollInterval(Duration.ofMillis(50))
+                .untilAsserted(() -> {
+                    PathReport before = report(client, service);
+                    circuit.assertEchoes(text);
+                    sent.addAndGet(text.length());
+                    PathReport after = report(client, service);
+                    assertThat(after.routedBytes()).as(after.whyNot()).isEqualTo(before.routedBytes());
+                    assertThat(after.directBytes()).isGreaterThan(before.directBytes());
+                });
+        return sent.get();
+    }
+}
