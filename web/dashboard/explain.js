@@ -77,7 +77,7 @@ export function answer(identity, service) {
     verdict.replaceChildren('Checking…');
     try {
       // The operation needs a service, but its first steps do not depend on it.
-      /** @type {{displayName?: string, steps: Step[], devices?: Device[], connections: Connection[]}} */
+      /** @type {{displayName?: string, steps: Step[], devices?: Device[], connections: Connection[], path?: string}} */
       const all = await get(`${MANAGEMENT}/diagnosis/explain`, service ? { identity, service } : { identity, service: '-', trial: 'false' });
       const steps = all.steps.filter((each) => service || each.step in LOGIN_STEPS);
       const has = (/** @type {string} */ result) => steps.some((each) => each.result === result);
@@ -87,7 +87,7 @@ export function answer(identity, service) {
       verdict.replaceChildren(...(partly ? [what, ' works on only some devices of ', who] : [who, ` ${can} ${service ? 'dial ' : 'log in'}`, what]));
       list.replaceChildren(...steps.map((each) => row(each)));
       perDevice.replaceChildren(...devices(service ? all.devices ?? [] : []));
-      way.replaceChildren(...connections(service ? all.connections : []));
+      way.replaceChildren(...(service && all.path ? [el('p', {}, `Path: ${all.path}.`)] : []), ...connections(service ? all.connections : []));
     } catch (error) {
       if (hasStatus(error, 401)) throw error;
       verdict.replaceChildren(el('span', { class: 'error' }, describe(error)));

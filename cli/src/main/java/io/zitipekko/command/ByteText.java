@@ -12,11 +12,12 @@ public final class ByteText {
 
     /** Empty for anything but a number. */
     public static String of(JsonNode count) {
-        if (!count.isNumber()) {
-            return "";
-        }
-        int power = (int) Math.log10((double) Math.max(1, count.asLong())) / 3;
-        double value = count.asLong() / Math.pow(1000, power);
+        return count.isNumber() ? of(count.asLong()) : "";
+    }
+
+    public static String of(long count) {
+        int power = (int) Math.log10((double) Math.max(1, count)) / 3;
+        double value = count / Math.pow(1000, power);
         return String.format(Locale.ROOT, power > 0 && value < 10 ? "%.1f %s" : "%.0f %s", value, UNITS.get(power));
     }
 }

@@ -32,7 +32,7 @@ public final class OptionGroups {
               DNS: resolver dns-.* system-resolver state-dir
               Interception: lan-if own-lan client-address udp-idle-timeout
               Proxy, where interception is not possible: port password-file
-              Connections: resume-timeout
+              Connections: resume-timeout direct
             invite
               Common options: person group role expires re-enroll
               Many machines: uses ephemeral.*

@@ -29,9 +29,10 @@ public class ZitiAutoConfiguration {
     ZitiSockets zitiSockets(
             @Value("${ziti.id}") Path identityFile,
             @Value("${ziti.renew:true}") boolean renew,
+            @Value("${ziti.direct-paths:true}") boolean directPaths,
             ObjectProvider<OpenTelemetry> telemetry)
             throws IOException {
-        ZitiOptions options = ZitiOptions.DEFAULTS.withRenewal(renew);
+        ZitiOptions options = ZitiOptions.DEFAULTS.withRenewal(renew).withDirectPaths(directPaths);
         // Spring Boot does not make its instance the global one.
         OpenTelemetry instance = telemetry.getIfUnique();
         return ZitiSockets.connect(identityFile, instance == null ? options : options.withOpenTelemetry(instance));

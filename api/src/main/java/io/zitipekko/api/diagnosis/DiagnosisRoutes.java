@@ -193,7 +193,7 @@ public final class DiagnosisRoutes {
         }
         out.set("appData", Json.tree(answer.appData()));
         out.set("connections", Json.tree(answer.connections()));
-        return out;
+        return out.put("path", answer.path());
     }
 
     private static ObjectNode json(Step step) {
@@ -230,7 +230,10 @@ public final class DiagnosisRoutes {
     private static ApiResponse listed(List<Diagnosis.Way> ways) {
         ArrayNode out = Json.array();
         for (Diagnosis.Way way : ways) {
-            ObjectNode json = out.addObject().put("host", way.host()).put("problem", way.problem());
+            ObjectNode json = out.addObject()
+                    .put("host", way.host())
+                    .put("problem", way.problem())
+                    .put("path", way.path());
             json.set("connections", Json.tree(way.connections()));
             ArrayNode hops = json.putArray("hops");
             for (Diagnosis.Hop hop : way.hops()) {

@@ -36,13 +36,13 @@ public record Applications(ActorSystem<Void> system, ZitiContext ziti) {
     private static final Duration LONGEST_LOGOUT = Duration.ofSeconds(3);
 
     /** @param proof login options, in addition to the identity's certificate or in place of it */
-    static Applications connect(Path identity, CredentialOptions proof, Duration resumeTimeout) {
-        return connect(login(identity, proof, options -> options.withResumeTimeout(resumeTimeout)));
+    static Applications connect(Path identity, CredentialOptions proof, UnaryOperator<ZitiOptions> adjust) {
+        return connect(login(identity, proof, adjust));
     }
 
     /** Logs in for one task, and out after it. Fails at once without a controller, and leaves the file as it is. */
     public static <T> T once(Path identity, CredentialOptions proof, Function<ZitiContext, T> task) {
-        Applications app = connect(loginOnce(identity, proof, Duration.ZERO));
+        Applications app = connect(loginOnce(identity, proof, UnaryOperator.identity()));
         try {
             return task.apply(app.ziti());
         } finally {
@@ -104,8 +104,8 @@ public record Applications(ActorSystem<Void> system, ZitiContext ziti) {
 
     /** As {@link #login}, but it fails at once without a controller, and leaves the file as it is. */
     public static Function<ActorSystem<?>, CompletionStage<ZitiContext>> loginOnce(
-            Path identity, CredentialOptions proof, Duration resumeTimeout) {
-        return login(identity, proof, options -> options.withResumeTimeout(resumeTimeout), false);
+            Path identity, CredentialOptions proof, UnaryOperator<ZitiOptions> adjust) {
+        return login(identity, proof, adjust, false);
     }
 
     private static Function<ActorSystem<?>, CompletionStage<ZitiContext>> login(

@@ -17,9 +17,9 @@ final class IdentityOptions {
     CredentialOptions credentials = new CredentialOptions();
 
     @Mixin
-    ResumeOption resume = new ResumeOption();
+    ConnectionOptions connections = new ConnectionOptions();
 
     Applications connect() {
-        return Applications.connect(file, credentials, resume.timeout());
+        return Applications.connect(file, credentials, connections.settings());
     }
 }

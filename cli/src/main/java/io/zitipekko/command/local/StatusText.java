@@ -1,6 +1,7 @@
 package io.zitipekko.command.local;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.command.ByteText;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.TerminalText;
@@ -71,6 +72,17 @@ public record StatusText(JsonNode status, int limit, PrintStream out) {
                         service -> List.of(
                                 text(service, "server"),
                                 state(service, service.path("confirmed").asBoolean()))));
+        table(
+                List.of("PATH OF", "PEER", "OPEN", "DIRECT", "ROUTED", "NOW"),
+                each(status.path("paths"))
+                        .sorted(Comparator.comparing(path -> path.path("open").asInt() == 0))
+                        .map(path -> List.of(
+                                text(path, "service") + (path.path("hosted").asBoolean() ? " (hosted)" : ""),
+                                text(path, "peer"),
+                                text(path, "open"),
+                                ByteText.of(path.path("directBytes")),
+                                ByteText.of(path.path("routedBytes")),
+                                text(path, "text"))));
         out.println();
         each(status.path("logins")).forEach(login -> line("login", text(login, "text")));
         printCounters();

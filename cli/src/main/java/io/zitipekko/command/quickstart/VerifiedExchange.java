@@ -3,6 +3,7 @@ package io.zitipekko.command.quickstart;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.sdk.ZitiOptions;
 import io.zitipekko.sdk.dial.OutgoingConnection;
 import io.zitipekko.sdk.host.ServiceBinding;
 import io.zitipekko.transport.text.Explanation;
@@ -28,6 +29,9 @@ import org.apache.pekko.util.ByteString;
  * data. Blocks.
  */
 public final class VerifiedExchange {
+    /** The exchange shows that the routers work. */
+    private static final ZitiOptions ROUTED = ZitiOptions.DEFAULTS.withDirectPaths(false);
+
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final int CHUNK = 32 * 1024;
 
@@ -62,7 +66,7 @@ public final class VerifiedExchange {
     }
 
     private static ServiceBinding host(ActorSystem<?> system, ZitiIdentityFile identity, String service) {
-        ZitiContext ziti = await(ZitiContext.connect(system, identity));
+        ZitiContext ziti = await(ZitiContext.connect(system, identity, ROUTED));
         try {
             return await(ziti.bind(service)
                     .to(Sink.foreach(connection -> connection.handleWith(Flow.create(), system)))
@@ -84,7 +88,7 @@ public final class VerifiedExchange {
 
     /** Dials the service and exchanges {@code bytes} random bytes. */
     public static Result exchange(ActorSystem<?> system, ZitiIdentityFile identity, String service, long bytes) {
-        ZitiContext ziti = await(ZitiContext.connect(system, identity));
+        ZitiContext ziti = await(ZitiContext.connect(system, identity, ROUTED));
         MessageDigest sent = sha256();
         Random random = new Random();
         Source<ByteString, ?> data = Source.range(1, (int) (bytes / CHUNK)).map(i -> {

@@ -11,7 +11,7 @@ import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.application.Applications;
-import io.zitipekko.command.application.ResumeOption;
+import io.zitipekko.command.application.ConnectionOptions;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.job.JoinOptions;
 import io.zitipekko.command.job.JoinedJob;
@@ -107,7 +107,7 @@ public final class ExecCommand implements Callable<Integer> {
     CredentialOptions credentials = new CredentialOptions();
 
     @Mixin
-    ResumeOption resume = new ResumeOption();
+    ConnectionOptions connections = new ConnectionOptions();
 
     @Parameters(arity = "1..*", paramLabel = "COMMAND", description = "The program and its arguments.")
     List<String> command = List.of();
@@ -142,7 +142,7 @@ public final class ExecCommand implements Callable<Integer> {
                     .toList();
         }
         // It renews no certificate, because a replaced file would no longer be hidden.
-        var login = Applications.loginOnce(identity, credentials, resume.timeout());
+        var login = Applications.loginOnce(identity, credentials, connections.settings());
         return run(signals, login, new Job(command, hiddenPaths(), Set.of(), grants));
     }
 
@@ -157,7 +157,7 @@ public final class ExecCommand implements Callable<Integer> {
         ZitiIdentityFile file = join.join(network);
         JoinedJob joined = new JoinedJob(file, () -> {});
         joined.atExpiry(() -> {});
-        ZitiOptions options = ZitiOptions.DEFAULTS.withRenewal(false).withResumeTimeout(resume.timeout());
+        ZitiOptions options = connections.settings().apply(ZitiOptions.DEFAULTS.withRenewal(false));
         return joined.during(() -> run(signals, system -> ZitiContext.connect(system, file, options), job));
     }
 

@@ -93,7 +93,7 @@ final class LocalRequests {
             case CONNECT -> connect(address);
             case REFUSAL ->
                 JsonNodeFactory.instance.textNode(inTurn(() -> refusal(address)).orElse(""));
-            case STATUS -> inTurn(() -> tunnel.status().json().without("refusals"));
+            case STATUS -> inTurn(this::status);
             case SERVICES ->
                 inTurn(() -> OwnServices.of(
                         identities().stream().map(this::connected).toList()));
@@ -105,6 +105,17 @@ final class LocalRequests {
             case EXPLAIN -> inTurn(() -> explain(service, address).json());
             case PING -> inTurn(() -> ping(service, address));
         };
+    }
+
+    /** Who uses a hosted service is not every local user's business. */
+    private JsonNode status() {
+        ObjectNode status = tunnel.status().json().without("refusals");
+        for (JsonNode path : status.path("paths")) {
+            if (path.path("hosted").asBoolean()) {
+                ((ObjectNode) path).put("peer", "");
+            }
+        }
+        return status;
     }
 
     private synchronized <T> T inTurn(Supplier<T> slow) {

@@ -9,9 +9,11 @@ import io.zitipekko.command.Invocation;
 import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.credentials.LoginState;
+import io.zitipekko.command.edge.diagnosis.PathText;
 import io.zitipekko.node.tunnel.SdkOverlay;
 import io.zitipekko.sdk.TunnelerView;
 import io.zitipekko.sdk.ZitiContext;
+import io.zitipekko.sdk.ZitiOptions;
 import io.zitipekko.sdk.auth.ApiAnswers;
 import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.transport.refusal.PlainText;
@@ -19,7 +21,6 @@ import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -43,7 +45,7 @@ final class Logins {
     private final ActorSystem<?> system;
     private final Engine engine;
     private final CredentialOptions proof;
-    private final Duration resumeTimeout;
+    private final UnaryOperator<ZitiOptions> adjust;
     private final boolean several;
     private final Optional<Path> home;
     private final Map<String, CompletableFuture<ZitiContext>> logins = new ConcurrentHashMap<>();
@@ -56,11 +58,11 @@ final class Logins {
             ActorSystem<?> system,
             Engine engine,
             CredentialOptions proof,
-            Duration resumeTimeout,
+            UnaryOperator<ZitiOptions> adjust,
             boolean several,
             Optional<Path> home) {
         this.home = home;
-        this.resumeTimeout = resumeTimeout;
+        this.adjust = adjust;
         this.system = system;
         this.engine = engine;
         this.proof = proof;
@@ -85,8 +87,8 @@ final class Logins {
 
     private CompletableFuture<ZitiContext> begin(Path file) {
         try {
-            return Applications.login(file, proof, options -> options.withLogin(asking(file, options.login()))
-                            .withResumeTimeout(resumeTimeout))
+            return Applications.login(
+                            file, proof, options -> adjust.apply(options.withLogin(asking(file, options.login()))))
                     .apply(system)
                     .toCompletableFuture();
         } catch (RuntimeException e) {
@@ -127,7 +129,12 @@ final class Logins {
         }
         if (ziti != null) {
             LOG.info("logged in with {}", key);
-            TunnelerView.of(ziti).onLimitQuestion(question -> engine.blocked(key, question));
+            TunnelerView.of(ziti)
+                    .onLimitQuestion(question -> question.isOfPaths()
+                            ? CompletableFuture.completedStage(PathText.toService(ziti, question.appData())
+                                    .map(PathText::withBytes)
+                                    .orElse(""))
+                            : engine.blocked(key, question));
             engine.add(key, SdkOverlay.following(system, ziti));
         } else if (failure != null) {
             engine.add(key, Overlay.unavailable(explained(failure, Path.of(key))));
@@ -168,6 +175,17 @@ final class Logins {
         return Optional.ofNullable(logins.get(key))
                 .filter(login -> login.isDone() && !login.isCompletedExceptionally())
                 .map(CompletableFuture::join);
+    }
+
+    /** How the connections of all identities travel. */
+    List<PathText.Row> paths() {
+        return logins.keySet().stream()
+                .sorted()
+                .flatMap(key -> context(key).stream())
+                .flatMap(ziti -> TunnelerView.of(ziti).directPaths().reports().stream())
+                .filter(report -> report.open() + report.directBytes() + report.routedBytes() > 0)
+                .map(PathText::row)
+                .toList();
     }
 
     /** Closes the identity's connections and logs out. */

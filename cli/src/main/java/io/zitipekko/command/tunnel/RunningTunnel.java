@@ -6,6 +6,7 @@ import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.command.run.ServiceManager;
+import io.zitipekko.sdk.ZitiOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -42,17 +44,17 @@ record RunningTunnel(
             Optional<Path> directory,
             Optional<Path> home,
             CredentialOptions proof,
-            Duration resumeTimeout,
+            UnaryOperator<ZitiOptions> adjust,
             FrontEnd frontEnd) {
         ActorSystem<Void> system = Applications.newSystem();
         Engine engine = Engine.start(system, settings);
-        Logins logins =
-                new Logins(system, engine, proof, resumeTimeout, directory.isPresent() || files.size() > 1, home);
+        Logins logins = new Logins(system, engine, proof, adjust, directory.isPresent() || files.size() > 1, home);
         Supplier<CompletionStage<?>> close = () -> CompletableFuture.completedStage(Done.done());
         try {
             close = frontEnd.start(system, engine);
             ReadyPort.startIfWanted(system, engine);
             StatusSocket status = StatusSocket.open(system, engine);
+            status.add("paths", logins::paths);
             List<CompletionStage<?>> named = new ArrayList<>();
             files.forEach(file -> named.add(logins.add(file)));
             RunningTunnel tunnel = new RunningTunnel(

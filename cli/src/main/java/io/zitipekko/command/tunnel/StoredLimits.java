@@ -68,6 +68,6 @@ public record StoredLimits(Path home) {
     /** The limits that {@link #update} would store. */
     public AllowList with(AllowList given, boolean notStrict) {
         AllowList before = read();
-        return given.after(notStrict ? new AllowList(false, before.given()) : before);
+        return given.after(notStrict ? new AllowList(false, before.given(), before.direct()) : before);
     }
 }

@@ -6,7 +6,7 @@ import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
 import io.zitipekko.actors.tunneler.port.PortSettings;
 import io.zitipekko.actors.tunneler.port.ServicePort;
 import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.application.ResumeOption;
+import io.zitipekko.command.application.ConnectionOptions;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.command.run.LimitOptions;
@@ -72,7 +72,7 @@ final class TunnelOptions {
     CredentialOptions credentials = new CredentialOptions();
 
     @Mixin
-    ResumeOption resume = new ResumeOption();
+    ConnectionOptions connections = new ConnectionOptions();
 
     @Mixin
     LimitOptions limits = new LimitOptions();
@@ -114,13 +114,14 @@ final class TunnelOptions {
             throw new CommandFailure("--identity-dir " + directory + " is not a directory");
         }
         warnOfIgnored();
+        AllowList allowed = limits.given().withDirect(connections.direct()).over(stored);
         return RunningTunnel.start(
-                settings.allowing(limits.given().over(stored)),
+                settings.allowing(allowed),
                 files,
                 Optional.ofNullable(directory),
                 home,
                 credentials,
-                resume.timeout(),
+                connections.settings(allowed.allowsDirect()),
                 frontEnd);
     }
 

@@ -8,8 +8,8 @@ import io.zitipekko.actors.tunneler.tproxy.InterceptionUnavailableException;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Launcher;
+import io.zitipekko.command.application.ConnectionOptions;
 import io.zitipekko.command.application.ProxyCommand;
-import io.zitipekko.command.application.ResumeOption;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.transport.address.TransportAddress;
@@ -35,7 +35,7 @@ public final class UpTunneler {
     CredentialOptions credentials = new CredentialOptions();
 
     @Mixin
-    ResumeOption resume = new ResumeOption();
+    ConnectionOptions connections = new ConnectionOptions();
 
     @Option(
             names = "--forward",
@@ -66,6 +66,10 @@ public final class UpTunneler {
                 .toList();
     }
 
+    public Optional<Boolean> direct() {
+        return connections.direct();
+    }
+
     public CredentialOptions credentials() {
         return credentials;
     }
@@ -83,7 +87,7 @@ public final class UpTunneler {
         TunnelOptions options = new TunnelOptions();
         options.directory = identities;
         options.credentials = credentials;
-        options.resume = resume;
+        options.connections = connections;
         options.home = Optional.of(state);
         options.stored = limits;
         options.forwarded = ports();

@@ -81,8 +81,9 @@ public final class UpCommand implements Callable<Integer> {
     @Option(
             names = "--strict",
             negatable = true,
-            description = "Host only on loopback, and intercept only names below .ziti, besides what --allow options"
-                    + " add. Later runs keep all limits; --no-strict ends this one.")
+            description =
+                    "Host only on loopback, intercept only names below .ziti, and take no direct paths, besides what"
+                            + " other options add. Later runs keep all limits; --no-strict ends this one.")
     @Nullable
     Boolean strict;
 
@@ -107,7 +108,9 @@ public final class UpCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        AllowList given = limits.given().over(Boolean.TRUE.equals(strict) ? AllowList.STRICT : AllowList.OPEN);
+        AllowList given = limits.given()
+                .withDirect(tunneler.direct())
+                .over(Boolean.TRUE.equals(strict) ? AllowList.STRICT : AllowList.OPEN);
         tunneler.requireValid();
         Optional<String> script = service ? Optional.of(requireService()) : Optional.empty();
         UpHome home = new UpHome(folder != null ? folder : (service ? UpFolder.OF_ROOT : UpFolder.usual()).path());
@@ -244,7 +247,7 @@ public final class UpCommand implements Callable<Integer> {
                                 + " the unit use the device (see docs/guides/certificates.md), and run 'up --service'");
             }
             if (!option.longestName()
-                    .matches("--(service|address|(no-)?strict|no-host|allow-.*|" + LOGIN_OPTIONS + ")")) {
+                    .matches("--(service|address|(no-)?(strict|direct)|no-host|allow-.*|" + LOGIN_OPTIONS + ")")) {
                 throw new CommandFailure("--service does not take " + option.longestName()
                         + ": leave it out, and change the unit's ExecStart with 'systemctl edit' if you need it");
             }

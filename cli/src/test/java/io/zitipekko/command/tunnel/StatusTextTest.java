@@ -3,14 +3,21 @@ package io.zitipekko.command.tunnel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.tunneler.status.TunnelStatus;
+import io.zitipekko.command.edge.diagnosis.PathText;
 import io.zitipekko.command.local.StatusText;
 import io.zitipekko.sdk.json.JsonText;
+import io.zitipekko.transport.direct.PathReport;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class StatusTextTest {
@@ -40,6 +47,39 @@ class StatusTextTest {
     @Test
     void namesTheServicesThatRequireVerifiedConnections() {
         assertThat(text(10)).contains("verified     required for web7");
+    }
+
+    @Test
+    void aPathIsCalledDirectOnlyWhileDataTakesIt() {
+        Optional<PathReport.Path> lan =
+                Optional.of(new PathReport.Path(new InetSocketAddress("192.0.2.7", 4000), Duration.ofMillis(2)));
+        ObjectNode status = new ObjectMapper().createObjectNode();
+        status.set(
+                "paths",
+                new ObjectMapper()
+                        .valueToTree(Stream.of(
+                                        new PathReport("busy", false, "db1", 2, 1, 3_000_000, 4000, lan, ""),
+                                        new PathReport("idle", true, "alice", 1, 0, 0, 10, lan, ""),
+                                        new PathReport(
+                                                "far",
+                                                false,
+                                                "db2",
+                                                1,
+                                                0,
+                                                0,
+                                                10,
+                                                Optional.empty(),
+                                                "no address answers"))
+                                .map(PathText::row)
+                                .toList()));
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+        new StatusText(status, 10, new PrintStream(out, true, StandardCharsets.UTF_8)).print();
+
+        assertThat(out.toString(StandardCharsets.UTF_8))
+                .containsPattern("busy +db1 +2 +3.0 MB +4.0 kB +direct to 192.0.2.7, 2")
+                .containsPattern("idle \\(hosted\\) +alice +1 +0 B +10 B +idle; while data flows, direct to")
+                .containsPattern("far +db2 .* routed: no address answers");
     }
 
     private static String text(int limit) {

@@ -50,11 +50,15 @@ final class SharedLogin {
 
     /** The options that the program's system properties ask for. */
     private static ZitiOptions options() {
-        String renew = System.getProperty("ziti.renew", "true");
-        if (!renew.equals("true") && !renew.equals("false")) {
-            throw new IllegalArgumentException("ziti.renew is '" + renew + "' (expected: true or false)");
+        return ZitiOptions.DEFAULTS.withRenewal(isOn("ziti.renew")).withDirectPaths(isOn("ziti.direct-paths"));
+    }
+
+    private static boolean isOn(String property) {
+        String value = System.getProperty(property, "true");
+        if (!value.equals("true") && !value.equals("false")) {
+            throw new IllegalArgumentException(property + " is '" + value + "' (expected: true or false)");
         }
-        return ZitiOptions.DEFAULTS.withRenewal(renew.equals("true"));
+        return value.equals("true");
     }
 
     /** Logs out. The next use logs in again. */

@@ -29,18 +29,28 @@ public record LimitQuestion(String identity, boolean hosts, String service, Stri
         this(identity, hosts, service, appData, true);
     }
 
+    /** Asks a client how its connections to a service travel. The value is a clause for people. Releases before 0.5.0 ignore it. */
+    public static LimitQuestion ofPaths(String identity, String service, String serviceName) {
+        return new LimitQuestion(identity, false, service, serviceName, false);
+    }
+
+    /** Then {@link #appData} is the service's name. */
+    public boolean isOfPaths() {
+        return !hosts && !mayConnect;
+    }
+
     /** @param text the name without {@link #INSPECTION} */
     public static Optional<LimitQuestion> parse(String text) {
         String[] parts = text.split("\n", 4);
-        return parts.length == 4 && parts[1].matches("host|known|dial")
+        return parts.length == 4 && parts[1].matches("host|known|dial|paths")
                 ? Optional.of(new LimitQuestion(
-                        parts[0], !parts[1].equals("dial"), parts[2], parts[3], !parts[1].equals("known")))
+                        parts[0], parts[1].matches("host|known"), parts[2], parts[3], parts[1].matches("host|dial")))
                 : Optional.empty();
     }
 
     public String name() {
-        return INSPECTION
-                + String.join("\n", identity, !hosts ? "dial" : mayConnect ? "host" : "known", service, appData);
+        String kind = hosts ? (mayConnect ? "host" : "known") : (mayConnect ? "dial" : "paths");
+        return INSPECTION + String.join("\n", identity, kind, service, appData);
     }
 
     /** The option that a reason names as missing. Empty for any other failure. */

@@ -113,16 +113,17 @@ public final class Follower {
         ByteString offer = use.peerOffer();
         if (!paths.isOn()) {
             return "this end has direct paths turned off";
+        } else if (peer == null) {
+            // Such a dial gets no verdict, which is no sign of an old network.
+            return "the connection is not verified";
         } else if (!use.refusal().isEmpty()) {
             return use.refusal();
-        } else if (peer == null) {
-            return "the connection is not verified";
         } else if (DirectPaths.DECLINED.equals(offer)) {
             return "the other end has direct paths turned off";
         } else if (offer != null && DirectPaths.process(offer).isEmpty()) {
-            return "the other end takes no direct paths: it is a router or an older release";
+            return "the other end takes no direct paths: it is a router, a trial of 'explain' or an older release";
         } else if (joined == null) {
-            return "the connection has not been open for long enough";
+            return PathReport.TOO_YOUNG;
         }
         return use.obstacle().isEmpty() ? joined.whyNot() : use.obstacle();
     }

@@ -39,7 +39,6 @@ final class Pair {
     private static final long STABLE_AFTER = 10 * SECOND;
 
     private static final long KEPT_IDLE = 60 * SECOND;
-    private static final String SEARCHING = "a direct path is being searched";
 
     final Key key;
     final Map<CircuitId, Follower> connections = new ConcurrentHashMap<>();
@@ -52,7 +51,7 @@ final class Pair {
     private final Semaphore waitingNotes = new Semaphore(16);
 
     private volatile @Nullable DirectPath path;
-    private volatile String whyNot = SEARCHING;
+    private volatile String whyNot = PathReport.SEARCHING;
     private int pathNumber;
     private long pathSince;
     private @Nullable Attempt attempt;

@@ -25,6 +25,14 @@ public record PathReport(
         long routedBytes,
         Optional<Path> path,
         String whyNot) {
+    static final String TOO_YOUNG = "the connection has not been open for long enough";
+    static final String SEARCHING = "a direct path is being searched";
+
+    /** False until a search has had its turn, unless none is allowed. */
+    public boolean isSettled() {
+        return !whyNot.equals(TOO_YOUNG) && !whyNot.equals(SEARCHING);
+    }
+
     /** @param address of the other end */
     public record Path(InetSocketAddress address, Duration roundTrip) {}
 }

@@ -74,4 +74,11 @@ final class ConnectionTable {
         Invocation.out().println();
         table.print(Invocation.out());
     }
+
+    /** Prints whether connections take a direct path, if the answer tells. */
+    static void printPath(JsonNode answer) {
+        if (!answer.path("path").asText().isEmpty()) {
+            Invocation.out().printf("%nPath: %s.%n", Terminal.text(answer.path("path")));
+        }
+    }
 }

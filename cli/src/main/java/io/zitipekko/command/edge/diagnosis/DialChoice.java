@@ -3,13 +3,16 @@ package io.zitipekko.command.edge.diagnosis;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.zitipekko.command.local.LocalTunneler;
+import io.zitipekko.command.run.Foreground;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.dial.DialOptions;
+import io.zitipekko.sdk.dial.OutgoingConnection;
 import io.zitipekko.sdk.dial.RouteTrace;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.util.ByteString;
 import picocli.CommandLine.Option;
 
@@ -62,9 +65,18 @@ final class DialChoice {
     }
 
     CompletionStage<RouteTrace> dial(ZitiContext ziti, String service, JsonNode appData) {
+        return ziti.trace(service, options(appData));
+    }
+
+    /** A connection as a program gets it. Blocks. */
+    Flow<ByteString, ByteString, CompletionStage<OutgoingConnection>> connection(ZitiContext ziti, String service) {
+        return ziti.outgoingConnection(service, options(Foreground.await(appData(ziti, service))));
+    }
+
+    private DialOptions options(JsonNode appData) {
         DialOptions options =
                 DialOptions.DEFAULTS.withAppData(ByteString.fromString(appData.isEmpty() ? "" : appData.toString()));
-        return ziti.trace(service, instance.isEmpty() ? options : options.withInstance(instance));
+        return instance.isEmpty() ? options : options.withInstance(instance);
     }
 
     /** Empty if no tunneler runs. It makes only dials that a program could make, so none for a chosen instance. */

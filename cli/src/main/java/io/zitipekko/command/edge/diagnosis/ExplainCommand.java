@@ -243,6 +243,7 @@ public final class ExplainCommand implements Callable<Integer> {
                 worst = step;
             }
         }
+        ConnectionTable.printPath(answer);
         ConnectionTable.print(List.of(answer.path("connections")));
         printDevices(answer.path("devices"), worst);
         String name = Terminal.text(answer.path(answer.has("displayName") ? "displayName" : "identity"));

@@ -26,7 +26,8 @@ import picocli.CommandLine.Parameters;
         description = "Show the path to a service, with the time of each hop and the TLS of each connection.",
         footer = {
             "",
-            "It dials as the identity of 'up' or -i, and measures the round trip to each hop. An administrator who is"
+            "It dials as the identity of 'up' or -i, and measures the round trip to each hop. A second connection"
+                    + " searches a direct path for up to five seconds. An administrator who is"
                     + " logged in sees the path from each router instead, with the latency of each link."
         })
 public final class PingCommand implements Callable<Integer> {
@@ -74,7 +75,11 @@ public final class PingCommand implements Callable<Integer> {
                                     : Hops.routerName(hop.path("routerId").asText()));
             table.add(Terminal.text(name), Terminal.text(hop.path("time")));
         }
+        if (measured.has("directTime")) {
+            table.add("the same host, directly", Terminal.text(measured.path("directTime")));
+        }
         table.print(Invocation.out());
+        ConnectionTable.printPath(measured);
         ConnectionTable.print(List.of(measured.path("connections")));
         return measured.path("reached").asBoolean() ? 0 : 1;
     }
@@ -106,6 +111,7 @@ public final class PingCommand implements Callable<Integer> {
                             + (problem.isEmpty() ? " -> host " + Terminal.text(way.path("host")) : ": " + problem));
             code = problem.isEmpty() ? code : 1;
         }
+        ConnectionTable.printPath(ways.path(0));
         ConnectionTable.print(ways.findValues("connections"));
         return code;
     }

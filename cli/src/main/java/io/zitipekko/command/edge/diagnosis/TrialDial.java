@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.model.Deadline;
 import io.zitipekko.actors.tunneler.status.ServerTrial;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.run.Foreground;
@@ -11,19 +12,32 @@ import io.zitipekko.management.ManagementClient;
 import io.zitipekko.sdk.TunnelerView;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiException;
+import io.zitipekko.sdk.dial.OutgoingConnection;
 import io.zitipekko.sdk.dial.RouteTrace;
+import io.zitipekko.transport.direct.PathReport;
 import io.zitipekko.transport.text.ProgramName;
 import io.zitipekko.transport.tls.TlsPorts;
+import io.zitipekko.transport.verified.VerifiedPeer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.apache.pekko.japi.Pair;
+import org.apache.pekko.stream.KillSwitches;
+import org.apache.pekko.stream.UniqueKillSwitch;
+import org.apache.pekko.stream.javadsl.Keep;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
 
 /** A trial dial as one identity, for {@code explain} and {@code ping}. A command makes it, or a tunneler for it. Blocks. */
 public final class TrialDial {
     private static final Duration HOP_TIMEOUT = Duration.ofSeconds(2);
+    /** A connection without data starts a search after a second, and that takes up to three more. */
+    private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(5);
 
     private final ZitiContext ziti;
     private final String service;
@@ -66,6 +80,11 @@ public final class TrialDial {
         if (refusal.isEmpty()) {
             Dialed open = Foreground.await(dialed);
             steps.json().set("connections", open.connections());
+            // A trial takes no direct path, so only programs' connections show what a search finds.
+            if (!steps.json().path("path").asText().startsWith("routed")) {
+                PathText.toService(ziti, service)
+                        .ifPresent(known -> steps.json().put("path", PathText.withBytes(known)));
+            }
             outcome.accept(judge(steps, Foreground.await(open.server()), tlsName.orElse("")));
             return steps;
         }
@@ -122,10 +141,50 @@ public final class TrialDial {
                 .filter(steps -> steps.json().findValue("mayAskFor") != null);
     }
 
+    /** A trace takes no direct path. So this dials as a program does, and stays until the search has ended. */
+    private void search(ObjectNode json) {
+        Pair<CompletionStage<OutgoingConnection>, UniqueKillSwitch> run = Source.<ByteString>never()
+                .viaMat(choice.connection(ziti, service), Keep.right())
+                .viaMat(KillSwitches.single(), Keep.both())
+                .to(Sink.ignore())
+                .run(TunnelerView.of(ziti).system());
+        try {
+            Optional<PathReport> found =
+                    Foreground.await(run.first().thenCompose(this::searched).exceptionally(failure -> {
+                        json.put(
+                                "path",
+                                "unknown, because a second dial has failed: " + ZitiException.reasonOf(failure));
+                        return Optional.empty();
+                    }));
+            found.ifPresent(report -> json.put("path", PathText.ofSearch(report)));
+            found.flatMap(PathReport::path)
+                    .ifPresent(path -> json.put("directTime", Terminal.millis(path.roundTrip())));
+        } finally {
+            run.second().shutdown();
+        }
+    }
+
+    private CompletionStage<Optional<PathReport>> searched(OutgoingConnection connection) {
+        String host = connection.verifiedHost().map(VerifiedPeer::identityName).orElse("");
+        Supplier<Optional<PathReport>> report = () -> PathText.dials(ziti, service)
+                .filter(each -> each.peer().equals(host))
+                .findAny();
+        return new Deadline(SEARCH_TIMEOUT, Runnable::run)
+                .poll(() -> report.get()
+                        .filter(now -> now.open() > 0)
+                        .filter(now -> !now.isSettled()
+                                || now.path()
+                                        .filter(path -> path.roundTrip().isZero())
+                                        .isPresent())
+                        .map(PathReport::whyNot))
+                .thenApply(obstacle -> report.get());
+    }
+
     /** The round trip to each hop, and the connections on the way. */
     public JsonNode ping() {
         List<RouteTrace.Hop> hops = new ArrayList<>();
         ObjectNode json = JsonNodeFactory.instance.objectNode();
+        boolean verified;
         try (RouteTrace trace = Foreground.await(choice.dial(ziti, service).exceptionally(failure -> {
             throw new CommandFailure(
                     Terminal.text(ZitiException.reasonOf(failure)) + ": '" + ProgramName.typed()
@@ -137,6 +196,12 @@ public final class TrialDial {
             // Hop 1 is the circuit's near end, in the same router as hop 2.
             Hops.walk(trace, 2, Hops.MOST, HOP_TIMEOUT, (hop, number) -> hops.add(hop));
             json.set("connections", Foreground.await(ConnectionTable.of(ziti, trace)));
+            verified = trace.connection().verifiedHost().isPresent();
+        }
+        if (verified) {
+            search(json);
+        } else {
+            json.put("path", "routed: the connection is not verified");
         }
         ArrayNode rows = json.putArray("hops");
         for (int i = 0; i < hops.size(); i++) {

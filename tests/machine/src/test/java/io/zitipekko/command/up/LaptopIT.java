@@ -283,7 +283,7 @@ final class LaptopIT {
         admin("expose com --on router1 --to 7000 --name *.com --allow alice");
         admin("expose net --on router1 --to 7000 --name 192.0.2.0/24 --allow alice");
 
-        restart("--strict").awaitLine("Limits: targets localhost; names *.ziti; routes none.");
+        restart("--strict").awaitLine("Limits: targets localhost; names *.ziti; routes none; no direct paths.");
         up.awaitLine("Connected as alice");
 
         assertThat(until(user, "status", 1, "lan +alice .* --allow-target 10.0.0.1:3128"))
@@ -303,7 +303,8 @@ final class LaptopIT {
         assertThat(laptop.run("nft list ruleset")).doesNotContain("192.0.2.");
 
         restart("--allow-target", "10.0.0.1:3128", "--allow-name", "*.com", "--allow-route", "192.0.2.0/24")
-                .awaitLine("Limits: targets localhost, 10.0.0.1:3128; names *.ziti, *.com; routes 192.0.2.0/24.");
+                .awaitLine(
+                        "Limits: targets localhost, 10.0.0.1:3128; names *.ziti, *.com; routes 192.0.2.0/24; no direct paths.");
         up.awaitLine("Connected as alice");
 
         until(user, "explain lan", 0, "can dial");

@@ -71,7 +71,7 @@ class ApplicationsIT {
         Path file = home.identityFile("host");
         String backup = Files.readString(file);
 
-        Applications running = Applications.connect(file, new CredentialOptions(), Duration.ZERO);
+        Applications running = Applications.connect(file, new CredentialOptions(), options -> options);
 
         try {
             LocalNetwork.awaitUntil(

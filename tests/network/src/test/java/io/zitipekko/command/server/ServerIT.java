@@ -591,8 +591,10 @@ class ServerIT {
         String[] up = {"up", invite("limited"), "--enroll-only", "--home", machine("limited")};
 
         assertThat(run(up)).contains("Limits: open");
-        assertThat(run(with(up, "--strict"))).contains("Limits: targets localhost; names *.ziti; routes none.");
-        assertThat(run(with(up, "--no-host"))).contains("Limits: targets none; names *.ziti; routes none.");
+        assertThat(run(with(up, "--strict")))
+                .contains("Limits: targets localhost; names *.ziti; routes none; no direct paths.");
+        assertThat(run(with(up, "--no-host")))
+                .contains("Limits: targets none; names *.ziti; routes none; no direct paths.");
         assertThat(cli.refusal(with(up, "--allow-route", ""))).contains("--allow-route: ''");
         assertThat(run(with(up, "--no-strict"))).contains("Limits: targets none; names open; routes open.");
 

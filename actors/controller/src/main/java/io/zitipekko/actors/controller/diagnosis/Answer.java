@@ -11,14 +11,15 @@ import java.util.Map;
  * @param connections those of the path, if there is one. The identity itself gets none, and asks about its circuit
  * @param devices the verdict for each device, if the question is about a person. The steps are those of the best one.
  *     For a group it has the one device that was checked, if any
+ * @param path whether connections take a direct path, or why not; empty if no host was found
  */
 public record Answer(
-        List<Step> steps, Map<String, String> appData, List<Connection> connections, List<DeviceVerdict> devices) {
-    Answer(List<Step> steps, Map<String, String> appData, List<Connection> connections) {
-        this(steps, appData, connections, List.of());
-    }
-
+        List<Step> steps,
+        Map<String, String> appData,
+        List<Connection> connections,
+        List<DeviceVerdict> devices,
+        String path) {
     Answer(List<Step> steps, Map<String, String> appData) {
-        this(steps, appData, List.of());
+        this(steps, appData, List.of(), List.of(), "");
     }
 }

@@ -56,6 +56,12 @@ public record Connection(String kind, String from, String to, String protection,
         return "encrypted, " + demanded + liftedBy(lifters);
     }
 
+    /** What a controller knows about the path of a connection. @param refusal why it may take no direct one */
+    static String path(Optional<String> refusal) {
+        return refusal.map(reason -> "routed: " + reason)
+                .orElse("verified ends may search a direct path; 'ping' on the client shows whether they find one");
+    }
+
     private static String liftedBy(Stream<String> lifters) {
         String names = Names.some(lifters);
         return names.isEmpty() ? "" : ": lifted by " + names;

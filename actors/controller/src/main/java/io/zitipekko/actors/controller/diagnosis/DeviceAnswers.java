@@ -41,7 +41,11 @@ final class DeviceAnswers {
             List<Step> steps = Stream.concat(
                             answer.steps().stream().filter(step -> step.kind() != Step.Kind.TARGET), Stream.of(refusal))
                     .toList();
-            return new One(device, inUse, online, new Answer(steps, answer.appData(), answer.connections()));
+            return new One(
+                    device,
+                    inUse,
+                    online,
+                    new Answer(steps, answer.appData(), answer.connections(), List.of(), answer.path()));
         }
 
         private Optional<Step> find(Step.Kind kind, Step.Result result) {
@@ -90,7 +94,7 @@ final class DeviceAnswers {
                             + " devices cannot dial " + Names.quoted(PlainText.of(service)) + ": "
                             + Names.some(failing.stream())));
         }
-        return new Answer(steps, best.appData(), best.connections(), verdicts);
+        return new Answer(steps, best.appData(), best.connections(), verdicts, best.path());
     }
 
     private static Optional<Step> first(List<One> all, Step.Kind kind, Step.Result result) {

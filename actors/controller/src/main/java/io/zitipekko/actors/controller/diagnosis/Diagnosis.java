@@ -11,6 +11,7 @@ import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.controller.fabric.circuit.TrialDials;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitAdmission;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitDial;
+import io.zitipekko.actors.controller.fabric.circuit.dial.DirectVerdict;
 import io.zitipekko.actors.controller.fabric.circuit.dial.TerminatorSelection;
 import io.zitipekko.actors.controller.fabric.path.Path;
 import io.zitipekko.actors.controller.history.History;
@@ -83,7 +84,7 @@ public final class Diagnosis {
     public record Hop(String router, @Nullable Duration latency) {}
 
     /** @param hops the first router only if there is a {@code problem} */
-    public record Way(List<Hop> hops, String host, String problem, List<Connection> connections) {}
+    public record Way(List<Hop> hops, String host, String problem, List<Connection> connections, String path) {}
 
     private final ControllerSettings settings;
     private final Model model;
@@ -243,8 +244,12 @@ public final class Diagnosis {
             return walk(question);
         }
         return forUser(question.asker(), () -> walk(question))
-                .thenApply(answer ->
-                        new Answer(answer.steps().stream().map(Step::redacted).toList(), answer.appData()));
+                .thenApply(answer -> new Answer(
+                        answer.steps().stream().map(Step::redacted).toList(),
+                        answer.appData(),
+                        List.of(),
+                        List.of(),
+                        answer.path()));
     }
 
     /**
@@ -298,7 +303,7 @@ public final class Diagnosis {
             web.ifPresent(last -> add(steps, () -> last));
             Identity walked = question.identity();
             DeviceVerdict verdict = new DeviceVerdict(walked.name(), DeviceNames.of(view, walked), true, steps);
-            return new Answer(steps, answer.appData(), answer.connections(), List.of(verdict));
+            return new Answer(steps, answer.appData(), answer.connections(), List.of(verdict), answer.path());
         });
     }
 
@@ -383,16 +388,21 @@ public final class Diagnosis {
                     return limits.correct(steps, policies, last.chosen()).thenApply(done -> last);
                 })
                 .thenCompose(last -> last.chosen()
-                        .filter(any -> !own)
-                        .map(chosen -> connections(view, Optional.of(identity.id()), service, chosen, question.api()))
-                        .orElse(CompletableFuture.completedStage(List.of())))
-                .thenCompose(connections -> (Step.Result.of(steps) == Step.Result.FAILED
+                        .map(chosen -> (own
+                                        ? CompletableFuture.<List<Connection>>completedStage(List.of())
+                                        : connections(
+                                                view, Optional.of(identity.id()), service, chosen, question.api()))
+                                .thenCombine(
+                                        limits.path(chosen.terminator()),
+                                        (all, path) -> new Answer(steps, appData, all, List.of(), path)))
+                        .orElse(CompletableFuture.completedStage(new Answer(steps, appData))))
+                .thenCompose(answer -> (Step.Result.of(steps) == Step.Result.FAILED
                                 ? CompletableFuture.<List<Step>>completedStage(List.of())
                                 : new ClientSteps(view, fabric, question, service)
                                         .all(status.routers(), usable, limits.client()))
                         .thenApply(last -> {
                             steps.addAll(last);
-                            return new Answer(steps, appData, connections);
+                            return new Answer(steps, appData, answer.connections(), List.of(), answer.path());
                         }));
     }
 
@@ -501,7 +511,7 @@ public final class Diagnosis {
         if (!(outcome instanceof TerminatorSelection.Chosen chosen)) {
             String text = ((TerminatorSelection.None) outcome).failure().text();
             String problem = text.replace(Names.quoted(from.id().value()), Names.quoted(from.name()));
-            return CompletableFuture.completedStage(new Way(hops, "", problem, List.of()));
+            return CompletableFuture.completedStage(new Way(hops, "", problem, List.of(), ""));
         }
         Path path = chosen.path();
         for (int i = 0; i < path.links().size(); i++) {
@@ -512,6 +522,8 @@ public final class Diagnosis {
             hops.add(new Hop(Names.router(view, path.nodes().get(i + 1)), latency.orElse(null)));
         }
         String name = Names.hostName(view, chosen.terminator());
-        return connections(view, Optional.empty(), service, chosen, api).thenApply(all -> new Way(hops, name, "", all));
+        String direct = Connection.path(DirectVerdict.refusal(view, service, true, chosen.terminator()));
+        return connections(view, Optional.empty(), service, chosen, api)
+                .thenApply(all -> new Way(hops, name, "", all, direct));
     }
 }

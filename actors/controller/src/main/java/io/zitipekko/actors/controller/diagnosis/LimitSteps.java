@@ -1,6 +1,7 @@
 package io.zitipekko.actors.controller.diagnosis;
 
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
+import io.zitipekko.actors.controller.fabric.circuit.dial.DirectVerdict;
 import io.zitipekko.actors.controller.fabric.circuit.dial.TerminatorSelection;
 import io.zitipekko.actors.controller.identity.LiveIdentities;
 import io.zitipekko.actors.controller.status.RouterStatus;
@@ -85,6 +86,21 @@ record LimitSteps(
                 .thenApply(reason -> LimitQuestion.option(reason).map(option -> Step.Kind.ADDRESS
                         .failed(Names.quoted(view, question.identity()) + " does not intercept it: " + reason)
                         .fix(advice("that", option))));
+    }
+
+    /** Whether the identity's connections take a direct path. Only their ends know what a search has found. Never fails. */
+    CompletionStage<String> path(Terminator host) {
+        Identity client = question.identity();
+        Optional<String> refusal = DirectVerdict.refusal(view, service, !PolicySteps.isRouter(client), host);
+        // The identity itself learns this from its own tunneler.
+        if (refusal.isPresent() || question.ownSession().isPresent()) {
+            return CompletableFuture.completedStage(Connection.path(refusal));
+        }
+        String name = LimitQuestion.ofPaths(client.id().value(), service.id().value(), service.name())
+                .name();
+        return routers(client)
+                .thenCompose(routers -> ask(fabric, routers, name))
+                .thenApply(told -> told.isEmpty() ? Connection.path(refusal) : told + ", says the client");
     }
 
     private String appData() {

@@ -1,6 +1,7 @@
 package io.zitipekko.actors.router.forwarder;
 
 import io.zitipekko.transport.xgress.CircuitId;
+import io.zitipekko.transport.xgress.PathNotice;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.function.Predicate;
  */
 public final class DirectUse {
     /** After this time, no end holds a lease that has passed here. It is a little longer than a lease, for timers that are late. */
-    public static final Duration LEASE_ENDS = Duration.ofMillis(2250);
+    public static final Duration LEASE_ENDS = PathNotice.LEASE_TIME.plusMillis(250);
 
     /** More than any line carries between two readings. Keeps the sums from overflowing. */
     private static final long MAX_BYTES = 1L << 36;

@@ -13,16 +13,19 @@ import java.util.stream.Stream;
 /**
  * What the network may do with a machine, as its owner has set it. A kind without an option is open.
  *
- * @param strict allows loopback, the names below {@code ziti} and no route, besides what the options add
+ * @param strict allows loopback, the names below {@code ziti} and neither a route nor a direct path, besides what the options add
  * @param given no rules for {@code none}
+ * @param direct whether it may take direct paths; empty without an option
  */
-public record AllowList(boolean strict, Map<Kind, List<AllowRule>> given) {
-    public static final AllowList OPEN = new AllowList(false, Map.of());
-    public static final AllowList STRICT = new AllowList(true, Map.of());
+public record AllowList(boolean strict, Map<Kind, List<AllowRule>> given, Optional<Boolean> direct) {
+    public static final AllowList OPEN = new AllowList(false, Map.of(), Optional.empty());
+    public static final AllowList STRICT = new AllowList(true, Map.of(), Optional.empty());
     public static final String NONE = "none";
 
     private static final String STRICT_OPTION = "--strict";
     private static final String NO_HOST = "--no-host";
+    private static final String DIRECT = "--direct";
+    private static final String NO_DIRECT = "--no-direct";
     /** The domain of {@code expose}. It is fixed, because a controller that could name it would name {@code com}. */
     private static final AllowRule OWN_NAMES = new AllowRule("*.ziti", List.of(), AllowRule.ALL_PORTS);
 
@@ -91,7 +94,15 @@ public record AllowList(boolean strict, Map<Kind, List<AllowRule>> given) {
                 || (rules.size() > 1 && rules.contains(AllowRule.ANY))) {
             throw new IllegalArgumentException(words + " (expected: any or none alone)");
         }
-        return new AllowList(false, Map.of(kind, rules)).over(this);
+        return new AllowList(false, Map.of(kind, rules), Optional.empty()).over(this);
+    }
+
+    public AllowList withDirect(Optional<Boolean> option) {
+        return new AllowList(strict, given, option);
+    }
+
+    public boolean allowsDirect() {
+        return direct.orElse(!strict);
     }
 
     /** These options, and the other list's for the kinds that have none here. */
@@ -99,7 +110,7 @@ public record AllowList(boolean strict, Map<Kind, List<AllowRule>> given) {
         Map<Kind, List<AllowRule>> both = new EnumMap<>(Kind.class);
         both.putAll(other.given);
         both.putAll(given);
-        return new AllowList(strict || other.strict, both);
+        return new AllowList(strict || other.strict, both, direct.or(other::direct));
     }
 
     /** Like {@link #over}, but {@code --strict} takes back what earlier runs have allowed. */
@@ -107,7 +118,7 @@ public record AllowList(boolean strict, Map<Kind, List<AllowRule>> given) {
         Map<Kind, List<AllowRule>> kept = new EnumMap<>(Kind.class);
         kept.putAll(earlier.given);
         kept.values().removeIf(rules -> strict && !rules.isEmpty());
-        return over(new AllowList(earlier.strict, kept));
+        return over(new AllowList(earlier.strict, kept, earlier.direct.filter(allowed -> !strict || !allowed)));
     }
 
     /** Empty if the kind is open. */
@@ -156,6 +167,7 @@ public record AllowList(boolean strict, Map<Kind, List<AllowRule>> given) {
         for (Kind kind : Kind.values()) {
             Optional.ofNullable(given.get(kind)).ifPresent(rules -> options.add(option(kind, rules)));
         }
+        direct.ifPresent(allowed -> options.add(allowed ? DIRECT : NO_DIRECT));
         return options;
     }
 
@@ -163,7 +175,7 @@ public record AllowList(boolean strict, Map<Kind, List<AllowRule>> given) {
     public AllowList spelledOut() {
         Map<Kind, List<AllowRule>> all = new EnumMap<>(Kind.class);
         Stream.of(Kind.values()).forEach(kind -> rules(kind).ifPresent(rules -> all.put(kind, rules)));
-        return new AllowList(false, all);
+        return new AllowList(false, all, allowsDirect() ? Optional.empty() : Optional.of(false));
     }
 
     private static String option(Kind kind, List<AllowRule> rules) {
@@ -181,10 +193,13 @@ public record AllowList(boolean strict, Map<Kind, List<AllowRule>> given) {
      */
     public static AllowList parse(String text) {
         boolean strict = false;
+        List<String> lines = text.lines().map(String::strip).toList();
         Map<Kind, List<String>> values = new EnumMap<>(Kind.class);
-        for (String line : text.lines().map(String::strip).toList()) {
+        for (String line : lines) {
             strict |= line.equals(STRICT_OPTION);
-            if (line.isEmpty() || line.startsWith("#") || line.equals(STRICT_OPTION)) {
+            if (line.isEmpty()
+                    || line.startsWith("#")
+                    || List.of(STRICT_OPTION, DIRECT, NO_DIRECT).contains(line)) {
                 continue;
             }
             String[] words = (line.equals(NO_HOST) ? Kind.TARGET.option() + "=" + NONE : line).split("[=\\s]", 2);
@@ -195,7 +210,11 @@ public record AllowList(boolean strict, Map<Kind, List<AllowRule>> given) {
                             "'" + line + "' (expected: one option of 'up', such as --allow-target=10.0.0.0/8)"));
             values.computeIfAbsent(kind, first -> new ArrayList<>()).add(words[1]);
         }
-        AllowList list = strict ? STRICT : OPEN;
+        AllowList list = (strict ? STRICT : OPEN)
+                .withDirect(Stream.of(NO_DIRECT, DIRECT)
+                        .filter(lines::contains)
+                        .findFirst()
+                        .map(DIRECT::equals));
         for (Map.Entry<Kind, List<String>> each : values.entrySet()) {
             list = list.with(each.getKey(), each.getValue());
         }
@@ -205,11 +224,12 @@ public record AllowList(boolean strict, Map<Kind, List<AllowRule>> given) {
     /** For its owner. */
     @Override
     public String toString() {
-        return isOpen()
+        String kinds = isOpen()
                 ? "open, so the network may use any target, name and route"
                 : Stream.of(Kind.values())
                         .map(kind -> kind.plural() + " "
                                 + rules(kind).map(rules -> text(rules, ", ")).orElse("open"))
                         .collect(Collectors.joining("; "));
+        return allowsDirect() ? kinds : kinds + "; no direct paths";
     }
 }

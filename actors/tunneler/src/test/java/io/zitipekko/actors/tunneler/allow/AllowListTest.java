@@ -35,11 +35,11 @@ final class AllowListTest {
             textBlock =
                     """
             ''                                        | open, so the network may use any target, name and route
-            --strict                                  | targets localhost; names *.ziti; routes none
+            --strict                                  | targets localhost; names *.ziti; routes none; no direct paths
             --no-host                                 | targets none; names open; routes open
-            --strict --no-host --allow-name=ANY       | targets none; names open; routes none
-            --strict --allow-target=192.0.2.9/24:80   | targets localhost, 192.0.2.0/24:80; names *.ziti; routes none
-            --strict --allow-target=127.0.0.1:5432    | targets 127.0.0.1:5432; names *.ziti; routes none
+            --strict --no-host --allow-name=ANY       | targets none; names open; routes none; no direct paths
+            --strict --allow-target=192.0.2.9/24:80   | targets localhost, 192.0.2.0/24:80; names *.ziti; routes none; no direct paths
+            --strict --allow-target=127.0.0.1:5432    | targets 127.0.0.1:5432; names *.ziti; routes none; no direct paths
             --allow-target=[2001:db8::/32]:1-9,[::1]  | targets [2001:db8::/32]:1-9, ::1; names open; routes open
             --allow-name DB.Test. --allow-name=*.b    | targets open; names db.test, *.b; routes open
             """)
@@ -76,13 +76,30 @@ final class AllowListTest {
                 .hasMessageContaining("(expected: ");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "--no-host, --allow-name=none, true",
+        "--no-direct, --no-host, false",
+        "--no-direct, --direct, true",
+        "--strict, --no-host, false",
+        "--strict, --direct, true",
+        "--direct, --strict, false",
+        "--no-host, --strict --direct, true"
+    })
+    void directPathsFollowTheLastWordOfTheOwner(String earlier, String later, boolean allowed) {
+        AllowList now = limits(later).after(limits(earlier));
+
+        assertThat(List.of(now, now.spelledOut(), AllowList.parse(String.join("\n", now.options()))))
+                .allMatch(each -> each.allowsDirect() == allowed);
+    }
+
     @Test
     void aLaterRunReplacesOnlyItsOwnKindsAndStrictNeverWidens() {
         AllowList earlier = limits("--strict --allow-target=a.test --allow-route=192.0.2.0/24");
 
         assertThat(AllowList.OPEN.after(earlier)).isEqualTo(earlier);
         assertThat(limits("--allow-target=b.test").after(earlier))
-                .hasToString("targets localhost, b.test; names *.ziti; routes 192.0.2.0/24");
+                .hasToString("targets localhost, b.test; names *.ziti; routes 192.0.2.0/24; no direct paths");
         assertThat(AllowList.STRICT.after(earlier)).isEqualTo(AllowList.STRICT);
         assertThat(AllowList.STRICT.after(limits("--no-host")).noHost()).isPresent();
     }

@@ -3,6 +3,7 @@ package io.zitipekko.actors.controller.fabric.circuit.dial;
 import io.zitipekko.actors.controller.fabric.path.Path;
 import io.zitipekko.actors.controller.fabric.router.RouterView;
 import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.policy.DirectRule;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
@@ -15,20 +16,26 @@ import java.util.stream.Stream;
 public final class DirectVerdict {
     private DirectVerdict() {}
 
-    /** Empty if the two ends may take one, provided that they verify each other. */
-    public static Optional<String> refusal(
+    /** Empty if two such ends may take one, provided that they verify each other, and that their routers can count. */
+    public static Optional<String> refusal(ModelView view, Service service, boolean dialerIsSdk, Terminator host) {
+        return DirectRule.refusal(view, service)
+                .or(() -> dialerIsSdk && host.binding().equals("edge")
+                        ? Optional.empty()
+                        : Optional.of("one end is a router, and routers take no direct paths"));
+    }
+
+    private static Optional<String> refusal(
             ModelView view, RouterView routers, CircuitDial dial, Path path, Terminator terminator) {
-        return DirectRule.refusal(view, dial.service()).or(() -> {
-            if (dial.access().isEmpty() || !terminator.binding().equals("edge")) {
-                return Optional.of("one end is a router, and routers take no direct paths");
-            }
-            return Stream.of(path.ingress(), path.egress()).allMatch(end -> routers.get(end)
-                            .filter(router -> CapabilityLevel.DIRECT.isReachedBy(
-                                    router.status().version().revision()))
-                            .isPresent())
-                    ? Optional.empty()
-                    : Optional.of("the router of one end cannot count direct bytes (upgrade it to ziti-pekko 0.5.0)");
-        });
+        return refusal(view, dial.service(), dial.access().isPresent(), terminator)
+                .or(() -> {
+                    return Stream.of(path.ingress(), path.egress()).allMatch(end -> routers.get(end)
+                                    .filter(router -> CapabilityLevel.DIRECT.isReachedBy(
+                                            router.status().version().revision()))
+                                    .isPresent())
+                            ? Optional.empty()
+                            : Optional.of(
+                                    "the router of one end cannot count direct bytes (upgrade it to ziti-pekko 0.5.0)");
+                });
     }
 
     /** The data for one end. Only a controller may write the verdict, and only ends that verify each other need it. */

@@ -1,0 +1,81 @@
+package io.zitipekko.command.edge.diagnosis;
+
+import io.zitipekko.command.ByteText;
+import io.zitipekko.sdk.TunnelerView;
+import io.zitipekko.sdk.ZitiContext;
+import io.zitipekko.transport.direct.PathReport;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** How connections travel, for people. It calls a path direct only while data takes it. */
+public final class PathText {
+    /**
+     * One service and peer in a tunneler's status.
+     *
+     * @param direct the open connections that use a direct path now
+     * @param address the other end of the direct path; empty if there is none
+     */
+    public record Row(
+            String service,
+            boolean hosted,
+            String peer,
+            int open,
+            int direct,
+            long directBytes,
+            long routedBytes,
+            String address,
+            String text) {}
+
+    private PathText() {}
+
+    public static Row row(PathReport report) {
+        return new Row(
+                report.service(),
+                report.hosted(),
+                report.peer(),
+                report.open(),
+                report.direct(),
+                report.directBytes(),
+                report.routedBytes(),
+                report.path().map(PathText::address).orElse(""),
+                of(report));
+    }
+
+    static String of(PathReport report) {
+        if (report.path().isEmpty()) {
+            return report.whyNot().isEmpty() ? "closed; it had a direct path" : "routed: " + report.whyNot();
+        }
+        PathReport.Path path = report.path().get();
+        String way = "direct to " + address(path)
+                + (path.roundTrip().isZero() ? "" : ", " + Terminal.millis(path.roundTrip()));
+        return report.direct() > 0 ? way : "idle; while data flows, " + way;
+    }
+
+    /** For a connection that has carried no data. */
+    static String ofSearch(PathReport report) {
+        return report.path()
+                .map(path -> "starts through the routers, and moves to the direct path to " + address(path)
+                        + " while data flows")
+                .orElseGet(() -> of(report));
+    }
+
+    public static String withBytes(PathReport report) {
+        return of(report) + " (so far " + ByteText.of(report.directBytes()) + " direct, "
+                + ByteText.of(report.routedBytes()) + " routed)";
+    }
+
+    private static String address(PathReport.Path path) {
+        return path.address().getAddress().getHostAddress();
+    }
+
+    /** What the identity's dials of a service have shown, preferably an open one. Empty if none has had the time. */
+    public static Optional<PathReport> toService(ZitiContext ziti, String service) {
+        return dials(ziti, service).filter(PathReport::isSettled).max(Comparator.comparing(PathReport::open));
+    }
+
+    static Stream<PathReport> dials(ZitiContext ziti, String service) {
+        return TunnelerView.of(ziti).directPaths().reports().stream()
+                .filter(report -> !report.hosted() && report.service().equals(service));
+    }
+}
