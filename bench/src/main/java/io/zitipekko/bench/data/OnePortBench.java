@@ -83,6 +83,7 @@ public final class OnePortBench implements Bench {
                     "--router-port=" + routerPort);
             stops.push(process::close);
             LocalNetwork.awaitUntil("the server runs", this::isRunning);
+            command("direct", "off");
             enroll("client");
             enroll("host");
             command("expose", SERVICE, "--on", "host", "--to", "1", "--allow", "client");

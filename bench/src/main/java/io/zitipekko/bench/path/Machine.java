@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -43,6 +45,7 @@ public final class Machine {
     private final ExecutorService opener = Executors.newSingleThreadExecutor(work -> daemon("opener", work));
 
     private int host;
+    private boolean neighbor;
 
     /**
      * Behind a line of 100 Mbit/s, with CUBIC as the default at both ends.
@@ -135,6 +138,33 @@ public final class Machine {
         ip(within(), "-4 address flush dev " + name);
         ip(within(), "address add " + address() + "/16 dev " + name + " noprefixroute");
         ip(within(), "route replace 10.213.0.0/16 dev " + name + congestion);
+        if (neighbor) {
+            showAddress();
+        }
+    }
+
+    /** Lets it find direct paths to other such machines. They lead over both lines, and the hub forwards their packets. */
+    public void becomeNeighbor() {
+        neighbor = true;
+        SystemCommand.run(List.of(), "sh", "-c", "echo 1 >/proc/sys/net/ipv4/ip_forward");
+        ip(within(), "link add lan up type veth peer name lan-peer");
+        ip(within(), "link set dev lan-peer up");
+        showAddress();
+    }
+
+    /** A search takes a TUN device for a VPN, and ignores its address. */
+    private void showAddress() {
+        ip(within(), "-4 address flush dev lan");
+        ip(within(), "address add " + address() + "/16 dev lan noprefixroute");
+    }
+
+    /** The packets that have passed between neighbors. */
+    public static long forwardedPackets() throws IOException {
+        List<List<String>> ip = Files.readAllLines(Path.of("/proc/self/net/snmp")).stream()
+                .limit(2)
+                .map(line -> List.of(line.split(" ")))
+                .toList();
+        return Long.parseLong(ip.get(1).get(ip.get(0).indexOf("ForwDatagrams")));
     }
 
     /** Opens a socket on this machine. Any thread may then use it. */

@@ -11,8 +11,10 @@ import io.zitipekko.bench.report.Figure;
 import io.zitipekko.bench.report.Rounds;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +29,7 @@ import java.util.stream.Stream;
  * </pre>
  */
 public final class PathsBench implements Bench {
-    public static final String PARTS = "roam, routers, lines, server";
+    public static final String PARTS = "roam, routers, lines, server, direct";
     private static final String RESTART = "paths.server.resumed";
     private static final int SLOWEST_ECHO_MILLIS = 1000;
     private static final int MOST_ROUNDS = 3;
@@ -40,6 +42,20 @@ public final class PathsBench implements Bench {
 
     private static boolean wants(Setting setting, String part) {
         return setting.parts().isEmpty() || setting.parts().contains(part);
+    }
+
+    /** The parts that have trials. Those on direct paths are the same, or all if only they are wanted. */
+    private static List<String> trialParts(Setting setting, boolean direct) {
+        List<String> all = List.of("roam", "routers", "lines");
+        List<String> wanted = all.stream().filter(part -> wants(setting, part)).toList();
+        if (!direct) {
+            return wanted;
+        }
+        return !wants(setting, "direct") ? List.of() : wanted.isEmpty() ? all : wanted;
+    }
+
+    private static String onDirectPath(String figure) {
+        return figure.replace("paths.", "paths.direct.");
     }
 
     private static int rounds(Setting setting) {
@@ -60,20 +76,25 @@ public final class PathsBench implements Bench {
 
     @Override
     public List<String> figures(Setting setting) {
-        return Stream.concat(trialFigures(setting).stream(), Stream.of(RESTART).filter(any -> wants(setting, "server")))
+        return Stream.of(
+                        trialFigures(setting, false).stream(),
+                        Stream.of(RESTART).filter(any -> wants(setting, "server")),
+                        trialFigures(setting, true).stream().map(PathsBench::onDirectPath))
+                .flatMap(names -> names)
                 .toList();
     }
 
-    private static List<String> trialFigures(Setting setting) {
+    private static List<String> trialFigures(Setting setting, boolean direct) {
+        List<String> parts = trialParts(setting, direct);
         List<String> names = new ArrayList<>();
-        if (wants(setting, "roam")) {
+        if (parts.contains("roam")) {
             Stream.concat(Stream.of("address"), Trials.outages(setting).stream().map(s -> "outage." + s + "s"))
                     .forEach(event -> names.addAll(List.of("paths." + event + ".open", "paths." + event + ".new")));
         }
-        if (wants(setting, "routers")) {
+        if (parts.contains("routers")) {
             names.addAll(List.of("paths.sigterm.open", "paths.sigkill.open"));
         }
-        if (wants(setting, "lines")) {
+        if (parts.contains("lines")) {
             for (Trials.Line line : Trials.Line.ALL) {
                 Stream.of(".tcp.download", ".download", ".tcp.echo", ".echo")
                         .forEach(end -> names.add(line.name() + end));
@@ -89,10 +110,10 @@ public final class PathsBench implements Bench {
             return;
         }
         Machine laptop = new Machine("laptop", 1);
-        if (!trialFigures(setting).isEmpty()) {
-            Target.start();
+        Target.start();
+        if (!trialParts(setting, false).isEmpty()) {
             Nodes nodes = Nodes.start(setting.launcher(), setting.folder().resolve("network"), Machine.HUB);
-            Trials ours = trials(setting, laptop, nodes);
+            Trials ours = trials(setting, laptop, nodes, Optional.empty());
             Optional<Trials> theirs = Optional.empty();
             if (setting.peer().isPresent()) {
                 Path program = setting.peer().get();
@@ -100,30 +121,48 @@ public final class PathsBench implements Bench {
                 theirs = Optional.of(trials(
                         setting,
                         laptop,
-                        PeerNetwork.start(program, nodes, setting.folder().resolve("peer"))));
+                        PeerNetwork.start(program, nodes, setting.folder().resolve("peer")),
+                        Optional.empty()));
             }
-            for (String name : trialFigures(setting)) {
-                report(setting, name, ours, theirs);
+            for (String name : trialFigures(setting, false)) {
+                report(setting, name, name, ours, theirs);
             }
         }
         if (wants(setting, "server")) {
             laptop.line(Machine.ROUND_TRIP, 0);
             restart(setting, laptop);
         }
+        if (wants(setting, "direct")) {
+            direct(setting, laptop);
+        }
     }
 
-    private static Trials trials(Setting setting, Machine laptop, Nodes nodes) throws InterruptedException {
+    private static void direct(Setting setting, Machine laptop) throws InterruptedException {
+        setting.progress().say("on direct paths");
+        Machine host = new Machine("host", 2);
+        host.line(Duration.ZERO, 0);
+        List.of(laptop, host).forEach(Machine::becomeNeighbor);
+        Target.start(host.open(() -> new ServerSocket(Target.DIRECT.getPort())));
+        Nodes nodes = Nodes.start(setting.launcher(), setting.folder().resolve("direct"), Machine.HUB);
+        Trials trials = trials(setting, laptop, nodes, Optional.of(host));
+        trialFigures(setting, true)
+                .forEach(name -> report(setting, name, onDirectPath(name), trials, Optional.empty()));
+    }
+
+    private static Trials trials(Setting setting, Machine laptop, Nodes nodes, Optional<Machine> neighbor)
+            throws InterruptedException {
+        List<String> parts = trialParts(setting, neighbor.isPresent());
         try (nodes;
                 Trials trials = new Trials(setting, laptop, nodes)) {
-            trials.start();
+            trials.start(neighbor);
             for (int i = 0; i < rounds(setting); i++) {
-                if (wants(setting, "lines")) {
+                if (parts.contains("lines")) {
                     trials.lines();
                 }
-                if (wants(setting, "roam")) {
+                if (parts.contains("roam")) {
                     trials.roam();
                 }
-                if (wants(setting, "routers")) {
+                if (parts.contains("routers")) {
                     trials.routers();
                 }
             }
@@ -131,15 +170,15 @@ public final class PathsBench implements Bench {
         }
     }
 
-    private static void report(Setting setting, String name, Trials ours, Optional<Trials> theirs) {
+    private static void report(Setting setting, String name, String shown, Trials ours, Optional<Trials> theirs) {
         Optional<Figure> figure = ours.figure(name);
         if (figure.isEmpty()) {
-            setting.report().missing(name, ours.failure(name));
+            setting.report().missing(shown, ours.failure(name));
             return;
         }
-        Figure own = figure.get();
+        Figure own = Figure.of(shown, figure.get().unit(), figure.get().runs());
         if (name.endsWith(".echo") && own.median() > SLOWEST_ECHO_MILLIS) {
-            setting.report().missing(name, "it took " + Math.round(own.median()) + " ms (expected: under a second)");
+            setting.report().missing(shown, "it took " + Math.round(own.median()) + " ms (expected: under a second)");
             return;
         }
         Figure beside = ours.figure(name.replaceFirst("\\.(download|echo)$", ".tcp.$1"))

@@ -32,6 +32,8 @@ final class Server implements AutoCloseable {
         LocalNetwork setup = new LocalNetwork(new NetworkHome(folder, PORT, 1));
         setup.login(
                 Nodes.USER, Files.readString(folder.resolve("admin-password")).strip());
+        // These benches measure what a restart does to routed connections.
+        setup.turnDirectPaths(false);
         return setup;
     }
 

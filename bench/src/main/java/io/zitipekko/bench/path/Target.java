@@ -21,7 +21,10 @@ final class Target {
 
     /** Serves until the bench ends. */
     static void start() throws IOException {
-        ServerSocket listener = new ServerSocket(DIRECT.getPort());
+        start(new ServerSocket(DIRECT.getPort()));
+    }
+
+    static void start(ServerSocket listener) {
         Machine.daemon("target", () -> accept(listener)).start();
     }
 

@@ -24,6 +24,8 @@ import java.util.stream.Stream;
 final class Trials implements AutoCloseable {
     private static final Duration STALLED = Duration.ofSeconds(20);
     private static final double ROUNDS_PER_DOWNLOAD = 7.5;
+    /** More than a search and its handshake send. */
+    private static final int DIRECT_PACKETS = 100;
 
     /** @param loss in percent, in each direction */
     record Line(int millis, int loss, int downloads) {
@@ -48,6 +50,7 @@ final class Trials implements AutoCloseable {
     private final Nodes nodes;
     private final Ends ends;
     private final InetSocketAddress overlay;
+    private boolean direct;
 
     Trials(Setting setting, Machine laptop, Nodes nodes) {
         this.setting = setting;
@@ -61,8 +64,13 @@ final class Trials implements AutoCloseable {
         return setting.sizes().quick() ? List.of(5) : List.of(5, 20, 90);
     }
 
-    void start() {
-        ends.startHost("host", List.of(), "#all");
+    /** @param neighbor the host's machine, if connections must take a direct path */
+    void start(Optional<Machine> neighbor) {
+        direct = neighbor.isPresent();
+        if (direct) {
+            nodes.setup().turnDirectPaths(true);
+        }
+        ends.startHost("host", neighbor.map(Machine::within).orElse(List.of()), "#all");
         ends.startClient(laptop, "#all");
         Target.awaitNewConnection(laptop, overlay);
     }
@@ -92,6 +100,15 @@ final class Trials implements AutoCloseable {
     private Socket open(InetSocketAddress address) throws IOException {
         Socket socket = laptop.connect(address, Chat.PATIENCE);
         Target.echo(socket);
+        long enough = Machine.forwardedPackets() + DIRECT_PACKETS;
+        long began = System.nanoTime();
+        while (direct && address.equals(overlay) && Machine.forwardedPackets() < enough) {
+            if (System.nanoTime() - began > Chat.PATIENCE.toNanos()) {
+                socket.close();
+                throw new IOException("the connection has found no direct path");
+            }
+            Target.echo(socket);
+        }
         return socket;
     }
 

@@ -3,6 +3,7 @@ package io.zitipekko.bench.soak;
 import io.zitipekko.bench.Bench;
 import io.zitipekko.bench.BenchException;
 import io.zitipekko.bench.Setting;
+import io.zitipekko.bench.path.Machine;
 import io.zitipekko.bench.process.Namespaces;
 import io.zitipekko.bench.report.Progress;
 import io.zitipekko.bench.report.Rounds;
@@ -24,6 +25,8 @@ public final class SoakBench implements Bench {
     private static final int REST_SECONDS = 8;
     private static final int SAMPLES = 16;
     private static final int MOST_HARMFUL = 5;
+    /** Far more than searches alone send. */
+    private static final int LEAST_DIRECT_PACKETS = 2000;
 
     @Override
     public String name() {
@@ -86,6 +89,11 @@ public final class SoakBench implements Bench {
             stage = "the end";
             if (works) {
                 traffic.finish();
+            }
+            long direct = Machine.forwardedPackets();
+            progress.say("%d packets took direct paths", direct);
+            if (direct < LEAST_DIRECT_PACKETS) {
+                judge.fault("the traffic", "has hardly used a direct path");
             }
             growth.report(judge).forEach(line -> progress.say("%s", line));
             note(setting, stage, judge, harm);

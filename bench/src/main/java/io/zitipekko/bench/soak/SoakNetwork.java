@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 
 /**
  * The network of the soak test, and what events do to it. No event ends ctrl3, router-c or a tunneler, so that their
- * growth shows.
+ * growth shows. The clients find direct paths to host-2, and search in vain for one to host-1.
  *
  * <pre>
  *   client-1 --+-- router-a --+-- host-1: "plain"
@@ -86,6 +86,8 @@ final class SoakNetwork implements AutoCloseable {
         expose("verified", "host-2");
         expose("routed", NetworkHome.routerName(SPARED));
         ends.mayBind(NetworkHome.routerName(SPARED));
+        setup.turnDirectPaths(true);
+        List.of(clients.get(0), clients.get(1), hosts.get(1)).forEach(Machine::becomeNeighbor);
         awaitRouters();
         ends.startHost("host-1", hosts.get(0).within(), "#a", "#b");
         ends.startHost("host-2", hosts.get(1).within(), "#c");
