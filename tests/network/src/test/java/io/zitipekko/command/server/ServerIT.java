@@ -388,8 +388,9 @@ class ServerIT {
         }
         run("update", "service", "books", "--name", "ledger");
 
+        // The second connection of 'ping' has searched a direct path.
         assertThat(history("--service ledger --kind connection --result ok --csv"))
-                .hasLineCount(2)
+                .hasLineCount(3)
                 .contains(",books,books1,books.dial,");
         assertThat(history("--service ledger --kind change"))
                 .containsPattern("ctrl1-admin +ledger +updated service 'ledger': tags, name");
