@@ -227,6 +227,22 @@ class ChangeHistoryTest {
     }
 
     @Test
+    void aRoleThatGivesVeryManyServicesCountsThemAndIsFoundByEach() {
+        commit(
+                ROOT,
+                IntStream.range(0, 250)
+                        .mapToObj(i -> put(Samples.service("s" + i)))
+                        .toArray(Change[]::new));
+        commit(
+                ROOT,
+                put(Samples.servicePolicy("p", PolicyType.DIAL, Semantic.ANY_OF, List.of("#ops"), List.of("#all"))));
+        commit(ROOT, put(Samples.identity("eve", "ops")));
+
+        assertThat(details(query().service(new Named("s249", ""))))
+                .anyMatch(detail -> detail.endsWith("may now dial 250 services"));
+    }
+
+    @Test
     void aRevocationAndItsUndoTakeAndGiveServicesButAGroupGivesARevokedPersonNone() {
         commit(ROOT, put(DB), put(dialing("p", "", "#group:eng", "#group:ops")));
         Person revoked = ALICE.withRevokedAt(Samples.THEN);

@@ -280,8 +280,11 @@ final class Effects {
     }
 
     private void gain(String words, List<String> ids) {
-        services.addAll(ids);
-        if (!ids.isEmpty()) {
+        ids.stream().limit(MOST + 1L).forEach(services::add);
+        if (ids.size() > MOST) {
+            // Their names would cost a file with thousands of identities and services a minute.
+            gains.append(words).append(ids.size()).append(" services");
+        } else if (!ids.isEmpty()) {
             List<String> names = ids.stream()
                     .map(id -> Changes.quoted(named(Services.TYPE, id).name()))
                     .sorted()
