@@ -16,7 +16,7 @@ jobs:
           - keycloak providers acme team web replace stolen
           - scim jobs access api upgrade fleet neighbors
           - tls faults
-          - soak sessions lines benches
+          - soak sessions direct lines benches
           - mutation
           - fuzz
           - jdks
