@@ -8,9 +8,16 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.zitipekko.actors.controller.diagnosis.Health;
 import io.zitipekko.actors.controller.event.fabric.RouterEvent;
+import io.zitipekko.actors.controller.event.fabric.UsageCopy;
+import io.zitipekko.actors.controller.event.fabric.UsageEvent;
+import io.zitipekko.actors.controller.status.CircuitSockets;
+import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.fleet.FleetNode;
+import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.api.dashboard.Snapshot.Link;
+import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -105,6 +112,42 @@ final class DashboardDataTest {
         assertThat(services(new Search("db", Integer.MAX_VALUE, 2))).containsExactly("db3");
         assertThat(services(new Search("#pub", 0, 2))).containsExactly("web");
         assertThat(services(new Search("mail", 4, 2))).isEmpty();
+    }
+
+    @Test
+    void aCircuitHasTheLargerCountOfItsDirectBytesButNoPermissionThatTheNetworkHasWithdrawn() {
+        network.router("a");
+        network.service("db", "private");
+        Service db = network.snapshot().service("db");
+        network.fabric.circuits.put(
+                "c1",
+                new CircuitStatus(
+                        new CircuitId("c1"),
+                        "alice",
+                        db.id(),
+                        new TerminatorId("t1"),
+                        List.of(new RouterId("a")),
+                        List.of(),
+                        Instant.EPOCH,
+                        Instant.EPOCH,
+                        Map.of(CircuitStatus.MAY_GO_DIRECT, "true"),
+                        CircuitSockets.UNKNOWN));
+        for (Map<String, Long> bytes :
+                List.of(Map.of("direct.ingress.tx", 5L, "ingress.tx", 100L), Map.of("direct.egress.rx", 70L))) {
+            network.traffic.on(new UsageCopy(new UsageEvent(
+                    Instant.EPOCH,
+                    "a",
+                    0,
+                    Duration.ofMinutes(1),
+                    List.of(new UsageEvent.Circuit("c1", Map.of(), bytes)))));
+        }
+
+        Tables tables = new Tables(network.snapshot(), network.fabric, new Search("", 0, 5), Instant.EPOCH);
+
+        assertThat(tables.circuits(db).rows())
+                .extracting(Tables.CircuitRow::directBytes, Tables.CircuitRow::mayGoDirect)
+                .containsExactly(tuple(70L, false));
+        assertThat(tables.service(db).noDirect()).contains("direct on");
     }
 
     private List<String> services(Search search) {

@@ -14,6 +14,7 @@ import io.zitipekko.sdk.ZitiOptions;
 import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.direct.PathReport;
+import io.zitipekko.transport.xgress.PathNotice;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -214,6 +215,25 @@ class DirectPathsIT {
     }
 
     @Test
+    void anAdministratorsExplainAsksTheClientsTunneler() throws IOException {
+        Path file = expose("asked");
+        int port = FreePorts.neighbors(1);
+        try (Commands.Background tunneler = cli.start("tunnel", "proxy", "asked:" + port, "-i", file.toString());
+                Socket program = soon().ignoreExceptions()
+                        .until(() -> new Socket(InetAddress.getLoopbackAddress(), port), Socket::isConnected)) {
+            soon().until(() -> {
+                program.getOutputStream().write(1);
+                return program.getInputStream().read() == 1
+                        && DirectEcho.report(host, "asked").directBytes() > 0;
+            });
+
+            assertThat(cli.attempt("explain", "asked", "asked").out())
+                    .as(tunneler.err())
+                    .containsPattern("Path: .*direct to .* routed\\), says the client");
+        }
+    }
+
+    @Test
     void pingMeasuresTheDirectPath() throws IOException {
         assertThat(cli.run("ping", "pinged", "-i", expose("pinged").toString()))
                 .containsPattern("the same host, directly +[\\d.]+ ?ms")
@@ -223,15 +243,18 @@ class DirectPathsIT {
     @Test
     void aReceiptWaitsUntilTheLastLeaseHasEndedEvenIfItsCircuitHasClosed() throws IOException {
         ZitiContext client = connect(expose("leaver"));
-        OverlayCircuit circuit = open(client, "leaver");
-        DirectEcho.awaitDirect(client, "leaver", circuit);
-        long direct = System.nanoTime();
-        circuit.close();
-        circuit.assertEnds("both ends have finished");
+        long beforeLease = 0;
+        // The second connection finds the path ready, so it gets its first lease at once.
+        for (int i = 0; i < 2; i++) {
+            beforeLease = System.nanoTime();
+            OverlayCircuit circuit = open(client, "leaver");
+            DirectEcho.awaitDirect(client, "leaver", circuit);
+            circuit.close();
+            circuit.assertEnds("both ends have finished");
+        }
 
         assertThat(cli.run("revoke", "leaver")).contains("confirmed");
 
-        // A lease is renewed twice a second, so the last one had at least this much left.
-        assertThat(Duration.ofNanos(System.nanoTime() - direct)).isGreaterThan(Duration.ofMillis(1500));
+        assertThat(Duration.ofNanos(System.nanoTime() - beforeLease)).isGreaterThan(PathNotice.LEASE_TIME);
     }
 }

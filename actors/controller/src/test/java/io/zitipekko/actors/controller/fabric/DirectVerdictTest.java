@@ -1,6 +1,7 @@
 package io.zitipekko.actors.controller.fabric;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.zitipekko.actors.model.Change;
@@ -16,6 +17,7 @@ import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceEdgeRouterPolicyId;
 import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.actors.model.policy.DirectRule;
+import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.DirectModes;
 import io.zitipekko.actors.model.type.ExposedParts;
 import io.zitipekko.actors.model.type.ServiceEdgeRouterPolicies;
@@ -195,6 +197,16 @@ class DirectVerdictTest {
         link();
 
         assertThat(verdict(dial()).orElseThrow()).contains("cannot count direct bytes");
+    }
+
+    @Test
+    void anOlderControllerKeepsTheSwitchOff() {
+        turn(false);
+        network.change(Samples.put(
+                Controllers.TYPE,
+                Samples.controller("old").withVersion(CapabilityLevel.DECISIONS.appendTo("ziti-pekko"))));
+
+        assertThatThrownBy(() -> turn(true)).hasMessageContaining("old");
     }
 
     @Test

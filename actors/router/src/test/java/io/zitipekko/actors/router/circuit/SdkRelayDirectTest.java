@@ -3,8 +3,10 @@ package io.zitipekko.actors.router.circuit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.router.ControllerId;
 import io.zitipekko.actors.router.forwarder.DirectUse;
 import io.zitipekko.actors.router.forwarder.Faults;
+import io.zitipekko.actors.router.forwarder.Forward;
 import io.zitipekko.actors.router.forwarder.Forwarder;
 import io.zitipekko.actors.router.link.LinkTable;
 import io.zitipekko.actors.router.metrics.RouterMetrics;
@@ -133,6 +135,23 @@ class SdkRelayDirectTest {
         assertThat(metrics.report().getIntValuesMap())
                 .containsEntry("direct.payload_bytes", 7L)
                 .containsEntry("forwarder.payload_bytes", 0L);
+    }
+
+    @Test
+    void aCircuitWhoseDataBypassesTheRouterIsNotIdle() {
+        XgressAddress other = new XgressAddress("other");
+        allow();
+        forwarder.attachEgress(relay.address(), relay);
+        forwarder.route(
+                CIRCUIT,
+                new ControllerId("c"),
+                List.of(new Forward(other, relay.address(), Forward.Kind.END)),
+                Map.of());
+        now += Duration.ofHours(1).toNanos();
+
+        forwarder.forward(other, LEASE);
+
+        assertThat(forwarder.routes(CIRCUIT).orElseThrow().idle()).isZero();
     }
 
     private void report(long sent, long received) {
