@@ -1,4 +1,5 @@
 import java.io.BufferedOutputStream;
+import java.util.stream.IntStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -12,15 +13,20 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -37,7 +43,7 @@ import org.objectweb.asm.Opcodes;
 
 /**
  * Copies jars into packages, without what they do not need: {@code java -cp asm.jar PackagedJars.java FROM PLATFORM=TO...}.
- * design/decisions/0012-packages.md has the reasons.
+ * What a client needs goes to TO, and the rest to TO/server. design/decisions/0012-packages.md has the reasons.
  */
 public final class PackagedJars {
     private static final Pattern LIBRARY = Pattern.compile(".*\\.(so|dll|dylib|jnilib|a)");
@@ -46,12 +52,31 @@ public final class PackagedJars {
     private static final String LINUX_X64 = "linux64|linux(?!-musl).*(x86.64|amd64)";
     private static final String LINUX_ARM64 = "!arm64/|linux(?!-musl).*aarch.?64";
     private static final String WINDOWS_X64 = "windows64|(windows|win32).x86.64";
-    private static final String MACOS = "(mac|osx|darwin).(x86.64|aarch.?64|intel)";
+    private static final String MACOS_X64 = "(mac|osx|darwin).(x86.64|intel)";
+    private static final String MACOS_ARM64 = "(mac|osx|darwin).aarch.?64";
     private static final Map<String, Pattern> PLATFORMS = Map.of(
             "linux-x64", Pattern.compile(LINUX_X64),
             "linux-arm64", Pattern.compile(LINUX_ARM64),
             "windows-x64", Pattern.compile(WINDOWS_X64),
-            "portable", Pattern.compile(String.join("|", LINUX_X64, LINUX_ARM64, WINDOWS_X64, MACOS)));
+            "macos-x64", Pattern.compile(MACOS_X64),
+            "macos-arm64", Pattern.compile(MACOS_ARM64),
+            "portable", Pattern.compile(String.join("|", LINUX_X64, LINUX_ARM64, WINDOWS_X64, MACOS_X64, MACOS_ARM64)));
+
+    /** No client has these. The build fails if one of our classes in the client names one of them. */
+    private static final Pattern SERVER = Pattern.compile(
+            "^(ratis|sqlite|agrona|lz4|acme4j|jose4j|jagged|parboiled|paranamer|antlr4|micrometer|prometheus|Hdr|vavr|Amazon"
+                    + "|pekko-(http|parsing|remote|cluster|distributed|coordination|pki|serialization|protobuf)"
+                    + "|jackson-(module|dataformat-cbor|datatype-jdk8)"
+                    + "|ziti-pekko-(controller|router|fleet|gateway|api(?!.*/(QrCode|Shape|Place|Findings|network\\.schema)[.$])))");
+
+    private static final String OURS = "io/zitipekko/";
+    private static final String MARK = "L" + OURS + "command/FullPackage;";
+
+    /** The name of a main method, as a class file has it. */
+    private static final String MAIN = "\1\0\4main\1";
+
+    private static final Set<Integer> MEMBER_TAGS = Set.of(9, 10, 11);
+    private static final String MANIFEST = "META-INF/MANIFEST.MF";
 
     /**
      * Ratis brings the whole of Netty and gRPC, with a second BoringSSL. Its messages travel over Artery here, so it needs only Netty's buffers.
@@ -60,10 +85,10 @@ public final class PackagedJars {
      */
     private static final Pattern UNUSED = Pattern.compile(
             "liblz4-java|io/prometheus/metrics/(shaded|expositionformats/(generated|internal))/"
-                    + "|META-INF/native-image/|^bcprov.*!META-INF/services/|ratis[_./]thirdparty[_./](netty|io[_./](grpc|perfmark|netty/(handler|channel|resolver|bootstrap|internal)))");
+                    + "|META-INF/(native-image|maven/.*/pom.xml)|OSGI-OPT/|^bcprov.*!META-INF/services/|ratis[_./]thirdparty[_./](netty|io[_./](grpc|perfmark|netty/(handler|channel|resolver|bootstrap|internal)))");
 
-    /** Our own classes stay as they were tested. Below META-INF are classes for newer JDKs than ASM may know. */
-    private static final Pattern STRIPPED = Pattern.compile("(?!io/zitipekko/|META-INF/).*\\.class");
+    /** Below META-INF are classes for newer JDKs than ASM may know. */
+    private static final Pattern STRIPPED = Pattern.compile("(?!META-INF/).*\\.class");
 
     /** Only the compilers of Scala and Kotlin read them. */
     private static final Set<String> FOR_COMPILERS = Set.of(
@@ -80,26 +105,35 @@ public final class PackagedJars {
      * computes the name of a class, or takes it from a user.
      */
     private static final List<String> PARTLY_USED = List.of(
+            "com/fasterxml/jackson/",
             "com/google/protobuf/",
             "com/google/zxing/",
             "com/nimbusds/",
             "io/micrometer/core/",
+            "io/vavr/",
+            "kotlin/",
             "org/agrona/",
-            "org/apache/pekko/http/",
-            "org/apache/pekko/protobufv3/",
-            "org/apache/pekko/stream/",
+            "org/apache/pekko/",
             "org/apache/ratis/proto/",
             "org/apache/ratis/thirdparty/",
             "org/bouncycastle/",
             "org/parboiled2/",
+            "org/roaringbitmap/",
+            "org/xbill/",
             "scala/");
+
+    /** Each search reads all classes, so there are few. */
+    private static final List<String> PREFIXES = PARTLY_USED.stream()
+            .map(name -> name.substring(0, name.indexOf('/') + 1))
+            .distinct()
+            .toList();
 
     private static final Pattern CLASS = Pattern.compile("(?:META-INF/versions/\\d+/)?(.*)\\.class");
 
     /** Smaller entries shrink little by themselves, and much in the package's compression. More makes the download smaller and the installation larger. */
     private static final int LARGEST_STORED = 3000;
 
-    private record Entry(String name, LocalDateTime time, byte[] content) {
+    private record Entry(String jar, String name, LocalDateTime time, byte[] content) {
         boolean isLibrary() {
             return LIBRARY.matcher(name).matches();
         }
@@ -109,10 +143,28 @@ public final class PackagedJars {
             return content.length > LARGEST_STORED && !isLibrary();
         }
 
-        /** Returns the name of the class, if it stays only when something names it. Otherwise null. */
-        String optionalClass() {
+        boolean isOurClass() {
+            return name.startsWith(OURS) && name.endsWith(".class");
+        }
+
+        boolean isForServers() {
+            return SERVER.matcher(jar + "!" + name).find();
+        }
+
+        /** Returns whether it stays only if something names it. */
+        boolean isOptional() {
+            String type = type();
+            return PARTLY_USED.stream().anyMatch(type::startsWith);
+        }
+
+        /** Returns the name of the class, which is empty for a resource. */
+        String type() {
             Matcher type = CLASS.matcher(name);
-            return type.matches() && PARTLY_USED.stream().anyMatch(type.group(1)::startsWith) ? type.group(1) : null;
+            return type.matches() ? type.group(1) : "";
+        }
+
+        String text() {
+            return new String(content, StandardCharsets.ISO_8859_1).replace('.', '/');
         }
     }
 
@@ -125,29 +177,114 @@ public final class PackagedJars {
                 jars.put(jar.getFileName().toString(), read(jar));
             }
         }
-        Set<Entry> unnamed =
-                unnamed(jars.values().stream().flatMap(List::stream).toList());
+        List<Entry> all = jars.values().stream().flatMap(List::stream).toList();
+        Set<Entry> kept = reached(all, entry -> !entry.isOptional(), Entry::text).keySet();
+        Set<Entry> client = ofClient(all);
         for (var jar : jars.entrySet()) {
             // Most jars are the same on all platforms.
             Map<List<Entry>, Path> written = new HashMap<>();
             for (String target : List.of(args).subList(1, args.length)) {
                 String[] parts = target.split("=", 2);
                 Pattern own = Objects.requireNonNull(PLATFORMS.get(parts[0]), "unknown platform " + parts[0]);
-                List<Entry> entries = jar.getValue().stream()
-                        .filter(entry -> !unnamed.contains(entry))
-                        .filter(entry -> !entry.isLibrary()
-                                || own.matcher((jar.getKey() + "!" + entry.name).toLowerCase(Locale.ROOT))
-                                        .find())
-                        .toList();
-                Path to = Path.of(parts[1], jar.getKey());
-                Path same = written.putIfAbsent(entries, to);
-                if (same == null) {
-                    write(entries, to);
-                } else {
-                    Files.copy(same, to);
+                for (boolean forClient : List.of(true, false)) {
+                    List<Entry> entries = jar.getValue().stream()
+                            .filter(entry -> entry.name.equals(MANIFEST)
+                                    || kept.contains(entry) && client.contains(entry) == forClient)
+                            .filter(entry -> !entry.isLibrary()
+                                    || own.matcher((jar.getKey() + "!" + entry.name).toLowerCase(Locale.ROOT))
+                                            .find())
+                            .toList();
+                    if (entries.stream().allMatch(entry -> entry.name.equals(MANIFEST))) {
+                        continue;
+                    }
+                    Path to = Files.createDirectories(Path.of(parts[1], forClient ? "" : "server"))
+                            .resolve(jar.getKey());
+                    Path same = written.putIfAbsent(entries, to);
+                    if (same == null) {
+                        write(entries, to);
+                    } else {
+                        Files.copy(same, to);
+                    }
                 }
             }
         }
+    }
+
+    /** Returns what our main classes need, without the commands that have the annotation {@code FullPackage}. */
+    private static Set<Entry> ofClient(List<Entry> all) {
+        Set<String> marked = all.stream()
+                .filter(entry -> entry.isOurClass() && hasMark(entry))
+                .map(Entry::type)
+                .collect(Collectors.toSet());
+        Predicate<String> isMarked = type -> marked.contains(type) || marked.contains(type.replaceFirst("\\$.*", ""));
+        Function<Entry, String> names = entry -> {
+            if (entry.isForServers()) {
+                return "";
+            }
+            if (!isMarked.test(entry.type())) {
+                return entry.text();
+            }
+            // A client loads such a class for its annotations, and never runs it.
+            ClassReader type = new ClassReader(entry.content);
+            return String.join(" ", type.getInterfaces()) + " " + type.getSuperName() + " "
+                    + entry.type().replaceFirst("\\$.*", "");
+        };
+        Map<Entry, Entry> reached = reached(
+                all,
+                entry -> !entry.isForServers()
+                        && (entry.isOurClass() ? entry.text().contains(MAIN) : !entry.isOptional()),
+                names);
+        Set<String> forServers =
+                all.stream().filter(Entry::isForServers).map(Entry::type).collect(Collectors.toSet());
+        // Some jars have copies of annotations.
+        reached.keySet().stream().filter(entry -> !entry.isForServers()).forEach(entry -> forServers.remove(entry.type()));
+        Set<String> faults = new TreeSet<>();
+        for (Entry entry : reached.keySet()) {
+            if (entry.isOurClass()) {
+                // The training runs only its roles for clients there, and Amazon's provider is optional.
+                boolean guarded = isMarked.test(entry.type())
+                        || entry.name.contains("/training/")
+                        || entry.text().contains(OURS + "command/ClientPackage");
+                Stream.concat(
+                                named(names.apply(entry)).stream()
+                                        .filter(type -> forServers.contains(type) && !type.startsWith("com/amazon/")),
+                                used(entry).filter(isMarked).filter(type -> !guarded))
+                        .findFirst()
+                        .ifPresent(lacking -> faults.add(Stream.iterate(entry, Objects::nonNull, reached::get)
+                                .map(Entry::type)
+                                .reduce(lacking, (rest, user) -> user + " > " + rest)
+                                .replace(OURS, "")));
+            }
+        }
+        if (!faults.isEmpty()) {
+            System.err.println("The client would need classes that only the full package has. Remove one of these references,"
+                    + " or give the command the annotation FullPackage:\n" + String.join("\n", faults));
+            System.exit(1);
+        }
+        return reached.keySet().stream().filter(entry -> !entry.isForServers()).collect(Collectors.toSet());
+    }
+
+    /** Returns the classes whose methods or fields this one uses. */
+    private static Stream<String> used(Entry type) {
+        ClassReader pool = new ClassReader(type.content);
+        char[] buffer = new char[pool.getMaxStringLength()];
+        return IntStream.range(1, pool.getItemCount())
+                .map(pool::getItem)
+                .filter(at -> at > 0 && MEMBER_TAGS.contains(pool.readByte(at - 1)))
+                .mapToObj(at -> pool.readClass(at, buffer));
+    }
+
+    private static boolean hasMark(Entry type) {
+        boolean[] marked = {false};
+        ClassVisitor visitor = new ClassVisitor(Opcodes.ASM9) {
+            @Override
+            public AnnotationVisitor visitAnnotation(String descriptor, boolean visible) {
+                marked[0] |= descriptor.equals(MARK);
+                return null;
+            }
+        };
+        new ClassReader(type.content).accept(visitor, ClassReader.SKIP_CODE);
+        return marked[0];
     }
 
     private static List<Entry> read(Path file) throws IOException {
@@ -155,10 +292,11 @@ public final class PackagedJars {
         try (ZipFile jar = new ZipFile(file.toFile())) {
             for (ZipEntry entry : Collections.list(jar.entries())) {
                 String name = entry.getName();
-                if (!UNUSED.matcher(file.getFileName() + "!" + name).find()) {
+                if (!entry.isDirectory() && !UNUSED.matcher(file.getFileName() + "!" + name).find()) {
                     try (InputStream in = jar.getInputStream(entry)) {
                         byte[] content = in.readAllBytes();
                         entries.add(new Entry(
+                                file.getFileName().toString(),
                                 name,
                                 entry.getTimeLocal(),
                                 STRIPPED.matcher(name).matches()
@@ -171,38 +309,48 @@ public final class PackagedJars {
         return entries;
     }
 
-    /** Returns the optional classes that no other entry names, directly or through such classes. A config file or a string counts too. */
-    private static Set<Entry> unnamed(List<Entry> all) {
+    /** Returns the roots, and the classes that they name directly or through others, each with the entry that named it first. */
+    private static Map<Entry, Entry> reached(List<Entry> all, Predicate<Entry> isRoot, Function<Entry, String> names) {
         Map<String, List<Entry>> unnamed = new HashMap<>();
-        Deque<Entry> needed = new ArrayDeque<>();
+        Map<Entry, Entry> reached = new LinkedHashMap<>();
         for (Entry entry : all) {
-            String type = entry.optionalClass();
-            (type == null ? needed : unnamed.computeIfAbsent(type, first -> new ArrayList<>())).add(entry);
+            if (isRoot.test(entry)) {
+                reached.put(entry, null);
+            } else {
+                unnamed.computeIfAbsent(entry.type(), first -> new ArrayList<>()).add(entry);
+            }
         }
-        // Each search reads all classes, so there are few.
-        Set<String> prefixes = PARTLY_USED.stream()
-                .map(name -> name.substring(0, name.indexOf('/') + 1))
-                .collect(Collectors.toSet());
-        while (!needed.isEmpty()) {
-            String text = new String(needed.pop().content, StandardCharsets.ISO_8859_1).replace('.', '/');
-            for (String prefix : prefixes) {
-                for (int start = text.indexOf(prefix); start >= 0; start = text.indexOf(prefix, start + 1)) {
-                    // The name of a member may follow that of its class.
-                    int end = start + prefix.length() - 1;
-                    while (end < text.length() && text.charAt(end) == '/') {
-                        do {
-                            end++;
-                        } while (end < text.length() && isLetterOfName(text.charAt(end)));
-                        String name = text.substring(start, end);
-                        // Scala's objects are named without their dollar sign.
-                        for (String type : List.of(name, name + "$")) {
-                            needed.addAll(Objects.requireNonNullElse(unnamed.remove(type), List.of()));
-                        }
-                    }
+        Deque<Entry> open = new ArrayDeque<>(reached.keySet());
+        while (!open.isEmpty()) {
+            Entry user = open.pop();
+            for (String type : named(names.apply(user))) {
+                for (Entry entry : Objects.requireNonNullElse(unnamed.remove(type), List.<Entry>of())) {
+                    reached.put(entry, user);
+                    open.add(entry);
                 }
             }
         }
-        return unnamed.values().stream().flatMap(List::stream).collect(Collectors.toSet());
+        return reached;
+    }
+
+    /** Returns all that may be the name of a class. A config file or a string counts too. */
+    private static List<String> named(String text) {
+        List<String> names = new ArrayList<>();
+        for (String prefix : PREFIXES) {
+            for (int start = text.indexOf(prefix); start >= 0; start = text.indexOf(prefix, start + 1)) {
+                // The name of a member may follow that of its class.
+                int end = start + prefix.length() - 1;
+                while (end < text.length() && text.charAt(end) == '/') {
+                    do {
+                        end++;
+                    } while (end < text.length() && isLetterOfName(text.charAt(end)));
+                    String name = text.substring(start, end);
+                    // Scala's objects are named without their dollar sign.
+                    Collections.addAll(names, name, name + "$");
+                }
+            }
+        }
+        return names;
     }
 
     private static boolean isLetterOfName(char letter) {

@@ -9,7 +9,7 @@ java_home=$1
 distribution=$2
 shift 2
 kinds=("$@")
-[ ${#kinds[@]} -gt 0 ] || kinds=(tar deb image chart portable ${ZITI_PEKKO_WINDOWS_JDK:+windows})
+[ ${#kinds[@]} -gt 0 ] || kinds=(tar deb image chart portable client client-deb)
 main=io.zitipekko.command.Main
 
 say() { printf '%s: %s\n' "$name" "$1" >&2; }
@@ -19,8 +19,9 @@ die() { say "$1"; exit 1; }
 name=$(sed -n 's:^  <artifactId>\(.*\)</artifactId>$:\1:p' "$root/pom.xml" | head -n 1)
 version=$(sed -n 's:^ *<revision>\(.*\)</revision>$:\1:p' "$root/pom.xml" | head -n 1)
 about=$(sed -n 's:^  <description>\(.*\)</description>$:\1:p' "$root/pom.xml" | head -n 1)
+known='tar deb image chart portable client client-deb windows macos-x64 macos-arm64 maven'
 for kind in "${kinds[@]}"; do
-  case $kind in tar | deb | image | chart | portable | windows | maven) ;; *) die "unknown package '$kind' (expected: tar deb image chart portable windows maven)" ;; esac
+  [[ " $known " = *" $kind "* ]] || die "unknown package '$kind' (expected: $known)"
 done
 read -r commit committed <<<"$("$packaging/commit.sh")"
 # Every file is as old as the commit, so that the same commit gives the same packages.
@@ -72,16 +73,21 @@ c_library() { # TREE
 . "$packaging/tree.sh"
 wanted() { [[ " ${kinds[*]} " =~ \ ($1)\  ]]; } # KIND|KIND...
 tree=$(tree_of "${platform:-}") jdk=$java_home platforms=()
-if wanted windows; then
-  windows_jlink=$(choose_windows_jlink "$java_home")
-  say "bundling Java $(jdk_fact "$ZITI_PEKKO_WINDOWS_JDK" JAVA_VERSION) for Windows"
-  warn_of_old_jdk "$ZITI_PEKKO_WINDOWS_JDK" "$(date +%F)"
-  platforms+=(windows-x64)
-elif [ $# = 0 ]; then
-  say "leaving out the zip for Windows: $windows_jdk_advice"
-fi
+declare -A jlinks
+for each in windows-x64 macos-x64 macos-arm64; do
+  kind=${each/windows-x64/windows} variable=$(jdk_variable "$each")
+  [ $# != 0 ] || [ -z "${!variable:-}" ] || kinds+=("$kind")
+  if wanted "$kind"; then
+    jlinks[$each]=$(choose_jlink "$each" "$java_home")
+    say "bundling Java $(jdk_fact "${!variable}" JAVA_VERSION) for $each"
+    warn_of_old_jdk "${!variable}" "$(date +%F)"
+    platforms+=("$each")
+  elif [ $# = 0 ]; then
+    say "leaving out the client for $each: $(jdk_advice "$each")"
+  fi
+done
 ! wanted portable || platforms+=(portable)
-if wanted 'tar|deb|image'; then
+if wanted 'tar|deb|image|client|client-deb'; then
   jdk=$(choose_jdk "$java_home")
   java_version=$(jdk_fact "$jdk" JAVA_VERSION)
   say "bundling Java $java_version from $jdk"
@@ -97,7 +103,8 @@ makers=()
 for kind in $(printf '%s\n' "${kinds[@]}" | sort -u); do
   case $kind in
     tar) . "$packaging/tar/build.sh" ;;
-    deb) . "$packaging/deb/build.sh" ;;
+    client | macos-*) . "$packaging/client/build.sh" ;;
+    deb | client-deb) . "$packaging/deb/build.sh" ;;
     image) . "$packaging/image/build.sh" ;;
     chart) . "$packaging/chart/build.sh" ;;
     portable) . "$packaging/portable/build.sh" ;;

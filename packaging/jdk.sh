@@ -42,24 +42,35 @@ choose_jdk() { # JDK-THAT-BUILDS
   printf %s "$jdk"
 }
 
-windows_jdk_advice="unpack a JDK for Windows x64 that has the folder 'jmods', and set ZITI_PEKKO_WINDOWS_JDK to it. docs/install.md says how to get one"
+# Prints the name of the variable that has the JDK for Windows or macOS.
+jdk_variable() { # PLATFORM
+  local platform=${1/windows-x64/windows}
+  platform=${platform^^}
+  printf 'ZITI_PEKKO_%s_JDK' "${platform/-/_}"
+}
+
+jdk_advice() { # PLATFORM
+  printf "unpack a JDK for %s that has the folder 'jmods', and set %s to it. docs/install.md says how to get one" "$1" "$(jdk_variable "$1")"
+}
 
 # A jlink makes a runtime for any system, but only of its own Java version.
-choose_windows_jlink() { # JDK-THAT-BUILDS
-  local windows=${ZITI_PEKKO_WINDOWS_JDK:-} feature jdk installed
-  [ -n "$windows" ] || die "the zip for Windows needs a JDK for Windows: $windows_jdk_advice"
-  [[ -f $windows/jmods/java.base.jmod && "$(jdk_fact "$windows" OS_NAME) $(jdk_fact "$windows" OS_ARCH)" =~ ^Windows\ (x86_64|amd64)$ ]] \
-    || die "ZITI_PEKKO_WINDOWS_JDK is '$windows', which is no such JDK: $windows_jdk_advice"
-  feature=$(jdk_feature "$windows")
-  [ "$feature" -ge 17 ] || die "the JDK for Windows in $windows is Java $feature, but 17 or newer is needed"
-  find_installed_jdks "$1"
+choose_jlink() { # PLATFORM JDK-THAT-BUILDS
+  local variable foreign system feature jdk installed
+  variable=$(jdk_variable "$1")
+  foreign=${!variable:-}
+  [ -n "$foreign" ] || die "the client for $1 needs a JDK for that system: $(jdk_advice "$1")"
+  system=$(echo "$(jdk_fact "$foreign" OS_NAME)-$(jdk_fact "$foreign" OS_ARCH)" | sed -E 's/Windows/windows/; s/Darwin/macos/; s/x86_64|amd64/x64/; s/aarch64/arm64/')
+  [[ -f $foreign/jmods/java.base.jmod && $system = "$1" ]] || die "$variable is '$foreign', which is no such JDK: $(jdk_advice "$1")"
+  feature=$(jdk_feature "$foreign")
+  [ "$feature" -ge 17 ] || die "the JDK for $1 in $foreign is Java $feature, but 17 or newer is needed"
+  find_installed_jdks "$2"
   for jdk in ${ZITI_PEKKO_PACKAGE_JDK:+"$ZITI_PEKKO_PACKAGE_JDK"} "${installed[@]}"; do
     if [ -x "$jdk/bin/jlink" ] && [ "$(jdk_feature "$jdk")" = "$feature" ]; then
       printf %s "$jdk/bin/jlink"
       return
     fi
   done
-  die "the JDK for Windows is Java $feature, so the build needs a JDK $feature for Linux too: install one, and set JAVA_HOME to it"
+  die "the JDK for $1 is Java $feature, so the build needs a JDK $feature for Linux too: install one, and set JAVA_HOME to it"
 }
 
 # The JDK gets security fixes every three months.

@@ -36,7 +36,7 @@ rem A tunneler's options of jvm-options.sh, as far as each version of Java knows
 set _options=-XX:+ExitOnOutOfMemoryError -XX:MaxInlineLevel=6 -XX:FreqInlineSize=120 -XX:InlineSmallCode=1000 -XX:+UseSerialGC -Xms16m -XX:NewSize=8m
 set _options=%_options% -Djna.nosys=true --enable-native-access=ALL-UNNAMED -Djdk.console=java.base -Dsun.misc.unsafe.memory.access=allow
 set _options=%_options% -Dfile.encoding=UTF-8 -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8 -Dsun.stdout.encoding=UTF-8 -Dsun.stderr.encoding=UTF-8
-"%_java%" %_options% -Xmx%ZITI_PEKKO_HEAP% "-Dziti.program=%_typed%" "-Dziti.launcher=%_self%" %ZITI_PEKKO_JAVA_OPTS% -cp "%_home%lib\*" io.zitipekko.command.WindowsMain %*
+"%_java%" %_options% -Xmx%ZITI_PEKKO_HEAP% "-Dziti.program=%_typed%" "-Dziti.launcher=%_self%" "-Dziti.package=%_home%." %ZITI_PEKKO_JAVA_OPTS% -cp "%_home%lib\*;%_home%lib\server\*" io.zitipekko.command.WindowsMain %*
 exit /b %errorlevel%
 
 :find_self

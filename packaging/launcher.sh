@@ -40,12 +40,19 @@ classpath=
 while read -r jar; do
   classpath=$classpath${classpath:+:}$lib/$jar
 done <"$home/lib/classpath"
+# The client's jars come first, because a class archive stays valid with more jars at the end.
+[ ! -d "$home/lib/server" ] || while read -r jar; do
+  classpath=$classpath:$lib/server/$jar
+done <"$home/lib/server/classpath"
 choose_role "$@"
 jvm_options "$version" "$role"
+is_unchanged() { [ "$(list_jars "$1")" = "$(cat "$1/archived-jars" 2>/dev/null || echo none)" ]; } # FOLDER
 archive_option=
-if [ -f "$home/lib/$role.jsa" ] && [ "$(list_jars "$home/lib")" = "$(cat "$home/lib/archived-jars" 2>/dev/null || echo none)" ]; then
-  choose_archive_option use "$version" "$home/lib/$role.jsa"
+if [ -f "$home/lib/$role.jsa" ]; then
+  ! is_unchanged "$home/lib" || choose_archive_option use "$version" "$home/lib/$role.jsa"
+elif [ -f "$home/lib/server/$role.jsa" ] && is_unchanged "$home/lib" && is_unchanged "$home/lib/server"; then
+  choose_archive_option use "$version" "$home/lib/server/$role.jsa"
 fi
 # shellcheck disable=SC2086
-exec $starter "$java_bin" $options ${starter:+-Xrs} "-Dziti.program=$typed" "-Dziti.launcher=$home/bin/@name@" ${archive_option:+"$archive_option"} \
-  ${ZITI_PEKKO_JAVA_OPTS:-} -cp "$classpath" @main@ "$@"
+exec $starter "$java_bin" $options ${starter:+-Xrs} "-Dziti.program=$typed" "-Dziti.launcher=$home/bin/@name@" "-Dziti.package=$home" \
+  ${archive_option:+"$archive_option"} ${ZITI_PEKKO_JAVA_OPTS:-} -cp "$classpath" @main@ "$@"

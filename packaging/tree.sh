@@ -17,7 +17,7 @@ make_trees() { # PLATFORM...
     targets+=("$each=$folder/lib")
   done
   "$jdk/bin/java" "${brief[@]}" -Xmx768m -cp "${asm[0]}" "$packaging/PackagedJars.java" "$distribution/lib" "${targets[@]}"
-  "$jdk/bin/java" "${brief[@]}" "-Dziti.launcher=$folder/bin/$name" -cp "$folder/lib/*" "$packaging/CommandLineManual.java" \
+  "$jdk/bin/java" "${brief[@]}" "-Dziti.launcher=$folder/bin/$name" -cp "$folder/lib/*:$folder/lib/server/*" "$packaging/CommandLineManual.java" \
     "$main" "$version" "$(date -u -d "@$epoch" +%F)" "$work/share"
   cp -R "$packaging/grafana" "$packaging/prometheus" "$work/share"
   for each; do
@@ -32,7 +32,18 @@ add_launcher() { # TREE
   filled "$packaging/launcher.sh" >"$1/bin/$name"
   chmod 755 "$1/bin/$name"
   cp "$packaging"/{jvm-options,caller}.sh "$1/lib"
-  (cd "$1/lib" && printf '%s\n' *.jar | LC_ALL=C sort) >"$1/lib/classpath"
+  local folder
+  for folder in "$1"/lib{,/server}; do (cd "$folder" && printf '%s\n' *.jar | LC_ALL=C sort) >"$folder/classpath"; done
+}
+
+# Prints the files and links of a tree that make up the client. Every kind of full package has them, so that a server can hand them out.
+client_files() { # TREE
+  (cd "$1" && find bin lib runtime LICENSE NOTICE THIRD-PARTY.txt \( -path lib/server -o -path lib/client.list \) -prune -o ! -type d -print | LC_ALL=C sort)
+}
+
+make_client_tree() { # TREE FOLDER
+  mkdir -p "$2"
+  client_files "$1" | (cd "$1" && xargs -d '\n' cp -al --parents -t "$2")
 }
 
 # cmd.exe misses labels in a file with other line ends.
@@ -48,6 +59,16 @@ make_runtime() { # JLINK JAVA-VERSION FOLDER OPTION...
     --strip-java-debug-attributes --no-header-files --no-man-pages --compress=$compression --output "${@:3}"
 }
 
+# Makes the client for Windows or macOS in FOLDER. It has no class archives, because only a JVM of that system can make them.
+make_foreign_client() { # PLATFORM FOLDER OPTION-OF-JLINK...
+  local own variable
+  own=$(tree_of "$1") variable=$(jdk_variable "$1")
+  make_runtime "${jlinks[$1]}" "$(jdk_feature "${!variable}")" "$own/runtime" --module-path "${!variable}/jmods" "${@:3}"
+  if [ "$1" = windows-x64 ]; then add_windows_launcher "$own"; else java_version=$(jdk_feature "${!variable}") add_launcher "$own"; fi
+  make_client_tree "$own" "$2"
+  aged "$2"
+}
+
 make_linux_tree() { # OTHER-PLATFORM...
   make_runtime "$jdk/bin/jlink" "$java_version" "$tree/runtime" &
   local runtime=$!
@@ -60,21 +81,25 @@ make_linux_tree() { # OTHER-PLATFORM...
   add_launcher "$tree"
   aged "$tree"
   make_class_archives
+  client_files "$tree" >"$tree/lib/client.list"
+  aged "$tree"
 }
 
 # These files alone differ from one build to the next.
 make_class_archives() {
   say "creating the class archives for faster startup …"
-  local try lib=$tree/lib classpath
+  local try lib=$tree/lib of_clients classpath
   # The same class path as the launcher's.
   [ "$java_version" -ge 25 ] || [ ! -d /proc/self/fd ] || lib=/proc/self/fd/9
-  classpath=$(sed "s:^:$lib/:" "$tree/lib/classpath" | paste -sd :)
+  of_clients=$(sed "s:^:$lib/:" "$tree/lib/classpath" | paste -sd :)
+  classpath=$of_clients:$(sed "s:^:$lib/server/:" "$tree/lib/server/classpath" | paste -sd :)
   for try in 1 2; do
     # shellcheck disable=SC2094 # A folder.
-    if TMPDIR=$work train "$tree/runtime/bin/java" "$java_version" "$classpath" "$tree/lib" 9<"$tree/lib"; then
+    if TMPDIR=$work train "$tree/runtime/bin/java" "$java_version" "$classpath" "$tree/lib" "$of_clients" 9<"$tree/lib"; then
       list_jars "$tree/lib" >"$tree/lib/archived-jars"
+      list_jars "$tree/lib/server" >"$tree/lib/server/archived-jars"
       chmod 644 "$tree"/lib/*.jsa
-      touch -d "@$epoch" "$tree"/lib/{*.jsa,archived-jars} "$tree/lib"
+      mv "$tree"/lib/{controller,router}.jsa "$tree/lib/server"
       return
     fi
     say "try $try failed"

@@ -16,11 +16,17 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - uses: ./.github/actions/setup
-      - name: Fetch a JDK for Windows
+      - name: Fetch JDKs for Windows and macOS
         if: matrix.part == ''
         run: |
           micromamba create -y -q -p "$RUNNER_TEMP/jdk" --platform win-64 -c conda-forge openjdk=17
           echo "ZITI_PEKKO_WINDOWS_JDK=$RUNNER_TEMP/jdk/Library/lib/jvm" >>"$GITHUB_ENV"
+          for cpu in x64:X64 aarch64:ARM64; do
+            mkdir "$RUNNER_TEMP/${cpu#*:}"
+            curl -fsSL -o "$RUNNER_TEMP/mac.tar.gz" "https://api.adoptium.net/v3/binary/latest/17/ga/mac/${cpu%:*}/jdk/hotspot/normal/eclipse"
+            tar -C "$RUNNER_TEMP/${cpu#*:}" --strip-components=1 -xzf "$RUNNER_TEMP/mac.tar.gz"
+            echo "ZITI_PEKKO_MACOS_${cpu#*:}_JDK=$RUNNER_TEMP/${cpu#*:}/Contents/Home" >>"$GITHUB_ENV"
+          done
       # The image takes these programs from the machine that builds it.
       - run: sudo apt-get update -qq && sudo apt-get install -y -qq nftables iproute2
       - run: ZITI_PEKKO_IMAGE=ghcr.io/${GITHUB_REPOSITORY,,} packaging/release/files.sh dist ${{ matrix.part }}
@@ -34,7 +40,7 @@ jobs:
     needs: build
     strategy:
       matrix:
-        runner: [ubuntu-24.04, ubuntu-24.04-arm, macos-15, windows-2025]
+        runner: [ubuntu-24.04, ubuntu-24.04-arm, macos-15, macos-15-intel, windows-2025]
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 20
     steps:

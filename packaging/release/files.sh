@@ -9,9 +9,9 @@ cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 # shellcheck source=release.sh
 . packaging/release/release.sh
 
-kinds=(tar deb image)
+kinds=(tar deb image client client-deb)
 case $part in
-  '') kinds+=(chart portable ${ZITI_PEKKO_WINDOWS_JDK:+windows} maven) ;;
+  '') kinds+=(chart portable ${ZITI_PEKKO_WINDOWS_JDK:+windows} ${ZITI_PEKKO_MACOS_X64_JDK:+macos-x64} ${ZITI_PEKKO_MACOS_ARM64_JDK:+macos-arm64} maven) ;;
   --linux) ;;
   *) die "unknown option '$part'; $usage" ;;
 esac

@@ -4,7 +4,7 @@ say() { printf 'release: %s\n' "$1" >&2; }
 die() { say "$1"; exit 1; }
 
 version=$(sed -n 's:^ *<revision>\(.*\)</revision>$:\1:p' pom.xml | head -n 1)
-name=ziti-pekko-$version tag=v$version
+name=ziti-pekko-$version client=ziti-pekko-client-$version tag=v$version
 
 # The changelog's first section, without its heading.
 notes() { awk '/^## / { section++; next } section == 1' CHANGELOG.md; }

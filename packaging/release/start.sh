@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Starts the package for this system, which may be Linux, macOS or Windows with Git's bash: packaging/release/start.sh FOLDER
+# Starts the packages for this system, which may be Linux, macOS or Windows with Git's bash: packaging/release/start.sh FOLDER
 set -euo pipefail
 files=$(cd "${1:?usage: packaging/release/start.sh FOLDER}" && pwd)
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
@@ -9,18 +9,20 @@ work=$(mktemp -d)
 trap 'cd /; rm -rf "$work"' EXIT
 cd "$work"
 
-program=$name/bin/ziti-pekko
-case "$(uname -s) $(uname -m)" in
-  'Linux x86_64') tar -xzf "$files/$name-linux-x64.tar.gz" ;;
-  'Linux aarch64') tar -xzf "$files/$name-linux-arm64.tar.gz" ;;
-  Darwin*) tar -xzf "$files/$name-portable.tar.gz" ;;
-  MINGW* | MSYS*) unzip -q "$files/$name-windows-x64.zip"; program+=.cmd ;;
+cpu=$(uname -m | sed 's/x86_64/x64/; s/aarch64/arm64/')
+programs="$client/bin/ziti-pekko $name/bin/ziti-pekko"
+case "$(uname -s)" in
+  Linux) tar -xzf "$files/$client-linux-$cpu.tar.gz"; tar -xzf "$files/$name-linux-$cpu.tar.gz" ;;
+  Darwin) tar -xzf "$files/$client-macos-$cpu.tar.gz"; tar -xzf "$files/$name-portable.tar.gz" ;;
+  MINGW* | MSYS*) unzip -q "$files/$client-windows-x64.zip"; programs=$client/bin/ziti-pekko.cmd ;;
   *) die "there is no package for $(uname -sm)" ;;
 esac
 
-told=$("$program" --version)
-[[ $told == "ziti-pekko $version "* ]] || die "the package says '$told' (expected: version $version)"
-"$program" pki create root --pki-root pki --trust-domain example.com
+for program in $programs; do
+  told=$("$program" --version)
+  [[ $told == "ziti-pekko $version "* ]] || die "$program says '$told' (expected: version $version)"
+  "$program" pki create root --pki-root "${program%%/*}.pki" --trust-domain example.com
+done
 # Only the packages for Linux promise to run a network.
 if [ "$(uname -s)" = Linux ]; then
   "$program" quickstart --once --port-base 0 | tee quickstart.log

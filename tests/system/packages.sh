@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Checks the archives and the Debian package as far as this machine allows: tests/system/packages.sh FOLDER-OF-PACKAGES [--linux]
-# With --linux it checks only the archive for Linux. tests/system/readme.sh runs networks from that archive.
+# With --linux it checks only the archives for Linux. tests/system/readme.sh runs networks from that archive.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 . tests/system/support/steps.sh
@@ -21,7 +21,7 @@ say "archive: $size MiB, unpacked $unpacked MiB"
 ((size <= 144 && unpacked <= 420)) \
   || fail "the limits are 144 and 420: is a new library needed, and all of its parts? Does a role load classes that it does not need? See packaging/PackagedJars.java"
 native_libraries() { # TREE
-  python3 -c 'import sys, zipfile; print(*(n for jar in sys.argv[1:] for n in zipfile.ZipFile(jar).namelist()), sep="\n")' "$1"/lib/*.jar \
+  python3 -c 'import sys, zipfile; print(*(n for jar in sys.argv[1:] for n in zipfile.ZipFile(jar).namelist()), sep="\n")' "$1"/lib/{,server/}*.jar \
     | grep -E '\.(so|dll|dylib|jnilib)$'
 }
 natives=$(native_libraries "$tree" | sed 's:.*/::; s/[-.].*//' | LC_ALL=C sort | xargs)
@@ -60,6 +60,7 @@ grep -q 'ziti.*edge create service' "$tree/share/man/man1/ziti-pekko-edge.1"
 bash -c '. "$1"/share/completion/ziti-pekko.bash && complete -p ziti-pekko' - "$tree" >/dev/null
 collect modules
 say "the archive for Linux works"
+tests/system/packages/client.sh "$tree" "$dist/ziti-pekko-client-$version"-linux-*.tar.gz
 [ $# = 0 ] || exit 0
 
 say "portable archive"
@@ -85,6 +86,12 @@ if command -v dpkg-deb >/dev/null; then
   [[ $(dpkg-deb -f "${debs[0]}" Depends) == *'iproute2, nftables'* ]]
   [ "$(cat "$work"/deb/usr/lib/systemd/system/*.service | grep -cxE 'Type=notify|RestartPreventExitStatus=78')" = 6 ]
   grep -q '"ziti-pekko-tunnel"' "$work/deb/usr/share/polkit-1/rules.d/50-ziti-pekko-tunnel.rules"
+  client=("$dist"/ziti-pekko-client_"$version"_*.deb)
+  dpkg-deb -x "${client[0]}" "$work/client-deb"
+  "$work/client-deb/usr/bin/ziti-pekko" --help | grep 'client package'
+  [ "$(ls "$work/client-deb/usr/lib/systemd/system")" = ziti-pekko-tunnel.service ]
+  # A server from the Debian package can hand the client out, too.
+  (cd "$work/deb/usr/lib/ziti-pekko" && xargs -d '\n' ls -d <lib/client.list >/dev/null)
   if command -v systemd-analyze >/dev/null; then
     # The unpacked folder lacks the units of the system itself.
     systemd-analyze verify --root="$work/deb" ziti-pekko-{controller,router,tunnel}.service 2>&1 \
@@ -96,5 +103,9 @@ if command -v dpkg-deb >/dev/null; then
 else
   without "the checks of the Debian package: dpkg-deb is missing"
 fi
+
+macs=("$dist/ziti-pekko-client-$version"-macos-*.tar.gz)
+for mac in "${macs[@]}"; do python3 tests/system/packages/macos.py "$mac"; done
+[ ${#macs[@]} -gt 0 ] || say "there is no client for macOS to check"
 
 say "the packages work"

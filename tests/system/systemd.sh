@@ -158,7 +158,7 @@ inside dpkg --purge ziti-pekko 2>&1 | grep -F "rm -r $home"
 
 say 'the archive, with the backup in another home'
 mkdir "$machine/opt/other place"
-tar -C "$machine/opt/other place" --strip-components=1 -xzf "$packages"/ziti-pekko-*-linux-*.tar.gz
+tar -C "$machine/opt/other place" --strip-components=1 -xzf "$packages"/ziti-pekko-[0-9]*-linux-*.tar.gz
 program='/opt/other place/bin/ziti-pekko'
 inside "$program" controller restore backup.zip '/srv/my net'
 says 'The server is running in /srv/my net.' "$program" server --service --home '/srv/my net'

@@ -36,12 +36,13 @@ if [ ! -e wine/drive_c/windows/system32/bcryptprimitives.dll ]; then
   ld -m i386pep --shared --entry 0 -o wine/drive_c/windows/system32/bcryptprimitives.dll forward.def
 fi
 place='Jürgen'\''s R&D! (x64)'
-python3 -m zipfile -e "$packages"/ziti-pekko-*-windows-x64.zip "wine/drive_c/$place"
+python3 -m zipfile -e "$packages"/ziti-pekko-client-*-windows-x64.zip "wine/drive_c/$place"
 home=C:\\$place\\$(basename "wine/drive_c/$place"/*)
 prints 0 'ziti-pekko ' "\"$home\\bin\\ziti-pekko.cmd\" --version"
 prints 1 "& '${home//\'/\'\'}\\bin\\ziti-pekko.cmd' " "\"$home\\bin\\ziti-pekko.cmd\" list services"
 export WINEPATH=$home\\bin
 prints 2 --no-such-option 'ziti-pekko status --no-such-option'
+prints 1 'needs the full package' 'ziti-pekko server'
 
 say "a server"
 head -c 1000000 /dev/urandom >data
@@ -107,7 +108,7 @@ grep 'GET .*/network-jwts' site.log
 
 say "the portable archive, with a Java of the system"
 tar -C wine/drive_c -xzf "$packages"/ziti-pekko-*-portable.tar.gz
-portable="C:\\${home##*\\}\\bin\\ziti-pekko.cmd"
+portable="C:\\$(basename wine/drive_c/ziti-pekko-*)\\bin\\ziti-pekko.cmd"
 prints 1 'no JDK found' "$portable --version"
 WINEPATH=$home\\runtime\\bin prints 0 tcp:127.0.0.1:18000 "$portable status"
 JAVA_HOME=$home\\runtime prints 0 'ziti-pekko ' "$portable --version"

@@ -9,7 +9,7 @@ feature=$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$tree/runtime/release")
 present=$("$tree/runtime/bin/java" --list-modules | sed 's/@.*//')
 # On the class path, as the launcher has them. As arguments, jdeps would take some jars for modules.
 needed=$("${JAVA_HOME:+$JAVA_HOME/bin/}jdeps" -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC --multi-release "$feature" --ignore-missing-deps -summary \
-  -cp "$tree/lib/*" -include '.*' | sed -nE 's/^(\S+) +-> +((java|jdk)\.\S+)$/\1 \2/p')
+  -cp "$tree/lib/*:$tree/lib/server/*" -include '.*' | sed -nE 's/^(\S+) +-> +((java|jdk)\.\S+)$/\1 \2/p')
 grep -q '^ziti-pekko-.* java\.base$' <<<"$needed" || { echo "jdeps found none of our jars in $tree/lib" >&2; exit 1; }
 
 code=0

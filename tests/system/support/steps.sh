@@ -195,7 +195,7 @@ make_packages() { # FOLDER KIND...
 unpack() { # FOLDER-OF-PACKAGES
   chmod o+x "$work"
   mkdir -m 755 "$work/other place"
-  tar -C "$work/other place" -xzf "$1"/ziti-pekko-*-linux-*.tar.gz
+  tar -C "$work/other place" -xzf "$1"/ziti-pekko-[0-9]*-linux-*.tar.gz
   # shellcheck disable=SC2034 # The callers use it.
   package=$(echo "$work/other place"/*)
 }

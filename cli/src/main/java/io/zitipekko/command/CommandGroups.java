@@ -46,7 +46,10 @@ final class CommandGroups {
         return text
                 + String.format(
                         "%nAdvanced:%n%s%nRun '%s COMMAND --help' for the options of a command.%n",
-                        others, Launcher.typed());
+                        others, Launcher.typed())
+                + (ClientPackage.isRunning()
+                        ? String.format("This is the client package. A server or router needs the full one.%n")
+                        : "");
     }
 
     /** The commands that the help describes, in its order. */

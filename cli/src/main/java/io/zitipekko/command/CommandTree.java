@@ -35,15 +35,17 @@ final class CommandTree {
         Collection<Entry> entries = entries(type);
         if (words != null && !words.isEmpty()) {
             for (Entry entry : entries) {
-                if (entry.isCalled(words.get(0))) {
+                if (entry.isCalled(words.get(0)) && !ClientPackage.isWithout(entry.type())) {
                     add(parent, entry, words.subList(1, words.size()));
                     return;
                 }
             }
         }
         for (Entry entry : entries) {
-            // A subcommand may also follow options.
-            if (words == null || words.stream().anyMatch(entry::isCalled)) {
+            if (ClientPackage.isWithout(entry.type())) {
+                parent.addSubcommand(entry.name(), ClientPackage.refusal(entry.name(), entry.aliases()));
+            } else if (words == null || words.stream().anyMatch(entry::isCalled)) {
+                // A subcommand may also follow options.
                 add(parent, entry, words);
             } else {
                 parent.addSubcommand(entry.name(), outline(entry));

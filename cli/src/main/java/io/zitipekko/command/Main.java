@@ -158,7 +158,7 @@ public final class Main {
         JdkTlsSettings.apply();
         List<String> command = Shortcuts.usual(args);
         if (Set.of("quickstart", "exec").contains(command.get(0))) {
-            QuickstartCommand.quietenNodes();
+            ProcessLog.quieten();
         }
         boolean node = Set.of("controller", "router").contains(command.get(0));
         if ((node && command.get(1).equals("run") || command.get(0).equals("tunnel")) && isVerbose(args)) {

@@ -48,6 +48,7 @@ final class Shortcuts {
                 @Subcommands.Renamed(name = "controller", command = ControllerCommand.Run.class),
                 @Subcommands.Renamed(name = "router", command = RouterCommand.Run.class)
             })
+    @FullPackage
     static final class Run {}
 
     /** The first two words in their usual spelling, for what must be decided before the arguments are parsed. */

@@ -99,7 +99,7 @@ class BuildScriptsTest {
 
     private Result jlinkFor(String windowsJdk) throws Exception {
         return tree.attempt(
-                ". packaging/jdk.sh; ZITI_PEKKO_WINDOWS_JDK=" + windowsJdk + " choose_windows_jlink jvm/linux");
+                ". packaging/jdk.sh; ZITI_PEKKO_WINDOWS_JDK=" + windowsJdk + " choose_jlink windows-x64 jvm/linux");
     }
 
     @Test
@@ -137,6 +137,7 @@ class BuildScriptsTest {
         tree.write("bin/program", "#!/bin/sh\n" + program + "\n");
         tree.write("runtime/bin/java", "#!/bin/sh\nexit 1\n");
         tree.write("lib/classpath", "program.jar\n");
+        tree.write("lib/server/classpath", "controller.jar\n");
         return tree.attempt(". packaging/jvm-options.sh; . packaging/training.sh; . packaging/tree.sh\n"
                 + "work=$PWD tree=$PWD name=program java_version=25 epoch=0 make_class_archives");
     }

@@ -9,12 +9,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("full")
 class PackagedJarsTest {
@@ -36,17 +40,8 @@ class PackagedJarsTest {
                 add(jar, library, new byte[1]);
             }
         }
-        Path asm = Path.of(Class.forName("org.objectweb.asm.ClassReader")
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .toURI());
 
-        new SourceTree(folder)
-                .with("packaging/PackagedJars.java")
-                .run("mkdir windows any; '" + System.getProperty("java.home")
-                        + "/bin/java' -XX:TieredStopAtLevel=1 -cp '" + asm
-                        + "' packaging/PackagedJars.java . windows-x64=windows portable=any");
+        assertThat(pack("windows-x64=windows portable=any").code()).isZero();
 
         assertThat(entries("windows"))
                 .containsExactlyInAnyOrder(
@@ -60,6 +55,70 @@ class PackagedJarsTest {
         assertThat(entries("any"))
                 .filteredOn(name -> name.contains("/a."))
                 .containsExactly("mac/intel/a.dylib", "windows64/a.dll");
+    }
+
+    @Test
+    void theClientHasWhatItsCommandsNeedAndTheServersFolderHasTheRest() throws Exception {
+        compile("Class<?> listed = Server.class; new Used();");
+
+        assertThat(pack("linux-x64=lib").code()).isZero();
+
+        assertThat(entries("lib"))
+                .map(name -> name.replaceAll(".*/|\\.class", ""))
+                .containsExactlyInAnyOrder("Main", "Used", "Server");
+        assertThat(entries("lib/server")).contains("io/zitipekko/command/Node.class");
+        assertThat(folder.resolve("lib/ratis.jar")).doesNotExist();
+        assertThat(folder.resolve("lib/server/ratis.jar")).exists();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "new Node();, command/Main > command/Node > org/apache/ratis/Raft",
+        "new Server();, command/Main > command/Server"
+    })
+    void aClientThatWouldLackAClassIsNotBuilt(String statement, String path) throws Exception {
+        compile(statement);
+
+        SourceTree.Result result = pack("linux-x64=lib");
+
+        assertThat(result.code()).isOne();
+        assertThat(result.output()).endsWith(path);
+    }
+
+    private void compile(String main) throws IOException {
+        Path raft = Files.writeString(folder.resolve("Raft.java"), "package org.apache.ratis; public class Raft {}");
+        Path program = Files.writeString(
+                folder.resolve("Main.java"),
+                """
+                package io.zitipekko.command;
+                @interface FullPackage {}
+                class Main { public static void main(String[] args) { %s } }
+                class Used {}
+                @FullPackage class Server { Object node = new Node(); }
+                class Node { Object raft = new org.apache.ratis.Raft(); }
+                """
+                        .formatted(main));
+        tool("javac", "-proc:none", "-cp", folder, "-d", folder, raft, program);
+        tool("jar", "cMf", folder.resolve("a.jar"), "-C", folder, "io");
+        tool("jar", "cMf", folder.resolve("ratis.jar"), "-C", folder, "org");
+    }
+
+    private static void tool(String name, Object... words) {
+        String[] args = Stream.of(words).map(Object::toString).toArray(String[]::new);
+        assertThat(ToolProvider.findFirst(name).orElseThrow().run(System.out, System.err, args))
+                .isZero();
+    }
+
+    private SourceTree.Result pack(String targets) throws Exception {
+        Path asm = Path.of(Class.forName("org.objectweb.asm.ClassReader")
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
+        return new SourceTree(folder)
+                .with("packaging/PackagedJars.java")
+                .attempt("'" + System.getProperty("java.home") + "/bin/java' -XX:TieredStopAtLevel=1 -cp '" + asm
+                        + "' packaging/PackagedJars.java . " + targets);
     }
 
     private List<String> entries(String target) throws IOException {

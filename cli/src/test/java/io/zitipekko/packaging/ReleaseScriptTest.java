@@ -111,7 +111,10 @@ class ReleaseScriptTest {
                 .contains("lacks ziti-pekko-0.7.0-linux-x64.image.tar")
                 .doesNotContain("buildah");
         tree.run(
-                "cd dist/release-0.7.0; touch ziti-pekko-0.7.0{-linux-{x64,arm64}.{tar.gz,image.tar,cdx.json},-portable.tar.gz,-windows-x64.zip,.chart.tgz} ziti-pekko_0.7.0_{amd64,arm64}.deb");
+                "cd dist/release-0.7.0; touch ziti-pekko-0.7.0{-linux-{x64,arm64}.{tar.gz,image.tar,cdx.json},-portable.tar.gz,.chart.tgz} ziti-pekko{,-client}_0.7.0_{amd64,arm64}.deb");
+        assertThat(tree.attempt(publish).output()).contains("lacks ziti-pekko-client-0.7.0-linux-x64.tar.gz");
+        tree.run(
+                "cd dist/release-0.7.0; touch ziti-pekko-client-0.7.0-{{linux,macos}-{x64,arm64}.tar.gz,windows-x64.zip}");
 
         String calls = tree.run(publish);
 
@@ -124,7 +127,7 @@ class ReleaseScriptTest {
                         "create v0.7.0 --draft",
                         "SHA256SUMS")
                 .endsWith("gh release edit v0.7.0 --draft=false");
-        assertThat(tree.run("cd dist/release-0.7.0; sha256sum -c SHA256SUMS")).hasLineCount(13);
+        assertThat(tree.run("cd dist/release-0.7.0; sha256sum -c SHA256SUMS")).hasLineCount(19);
     }
 
     @Test

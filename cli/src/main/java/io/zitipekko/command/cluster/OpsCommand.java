@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.raft.ratis.SoleMember;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.FullPackage;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Progress;
@@ -154,6 +155,7 @@ public final class OpsCommand {
             description = "Recover from permanent loss of quorum: make this stopped controller the only cluster"
                     + " member. Changes that it has not received are lost.")
     @WithoutLogin
+    @FullPackage
     static final class Recover implements Runnable {
         @Parameters(paramLabel = "CONFIG.yml", description = "Controller config file.")
         Path file = Path.of("");

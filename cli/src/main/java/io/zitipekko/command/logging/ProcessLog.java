@@ -98,4 +98,11 @@ public final class ProcessLog {
                 .filter(StandardErrorAppender.class::isInstance)
                 .map(StandardErrorAppender.class::cast);
     }
+
+    /** Hides the log lines that would mix with the output of a command. Call it before {@link #start}. */
+    public static void quieten() {
+        if (System.getenv(LEVEL) == null) {
+            System.setProperty(LEVEL, "WARN");
+        }
+    }
 }

@@ -3,6 +3,7 @@ package io.zitipekko.command.ops;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.router.RouterSettings;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.FullPackage;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Progress;
 import io.zitipekko.command.WithoutLogin;
@@ -30,6 +31,7 @@ import picocli.CommandLine.Option;
         name = "network",
         description = "Check config files, and that this machine reaches each address that they advertise or dial.")
 @WithoutLogin
+@FullPackage
 final class VerifyNetwork implements Callable<Integer> {
     private static final int CONNECT_MILLIS = 3000;
 

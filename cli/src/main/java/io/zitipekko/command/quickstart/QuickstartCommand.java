@@ -2,13 +2,13 @@ package io.zitipekko.command.quickstart;
 
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Formerly;
+import io.zitipekko.command.FullPackage;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.KnownHomes;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.Passwords;
 import io.zitipekko.command.WithoutLogin;
 import io.zitipekko.command.logging.LogOptions;
-import io.zitipekko.command.logging.ProcessLog;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
@@ -52,6 +52,7 @@ import picocli.CommandLine.Option;
         name = "quickstart",
         description = "Start a complete network on this machine and verify an encrypted round trip through it.")
 @WithoutLogin
+@FullPackage
 public final class QuickstartCommand implements Callable<Integer> {
     private static final String SERVICE = "echo";
     private static final String CLIENT = "client";
@@ -113,15 +114,6 @@ public final class QuickstartCommand implements Callable<Integer> {
     private final PrintStream out = Invocation.out();
     private long began;
     private int step;
-
-    /**
-     * Hides the log lines of the nodes, which would mix with the output of this command. Call it before logging starts.
-     */
-    public static void quietenNodes() {
-        if (System.getenv(ProcessLog.LEVEL) == null) {
-            System.setProperty(ProcessLog.LEVEL, "WARN");
-        }
-    }
 
     @Override
     public Integer call() {

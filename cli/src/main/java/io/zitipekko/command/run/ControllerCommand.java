@@ -2,6 +2,7 @@ package io.zitipekko.command.run;
 
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Formerly;
+import io.zitipekko.command.FullPackage;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Passwords;
 import io.zitipekko.command.Progress;
@@ -46,6 +47,7 @@ import picocli.CommandLine.Parameters;
             ControllerCommand.Compare.class,
             ControllerCommand.Edge.class
         })
+@FullPackage
 public final class ControllerCommand {
     private ControllerCommand() {}
 

@@ -1,5 +1,6 @@
 package io.zitipekko.command.run;
 
+import io.zitipekko.actors.controller.raft.entry.ModelCodec;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
@@ -49,7 +50,7 @@ public final class ControllerRun {
      * @param ready is called after each start
      */
     public int run(BiConsumer<ControllerConfig, ControllerNode> ready) {
-        HeadStart.ofController();
+        HeadStart.ofController(ModelCodec::prepare);
         while (true) {
             ControllerConfig config = defaults.apply(ControllerConfigReader.read(file));
             config.warnings().forEach(LOG::warn);

@@ -1,6 +1,7 @@
 package io.zitipekko.command.run;
 
 import io.zitipekko.actors.tunneler.allow.AllowList;
+import io.zitipekko.command.FullPackage;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.TokenFile;
 import io.zitipekko.command.logging.LogOptions;
@@ -23,6 +24,7 @@ import picocli.CommandLine.Parameters;
         name = "router",
         description = "Enroll or run a router.",
         subcommands = {RouterCommand.Enroll.class, RouterCommand.Run.class})
+@FullPackage
 public final class RouterCommand {
     private RouterCommand() {}
 

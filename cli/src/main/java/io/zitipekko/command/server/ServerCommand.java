@@ -3,6 +3,7 @@ package io.zitipekko.command.server;
 import io.zitipekko.actors.controller.raft.folder.StoreFolder;
 import io.zitipekko.command.AddressOption;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.FullPackage;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.KnownHomes;
 import io.zitipekko.command.Passwords;
@@ -46,6 +47,7 @@ import picocli.CommandLine.Spec;
                 "Run a network's controller and router. The first run creates them, with a CA and an administrator,"
                         + " and logs you in. Later runs need only the same --home.")
 @Subcommands(GrowCommand.class)
+@FullPackage
 public final class ServerCommand implements Callable<Integer> {
     static final int CLUSTER_PORT = 6262;
 

@@ -2,6 +2,7 @@ package io.zitipekko.command.training;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.command.FullPackage;
 import io.zitipekko.command.Passwords;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
@@ -22,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** Sets up the network of the {@link Training}, and kills its processes if one of them fails. The JVM archives nothing of this process. */
+@FullPackage
 final class TrainingNetwork {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final int ROUTERS = 2;

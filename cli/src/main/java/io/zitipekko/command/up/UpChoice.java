@@ -1,6 +1,7 @@
 package io.zitipekko.command.up;
 
 import io.zitipekko.command.AddressOption;
+import io.zitipekko.command.ClientPackage;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.TerminalText;
@@ -34,10 +35,14 @@ record UpChoice(
     static UpChoice of(UpHome home, List<String> words, boolean hasUrl, String address, boolean service)
             throws IOException {
         // Root does not read the config file of the service's user.
-        boolean hasRouter = service ? Files.exists(home.routerFile()) : UpRouter.isEnrolled(home);
+        boolean hasRouter =
+                Files.exists(home.routerFile()) && (service || ClientPackage.isRunning() || UpRouter.isEnrolled(home));
         boolean hasIdentity = !home.identityFiles().isEmpty();
         Optional<PastedInvitation> token = hasUrl ? Optional.empty() : read(home, words, hasRouter || hasIdentity);
         boolean forRouter = token.map(PastedInvitation::isForRouter).orElse(hasRouter && !hasUrl);
+        if (forRouter && ClientPackage.isRunning()) {
+            throw ClientPackage.lacks("a router");
+        }
         if (forRouter ? hasIdentity && !hasRouter : hasRouter) {
             throw new CommandFailure(home.folder() + " has "
                     + (hasRouter

@@ -1,13 +1,12 @@
 package io.zitipekko.command.up;
 
-import io.zitipekko.actors.controller.enrollment.KeyEnrollments;
 import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.UpFolder;
 import io.zitipekko.command.tunnel.StoredLimits;
-import io.zitipekko.local.LocalNetwork;
+import io.zitipekko.local.Polling;
 import io.zitipekko.local.PrivateHome;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.pki.PkiFolder;
@@ -17,15 +16,19 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -128,7 +131,7 @@ record UpHome(Path folder) {
                 throw new CommandFailure("process " + process.pid() + " belongs to another user: run this with sudo");
             }
             // The lock ends with the process, even if its parent does not collect it.
-            LocalNetwork.awaitUntil("process " + process.pid() + " has stopped", LONGEST_STOP, () -> locks(file));
+            Polling.until("process " + process.pid() + " has stopped", LONGEST_STOP, () -> locks(file));
             return true;
         }
     }
@@ -194,8 +197,16 @@ record UpHome(Path folder) {
     /** The token is not verified, so its subject must not choose the folder. */
     Path identityFile(PastedInvitation token) {
         String subject = token.subject();
-        return identities()
-                .resolve((subject.matches("\\w[\\w.-]{0,63}") ? subject : KeyEnrollments.hash(subject)) + ".json");
+        return identities().resolve((subject.matches("\\w[\\w.-]{0,63}") ? subject : hash(subject)) + ".json");
+    }
+
+    private static String hash(String text) {
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError("every JDK has SHA-256", e);
+        }
     }
 
     Path routerFile() {
@@ -215,7 +226,7 @@ record UpHome(Path folder) {
     }
 
     private Path receipt(PastedInvitation token) {
-        return folder.resolve("used-tokens").resolve(KeyEnrollments.hash(token.secret()));
+        return folder.resolve("used-tokens").resolve(hash(token.secret()));
     }
 
     /** A token works only once, so find a full or read-only disk before it is spent. */

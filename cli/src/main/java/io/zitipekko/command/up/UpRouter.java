@@ -2,6 +2,7 @@ package io.zitipekko.command.up;
 
 import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.FullPackage;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.command.run.RouterFolder;
@@ -31,6 +32,7 @@ import java.util.Optional;
  * @param address where others reach it; empty for a new router that only dials out, or for an existing one as it is
  * @param invitation empty to run the router that is enrolled
  */
+@FullPackage
 record UpRouter(
         UpHome home, Optional<TransportAddress> address, Optional<PastedInvitation> invitation, Optional<Pkcs11Url> key)
         implements UpWay {

@@ -1,7 +1,5 @@
 package io.zitipekko.config;
 
-import io.zitipekko.actors.controller.settings.PublicName;
-import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.TransportAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -102,21 +100,6 @@ public final class MinimalConfigs {
     public static String member(TransportAddress own, List<TransportAddress> peers) {
         return "pekko: {host: " + quoted(own.host()) + ", port: " + own.port()
                 + (peers.isEmpty() ? "" : ", peers: " + list(peers)) + "}";
-    }
-
-    /**
-     * The section that gives a controller a public name.
-     *
-     * @param bind empty for the default
-     */
-    public static String publicName(HostPort address, Optional<HostPort> bind, PublicName.Acme acme) {
-        return "public:\n  address: " + address + "\n"
-                + bind.map(at -> "  interface: " + quoted(at.toString()) + "\n").orElse("")
-                + "  acme:\n    directory: " + quoted(acme.directory().toString()) + "\n"
-                + acme.ca()
-                        .map(file -> "    ca: " + quoted(file.toString()) + "\n")
-                        .orElse("")
-                + acme.email().map(to -> "    email: " + quoted(to) + "\n").orElse("");
     }
 
     /**

@@ -270,21 +270,7 @@ public final class LocalNetwork implements AutoCloseable, NetworkNodes {
     }
 
     public static void awaitUntil(String what, Duration patience, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + patience.toNanos();
-        Object never = new Object();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > deadline) {
-                throw new NodeException("gave up waiting until " + what + " (" + patience.toSeconds() + " s)");
-            }
-            synchronized (never) {
-                try {
-                    never.wait(10);
-                } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                    throw new NodeException("interrupted while waiting until " + what, e);
-                }
-            }
-        }
+        Polling.until(what, patience, condition);
     }
 
     /** Stops everything, routers first. */

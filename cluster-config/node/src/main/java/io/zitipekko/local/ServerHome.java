@@ -6,6 +6,7 @@ import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.config.MinimalConfigs;
 import io.zitipekko.config.PeerList;
+import io.zitipekko.config.PublicLines;
 import io.zitipekko.config.RouterConfigReader;
 import io.zitipekko.config.SharedSettings;
 import io.zitipekko.config.section.PublicSection;
@@ -38,6 +39,8 @@ import java.util.stream.Stream;
  * the other files, and a first run that was interrupted begins again.
  */
 public record ServerHome(Path folder) {
+    public static final String ADMINISTRATOR_FILE = "server-admin.json";
+
     private static final String FIRST_CONTROLLER = "ctrl1";
     private static final int MAX_CONFIG_BYTES = 4 << 20;
     /** Ends before the indentation of the section's first key. */
@@ -66,7 +69,7 @@ public record ServerHome(Path folder) {
 
     /** The identity file with which commands on this machine log in. */
     public Path administratorFile() {
-        return folder.resolve("server-admin.json");
+        return folder.resolve(ADMINISTRATOR_FILE);
     }
 
     /** Marks the folder as a server's, and is locked while the server runs. */
@@ -211,7 +214,7 @@ public record ServerHome(Path folder) {
     public void setPublicName(HostPort address, Optional<HostPort> bind, PublicName.Acme acme) {
         acme.ca().ifPresent(MinimalConfigs::requireUsable);
         editController(before -> {
-            String section = MinimalConfigs.publicName(address, bind, acme);
+            String section = PublicLines.of(address, bind, acme);
             String rest = PUBLIC.matcher(before).replaceAll("").stripTrailing();
             return rest + (before.contains("\r\n") ? "\r\n" + section.replace("\n", "\r\n") : "\n" + section);
         });

@@ -1,7 +1,6 @@
 package io.zitipekko.node;
 
 import com.typesafe.config.ConfigFactory;
-import io.zitipekko.actors.controller.raft.entry.ModelCodec;
 import io.zitipekko.transport.provider.NativeCryptography;
 import io.zitipekko.transport.tls.engine.NativeTls;
 import java.lang.management.ManagementFactory;
@@ -33,10 +32,10 @@ public final class HeadStart {
     }
 
     /** For the time in which a controller reads its config file and its keys, and starts its actor system. */
-    public static void ofController() {
+    public static void ofController(Runnable codec) {
         begin("controller", () -> {
             NativeTls.isAvailable();
-            ModelCodec.prepare();
+            codec.run();
         });
         // Ratis always registers an MBean.
         begin("jmx", ManagementFactory::getPlatformMBeanServer);

@@ -1,8 +1,8 @@
 package io.zitipekko.api.management.network;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.api.http.Json;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -64,7 +64,11 @@ final class Findings {
     }
 
     private static ObjectNode json(Place at, String message) {
-        return Json.object().put("pointer", at.pointer()).put("name", at.name()).put("message", message);
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("pointer", at.pointer())
+                .put("name", at.name())
+                .put("message", message);
     }
 
     private static String cut(String message) {

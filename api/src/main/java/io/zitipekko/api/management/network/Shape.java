@@ -1,9 +1,10 @@
 package io.zitipekko.api.management.network;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.api.http.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -32,10 +33,10 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 public final class Shape {
-    private static final JsonNode SCHEMA = Json.read(schema());
+    private static final JsonNode SCHEMA = readSchema();
 
     /** A value of any type. */
-    public static final Shape ANY = new Shape(Json.object());
+    public static final Shape ANY = new Shape(JsonNodeFactory.instance.objectNode());
 
     /** A whole file. */
     public static final Shape FILE = new Shape(SCHEMA);
@@ -60,6 +61,15 @@ public final class Shape {
         try (InputStream in = Shape.class.getResourceAsStream("network.schema.json")) {
             return Objects.requireNonNull(in, "network.schema.json is missing from the distribution")
                     .readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Not with the API's own reader, which the client package lacks. */
+    private static JsonNode readSchema() {
+        try {
+            return new ObjectMapper().readTree(schema());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -124,7 +134,12 @@ public final class Shape {
             return checkedMap(value, at, findings);
         }
         if (items != null) {
-            return checkedList(value.isArray() ? value : Json.array().add(value), at, findings);
+            return checkedList(
+                    value.isArray()
+                            ? value
+                            : JsonNodeFactory.instance.arrayNode().add(value),
+                    at,
+                    findings);
         }
         if (value.asText().isEmpty()) {
             return null;
@@ -137,7 +152,7 @@ public final class Shape {
     }
 
     private JsonNode checkedList(JsonNode list, Place at, Findings findings) {
-        ArrayNode out = Json.array();
+        ArrayNode out = JsonNodeFactory.instance.arrayNode();
         for (int i = 0; i < list.size(); i++) {
             if (list.get(i).isNull() || "".equals(list.get(i).textValue())) {
                 findings.problem(at.item(i), "an entry of the list is empty");
@@ -154,7 +169,7 @@ public final class Shape {
         if (properties.isEmpty() && others == null) {
             return map;
         }
-        ObjectNode out = Json.object();
+        ObjectNode out = JsonNodeFactory.instance.objectNode();
         for (Map.Entry<String, JsonNode> field : map.properties()) {
             String key = field.getKey();
             if (others == null && !properties.containsKey(key)) {

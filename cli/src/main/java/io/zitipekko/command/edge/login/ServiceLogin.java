@@ -21,7 +21,7 @@ final class ServiceLogin {
 
     /** The identity file of the server's administrator, if this is root on such a machine. */
     static Optional<Path> file() {
-        return ServerUnit.homeForRoot().map(home -> new ServerHome(home).administratorFile());
+        return ServerUnit.homeForRoot().map(home -> home.resolve(ServerHome.ADMINISTRATOR_FILE));
     }
 
     static SavedLogin of(Path file) {

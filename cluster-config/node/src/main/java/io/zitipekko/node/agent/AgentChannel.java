@@ -51,7 +51,7 @@ final class AgentChannel {
             Optional<RouterRequest> forRouter = RouterRequest.of(request.contentType());
             reply(
                     request,
-                    forRouter.isPresent() ? RouterAgent.answerInProcess(forRouter.get()) : requests.answer(request),
+                    forRouter.isPresent() ? RoutersOfProcess.answer(forRouter.get()) : requests.answer(request),
                     ++sequence);
         }
     }

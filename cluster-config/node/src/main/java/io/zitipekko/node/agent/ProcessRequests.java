@@ -54,7 +54,7 @@ record ProcessRequests(ProcessInfo info, MemberCalls members, Supplier<String> s
         byte own = info.type().equals("controller") ? ProcessSocket.CONTROLLER : ProcessSocket.ROUTER;
         if (wanted == ProcessSocket.ANY
                 || wanted == own && !info.type().equals(ProcessSocket.TUNNELER)
-                || wanted == ProcessSocket.ROUTER && RouterAgent.isPresent()) {
+                || wanted == ProcessSocket.ROUTER && RoutersOfProcess.isPresent()) {
             new AgentChannel(request, info.id(), new ClusterRequests(members)).serve();
         } else {
             write(request, "this process is a " + info.type());

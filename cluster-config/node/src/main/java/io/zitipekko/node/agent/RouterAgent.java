@@ -12,28 +12,24 @@ import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.channel.message.Results;
 import io.zitipekko.transport.control.ControlContentType;
-import io.zitipekko.transport.text.Cause;
-import io.zitipekko.transport.text.Explanation;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 
 /**
- * Answers {@link RouterRequest}s for a running router, on the request's own thread. The process has one socket, which a controller in the same
- * process may own, so routers register here.
+ * Answers {@link RouterRequest}s for a running router, on the request's own thread.
  */
 public final class RouterAgent implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
-    private static final List<RouterAgent> OF_PROCESS = new CopyOnWriteArrayList<>();
 
     private final RouterGuardian.Running router;
     private final CompletableFuture<Done> decommissioned = new CompletableFuture<>();
+    private final Function<RouterRequest, Message> answers = this::answer;
 
     private RouterAgent(RouterGuardian.Running router) {
         this.router = router;
@@ -42,25 +38,8 @@ public final class RouterAgent implements AutoCloseable {
     /** Answers for this router until it is closed. */
     public static RouterAgent register(RouterGuardian.Running router) {
         RouterAgent agent = new RouterAgent(router);
-        OF_PROCESS.add(agent);
+        RoutersOfProcess.ALL.add(agent.answers);
         return agent;
-    }
-
-    static boolean isPresent() {
-        return !OF_PROCESS.isEmpty();
-    }
-
-    /** Waits for the answer of this process's router. Never fails. */
-    static Message answerInProcess(RouterRequest request) {
-        List<RouterAgent> routers = List.copyOf(OF_PROCESS);
-        if (routers.size() != 1) {
-            return Results.failure("this process runs " + routers.size() + " routers (expected: one)");
-        }
-        try {
-            return routers.get(0).answer(request);
-        } catch (RuntimeException e) {
-            return Results.failure(Explanation.of(Cause.of(e)));
-        }
     }
 
     /** Completes when a controller has deleted the router at the router's own request. */
@@ -151,6 +130,6 @@ public final class RouterAgent implements AutoCloseable {
 
     @Override
     public void close() {
-        OF_PROCESS.remove(this);
+        RoutersOfProcess.ALL.remove(answers);
     }
 }

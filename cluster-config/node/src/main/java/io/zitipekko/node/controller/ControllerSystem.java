@@ -21,7 +21,7 @@ import io.zitipekko.config.TokenCertificates;
 import io.zitipekko.node.LocalSystem;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.cluster.MemberEndpoint;
-import io.zitipekko.node.logging.LogNames;
+import io.zitipekko.node.logging.ModelNames;
 import io.zitipekko.node.openziti.UnfinishedImport;
 import io.zitipekko.node.trace.TracedSystem;
 import io.zitipekko.transport.address.HostPort;
@@ -177,7 +177,7 @@ final class ControllerSystem {
         // initializers.
         CompletableFuture<Void> http = CompletableFuture.runAsync(
                 () -> ApiServer.prepare(system), system.dispatchers().lookup(DispatcherSelector.blocking()));
-        var unused = model.thenAccept(log -> LogNames.addController(log::view, system.getWhenTerminated()));
+        var unused = model.thenAccept(log -> ModelNames.addController(log::view, system.getWhenTerminated()));
         return started.thenCompose(running ->
                         model.thenCombine(http, (log, done) -> new ControllerSystem(system, log, running, file, door)))
                 .exceptionallyCompose(failure -> shutDown(system, file)

@@ -9,7 +9,7 @@ import io.zitipekko.node.NodeException;
 import io.zitipekko.node.agent.ProcessInfo;
 import io.zitipekko.node.agent.ProcessSocket;
 import io.zitipekko.node.agent.RouterAgent;
-import io.zitipekko.node.logging.LogNames;
+import io.zitipekko.node.logging.ModelNames;
 import io.zitipekko.node.trace.TracedSystem;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.TransportAddress;
@@ -100,7 +100,7 @@ public final class RouterNode {
                         setup(settings));
         system.getWhenTerminated()
                 .whenComplete((done, failure) -> ReloadingIdentity.close(List.of(settings.identity())));
-        var unused = started.thenAccept(running -> LogNames.addRouter(running.model(), system.getWhenTerminated()));
+        var unused = started.thenAccept(running -> ModelNames.addRouter(running.model(), system.getWhenTerminated()));
         return started.thenCompose(running -> RouterWeb.start(system, settings, running, clock)
                         .thenApply(open -> {
                             answerAgents(settings, system);
