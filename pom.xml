@@ -127,6 +127,7 @@
     <analysis.phase>none</analysis.phase>
     <checked.phase>none</checked.phase>
     <distribution.phase>none</distribution.phase>
+    <enforcer.phase>validate</enforcer.phase><flatten.phase>process-resources</flatten.phase><licenses.phase>package</licenses.phase>
     <surefire.jvm.extra/>
     <argLine/>
     <!-- With -am, most modules lack the test that -Dtest names. -->
@@ -308,6 +309,7 @@
               <configuration>
                 <target>
                   <java sourcefile="${maven.multiModuleProjectDirectory}/packaging/NewerBytecode.java" jvm="${java.home}/bin/java" fork="true" failonerror="true">
+                    <jvmarg line="-XX:TieredStopAtLevel=1"/>
                     <classpath refid="maven.plugin.classpath"/>
                     <arg file="${info.picocli:picocli:jar}"/>
                     <arg file="${project.build.directory}/dist/lib/picocli-${picocli.version}.jar"/>
@@ -329,7 +331,11 @@
             <skipAttach>true</skipAttach>
           </configuration>
         </plugin>
-        <plugin><groupId>org.antlr</groupId><artifactId>antlr4-maven-plugin</artifactId><version>${antlr.version}</version></plugin>
+        <plugin>
+          <!-- ANTLR needs ICU, a download of 14 MB, only to build itself. -->
+          <groupId>org.antlr</groupId><artifactId>antlr4-maven-plugin</artifactId><version>${antlr.version}</version>
+          <dependencies><dependency><groupId>org.antlr</groupId><artifactId>antlr4</artifactId><version>${antlr.version}</version><exclusions><exclusion><groupId>com.ibm.icu</groupId><artifactId>icu4j</artifactId></exclusion></exclusions></dependency></dependencies>
+        </plugin>
         <plugin>
           <groupId>org.xolstice.maven.plugins</groupId><artifactId>protobuf-maven-plugin</artifactId><version>0.6.1</version>
           <configuration><checkStaleness>true</checkStaleness><protocArtifact>com.google.protobuf:protoc:${protobuf.version}:exe:${os.detected.classifier}</protocArtifact></configuration>
@@ -434,6 +440,7 @@
         <executions>
           <execution>
             <id>one-version-of-everything</id>
+            <phase>${enforcer.phase}</phase>
             <goals><goal>enforce</goal></goals>
             <configuration>
               <rules>
@@ -472,7 +479,7 @@
         <!-- Published POMs have the version itself in place of its name, and need no parent. -->
         <groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId><version>${flatten.version}</version>
         <configuration><flattenMode>ossrh</flattenMode><updatePomFile>true</updatePomFile><outputDirectory>${project.build.directory}</outputDirectory></configuration>
-        <executions><execution><id>published-pom</id><phase>process-resources</phase><goals><goal>flatten</goal></goals></execution></executions>
+        <executions><execution><id>published-pom</id><phase>${flatten.phase}</phase><goals><goal>flatten</goal></goals></execution></executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
@@ -494,6 +501,17 @@
       <!-- Adds static analysis, and the tests that need root, processes of their own or other programs: those with the tag 'full', and tests/machine. -->
       <id>full</id>
       <properties><analysis.phase>pre-integration-test</analysis.phase><test.excluded>nightly</test.excluded><full.skipped>false</full.skipped></properties>
+    </profile>
+    <profile>
+      <!-- The first build of ./ziti-pekko downloads only what the program needs. Maven also downloads what it is told to skip, so these steps
+           get no phase, and each module of the program has its tests' dependencies in a profile that this property turns off. -->
+      <id>program-only</id>
+      <activation><property><name>program.only</name></property></activation>
+      <properties><enforcer.phase>none</enforcer.phase><flatten.phase>none</flatten.phase><licenses.phase>none</licenses.phase></properties>
+      <build><plugins>
+        <plugin><artifactId>maven-surefire-plugin</artifactId><executions><execution><id>default-test</id><phase>none</phase></execution></executions></plugin>
+        <plugin><artifactId>maven-jar-plugin</artifactId><configuration><archive><compress>false</compress></archive></configuration><executions><execution><id>fixtures</id><phase>none</phase></execution></executions></plugin>
+      </plugins></build>
     </profile>
     <profile>
       <!-- A test that -Dtest names runs without -Pfull too. -->

@@ -10,6 +10,8 @@
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
+  </dependencies>
+  <profiles><profile><id>tests</id><activation><property><name>!program.only</name></property></activation><dependencies>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-transport</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-tunneler</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-node</artifactId><type>test-jar</type><scope>test</scope></dependency>
@@ -17,7 +19,7 @@
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
-  </dependencies>
+  </dependencies></profile></profiles>
   <build>
     <plugins>
       <plugin>
@@ -36,7 +38,7 @@
         <executions>
           <execution>
             <id>licenses-of-libraries</id>
-            <phase>package</phase>
+            <phase>${licenses.phase}</phase>
             <goals><goal>add-third-party</goal></goals>
             <configuration>
               <outputDirectory>${project.build.directory}/dist</outputDirectory>
@@ -57,7 +59,7 @@
         <executions>
           <execution>
             <id>license-of-the-graph-library</id>
-            <phase>package</phase>
+            <phase>${licenses.phase}</phase>
             <goals><goal>run</goal></goals>
             <configuration>
               <target>

@@ -14,7 +14,7 @@ jobs:
         steps:
           - manual packages image cpu windows connect systemd
           - keycloak providers acme team web replace stolen
-          - scim jobs access api upgrade fleet neighbors
+          - scim jobs access api upgrade fleet neighbors clone
           - tls faults
           - soak sessions direct lines benches
           - mutation

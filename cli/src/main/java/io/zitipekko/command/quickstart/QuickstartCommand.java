@@ -213,6 +213,7 @@ public final class QuickstartCommand implements Callable<Integer> {
                 return 0;
             }
             ready.set(true);
+            BackgroundTraining.startIfDue(out);
             return Foreground.untilStopped(() -> CompletableFuture.runAsync(() -> stop(nodes, applications)));
         } finally {
             besides.shutdown();
