@@ -16,6 +16,22 @@ choose_role() {
   # These controllers have a router in their process.
   case "${1:-} ${2:-}" in 'server '* | 'quickstart '* | *' quickstart') has_router=yes ;; *) has_router= ;; esac
   case "$*" in 'exec '*) ;; *' --help' | *' -h') role='command' ;; esac
+  # The class QuickCommands runs these.
+  case "$#:$*" in
+    1:--help | 1:-h | 1:--version | 1:-V | 1:version) role=quick ;;
+    '3:connect '*' -'* | '3:connect -'*) ;;
+    '3:connect '*) role=quick ;;
+    1:status) ! is_for_tunneler_alone || role=quick ;;
+  esac
+}
+
+# Whether 'status' needs nothing but the tunneler's answer. It does not with a login or a proxy.
+is_for_tunneler_alone() {
+  [ -z "${http_proxy:-}${https_proxy:-}${all_proxy:-}${HTTP_PROXY:-}${HTTPS_PROXY:-}${ALL_PROXY:-}" ] && [ -n "${HOME:-}" ] || return
+  for login in "${ZITI_CONFIG_DIR:-$HOME/.config/ziti}"/ziti-pekko*; do
+    case $login in *.json | *.current) return 1 ;; esac
+  done
+  [ ! -w /etc/systemd/system/ziti-pekko-server.service ] && [ ! -w /var/lib/ziti-pekko-server ]
 }
 
 # Sets 'options', separated by spaces.
@@ -42,6 +58,8 @@ find_users_options() { users_options=" ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS
 add_compiler_options() { # JAVA-VERSION ROLE
   case $2 in
     # It ends before optimized code would pay off.
+    # Only a long transfer is worth the compiler.
+    quick) add -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=50 -XX:-UsePerfData ;;
     command)
       add -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5 -XX:-UsePerfData
       [ "$1" -lt 25 ] || add -Djdk.reflect.useNativeAccessorOnly=true ;;
@@ -54,7 +72,7 @@ add_compiler_options() { # JAVA-VERSION ROLE
     1:controller) add -XX:Tier0InvokeNotifyFreqLog=6 -XX:Tier2InvokeNotifyFreqLog=15 -XX:Tier2BackedgeNotifyFreqLog=19 ;;
     1:router) add -XX:Tier0InvokeNotifyFreqLog=4 -XX:Tier2InvokeNotifyFreqLog=15 -XX:Tier2BackedgeNotifyFreqLog=19 ;;
     # Method profiles would take 10 MiB, and these gain little from them.
-    1:command | 1:tunneler) add -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -XX:-AOTReplayTraining ;;
+    1:command | 1:quick | 1:tunneler) add -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -XX:-AOTReplayTraining ;;
   esac
 }
 
@@ -68,10 +86,10 @@ add_memory_options() { # JAVA-VERSION ROLE
     *+UseSerialGC*) collector=serial ;;
     *+UseG1GC*) collector=g1 ;;
     # The serial collector is the smallest and cheapest, but its pauses grow with the live data.
-    *) case $2:$((heap_mib > 1024)) in command:* | router:0 | tunneler:0) collector=serial ;; *) collector=g1 ;; esac ;;
+    *) case $2:$((heap_mib > 1024)) in command:* | quick:* | router:0 | tunneler:0) collector=serial ;; *) collector=g1 ;; esac ;;
   esac
   case $collector:$2 in
-    serial:command) add -XX:+UseSerialGC -Xms24m -Xmn8m ;;
+    serial:command | serial:quick) add -XX:+UseSerialGC -Xms24m -Xmn8m ;;
     serial:*)
       # The young generation grows with the live data. A router starts with more, because it carries the traffic of many.
       young=12
@@ -91,7 +109,7 @@ add_memory_options() { # JAVA-VERSION ROLE
     add -XX:+ExplicitGCInvokesConcurrent -Dziti.heap.trim=concurrent
   fi
   # The C library keeps what the compilers have freed.
-  [ "$2" = command ] || [ "$1" -lt 22 ] || add -XX:TrimNativeHeapInterval=2000 -Xlog:trimnative=off
+  [ "$2" = command ] || [ "$2" = quick ] || [ "$1" -lt 22 ] || add -XX:TrimNativeHeapInterval=2000 -Xlog:trimnative=off
 }
 
 # Sets 'heap' as the JVM reads it, and 'heap_mib'.

@@ -3,14 +3,13 @@ package io.zitipekko.command;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** The package that has no controller and no router. It is the full one without {@code lib/server}. */
 public final class ClientPackage {
-    private static final boolean RUNNING = Optional.ofNullable(System.getProperty("ziti.package"))
-            .filter(root -> Files.notExists(Path.of(root, "lib", "server")))
-            .isPresent();
+    private static final @Nullable String ROOT = System.getProperty("ziti.package");
+    private static final boolean RUNNING = ROOT != null && Files.notExists(Path.of(ROOT, "lib", "server"));
 
     private ClientPackage() {}
 

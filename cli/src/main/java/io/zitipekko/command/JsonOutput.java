@@ -2,6 +2,7 @@ package io.zitipekko.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.zitipekko.sdk.json.JsonText;
 import picocli.CommandLine.Option;
 
 /** The option {@code -j} of commands that call the controller's API. */
@@ -22,6 +23,6 @@ public final class JsonOutput {
 
     /** The same value, with escapes also for the characters that JSON allows but a terminal would act on. */
     public static String text(JsonNode value) {
-        return TerminalText.lines(value.toPrettyString().replace("\r\n", "\n"));
+        return TerminalText.lines(JsonText.pretty(value).replace("\r\n", "\n"));
     }
 }

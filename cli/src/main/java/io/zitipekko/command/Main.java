@@ -49,7 +49,6 @@ import io.zitipekko.transport.system.NativeFolder;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.JdkTlsSettings;
 import io.zitipekko.transport.tls.engine.EngineSignatures;
-import io.zitipekko.version.ProductVersion;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.security.Security;
@@ -140,14 +139,17 @@ public final class Main {
     static final class Version implements CommandLine.IVersionProvider {
         @Override
         public String[] getVersion() {
-            return new String[] {"ziti-pekko " + ProductVersion.OWN};
+            return new String[] {VersionCommand.line()};
         }
     }
 
     public static void main(String[] args) {
-        NativeFolder.avoidFullDisk();
-        HeapTrimmer.startIfWanted();
-        int code = run(args);
+        OptionalInt quick = QuickCommands.run(args);
+        if (quick.isEmpty()) {
+            NativeFolder.avoidFullDisk();
+            HeapTrimmer.startIfWanted();
+        }
+        int code = quick.isPresent() ? quick.getAsInt() : run(args);
         if (code != 0) {
             System.exit(code);
         }
@@ -183,6 +185,10 @@ public final class Main {
                 .setOut(new PrintWriter(Invocation.out(), true, StandardCharsets.UTF_8))
                 .setErr(new PrintWriter(Invocation.err(), true, StandardCharsets.UTF_8))
                 .execute(args));
+    }
+
+    static String errorLine(Throwable failure) {
+        return "ziti-pekko: " + TerminalText.lines(Explanation.of(failure));
     }
 
     private static boolean isVerbose(String[] args) {
@@ -243,7 +249,7 @@ public final class Main {
                 .distinct()
                 .filter(command -> ADMINISTRATION.contains(command.getCommandName()))
                 .forEach(SessionOptions::addTo);
-        CommandGroups.addTo(line);
+        Overview.replace(line.getCommandSpec().usageMessage());
         line.setExecutionStrategy(parsed -> {
             Integer helped = CommandLine.executeHelpRequest(parsed);
             if (helped != null) {
@@ -257,7 +263,7 @@ public final class Main {
             return SessionOptions.during(parsed, () -> new CommandLine.RunLast().execute(parsed));
         });
         line.setExecutionExceptionHandler((e, command, parsed) -> {
-            command.getErr().println("ziti-pekko: " + TerminalText.lines(Explanation.of(e)));
+            command.getErr().println(errorLine(e));
             Explanation.traceIfWanted(e);
             int own = command.getCommandSpec().exitCodeOnExecutionException();
             return own == CommandLine.ExitCode.SOFTWARE ? ServiceManager.exitCodeAfter(e) : own;

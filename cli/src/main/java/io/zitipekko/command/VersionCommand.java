@@ -12,9 +12,13 @@ final class VersionCommand implements Runnable {
             description = "Also print the OpenZiti version that it is compatible with, Java and the system.")
     boolean verbose;
 
+    static String line() {
+        return "ziti-pekko " + ProductVersion.OWN;
+    }
+
     @Override
     public void run() {
-        Invocation.out().println("ziti-pekko " + ProductVersion.OWN);
+        Invocation.out().println(line());
         if (verbose) {
             Invocation.out().println("compatible with OpenZiti " + ProductVersion.COMPATIBLE_WITH);
             Invocation.out()

@@ -167,7 +167,7 @@ final class CliReference {
     }
 
     private static int place(CommandSpec command) {
-        int index = CommandGroups.usual().indexOf(command.name());
+        int index = Overview.text().indexOf("\n  " + command.name() + " ");
         return index < 0 ? Integer.MAX_VALUE : index;
     }
 

@@ -40,7 +40,14 @@ class JvmOptionsTest {
         "tunnel run, tunneler",
         "exec -i a.json -- curl -h, tunneler",
         "explain db -i a.json, tunneler",
-        "explain db alice, command"
+        "explain db alice, command",
+        "--help, quick",
+        "version, quick",
+        "version -v, command",
+        "connect box.ziti 22, quick",
+        "connect box.ziti --help, command",
+        "connect --proxy-port 1080 box.ziti 22, command",
+        "status -j, command"
     })
     void theArgumentsDecideTheRole(String arguments, String role) throws Exception {
         assertThat(inPlainShell("choose_role " + arguments + "; echo $role")).isEqualTo(role);

@@ -3,6 +3,7 @@ package io.zitipekko.command.local;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
+import io.zitipekko.node.agent.TunnelerClient;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
@@ -24,6 +25,9 @@ import picocli.CommandLine.Parameters;
         footer = {"", "Exits with 1 if the connection fails or breaks."})
 public final class ConnectCommand implements Callable<Integer> {
     private static final int CONNECT_MILLIS = 30_000;
+    private static final String INTERCEPTED = "{\"data\":{}}";
+    private static final String BEFORE_PORT = "{\"data\":{\"port\":";
+    private static final String AFTER_PORT = ",\"passwordFile\":null}}";
 
     @Parameters(index = "0", paramLabel = "HOST", description = "The service's name or IP address, such as box.ziti.")
     String host = "";
@@ -42,10 +46,17 @@ public final class ConnectCommand implements Callable<Integer> {
     @Nullable
     Path passwordFile;
 
+    ConnectCommand() {}
+
+    public ConnectCommand(String host, int port) {
+        this.host = host;
+        this.port = port;
+    }
+
     @Override
     public Integer call() {
         String name = HostPort.unbracketed(host);
-        if (!name.matches("[\\p{L}\\p{N}_.:-]{1,254}")) {
+        if (!isHost(name)) {
             throw new CommandFailure("'" + host + "' is no host (expected: a name or an IP address)");
         }
         HostPort target = new HostPort(name, checked(port));
@@ -54,6 +65,16 @@ public final class ConnectCommand implements Callable<Integer> {
         } catch (CommandFailure failure) {
             throw proxyPort == null ? withRefusal(failure, target) : failure;
         }
+    }
+
+    /** Such a name can add nothing to a request. */
+    private static boolean isHost(String name) {
+        for (int i = 0; i < name.length(); i = name.offsetByCodePoints(i, 1)) {
+            if (!Character.isLetterOrDigit(name.codePointAt(i)) && "_.:-".indexOf(name.charAt(i)) < 0) {
+                return false;
+            }
+        }
+        return !name.isEmpty() && name.length() <= 254;
     }
 
     /** A refused login is the cause of whatever has failed after it. Only a failure is worth the question to a controller. */
@@ -97,14 +118,41 @@ public final class ConnectCommand implements Callable<Integer> {
         if (passwordFile != null) {
             throw new CommandFailure("--password-file needs --proxy-port: 'up' tells its own file");
         }
-        JsonNode way = LocalTunneler.ask(LocalTunneler.Request.CONNECT, "", target.toString())
-                .orElseThrow(() -> new CommandFailure(UpIdentity.notRunning()));
+        Optional<String> response = TunnelerClient.ask("{\"request\":\"CONNECT\",\"address\":\"" + target + "\"}");
+        if (response.isEmpty()) {
+            throw new CommandFailure(UpIdentity.notRunning());
+        }
+        return proxyIn(response.get());
+    }
+
+    /** It knows the two usual responses, because the start of a JSON parser would take longer than all the rest. */
+    static Optional<ProxyClient> proxyIn(String response) {
+        if (response.equals(INTERCEPTED)) {
+            return Optional.empty();
+        }
+        int port = response.startsWith(BEFORE_PORT) && response.endsWith(AFTER_PORT)
+                ? plainPort(response.substring(BEFORE_PORT.length(), response.length() - AFTER_PORT.length()))
+                : 0;
+        if (port > 0) {
+            return Optional.of(new ProxyClient(port, Optional.empty()));
+        }
+        JsonNode way = LocalTunneler.data(response);
         return way.has("port")
                 ? Optional.of(new ProxyClient(
                         way.path("port").asInt(),
                         Optional.ofNullable(way.path("passwordFile").textValue())
                                 .map(Path::of)))
                 : Optional.empty();
+    }
+
+    /** The number that one to five ASCII digits spell, or else 0. */
+    public static int plainPort(String text) {
+        for (char digit : text.toCharArray()) {
+            if (digit < '0' || digit > '9') {
+                return 0;
+            }
+        }
+        return text.isEmpty() || text.length() > 5 ? 0 : Integer.parseInt(text);
     }
 
     private static int checked(int port) {

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
-import io.zitipekko.node.agent.TunnelerSocket;
+import io.zitipekko.node.agent.TunnelerClient;
 import io.zitipekko.sdk.json.JsonText;
 import java.util.Optional;
 
-/** The commands' end of the {@link TunnelerSocket}. Each call blocks, and returns nothing if no tunneler runs. */
+/** The commands' requests to a tunneler. Each call blocks, and returns nothing if no tunneler runs. */
 public final class LocalTunneler {
     /** What a tunneler can be asked. The names are on the wire, between releases. */
     public enum Request {
@@ -43,10 +43,15 @@ public final class LocalTunneler {
                 .put("request", request.name())
                 .put("service", service)
                 .put("address", address);
-        Optional<JsonNode> response = TunnelerSocket.ask(JsonText.of(question)).map(JsonText::orMissing);
-        if (response.isPresent() && !response.get().has("data")) {
-            throw new CommandFailure(response.get().path("error").asText("the tunneler is busy: try again"));
+        return TunnelerClient.ask(JsonText.of(question)).map(LocalTunneler::data);
+    }
+
+    /** @throws CommandFailure with the tunneler's reason, if the response has no data */
+    static JsonNode data(String response) {
+        JsonNode json = JsonText.orMissing(response);
+        if (!json.has("data")) {
+            throw new CommandFailure(json.path("error").asText("the tunneler is busy: try again"));
         }
-        return response.map(json -> json.path("data"));
+        return json.path("data");
     }
 }

@@ -39,10 +39,11 @@ public record ProxyClient(int port, Optional<Path> passwordFile) {
 
     /** By HTTP, because SOCKS has no words for a refusal. Blocks, and reads nothing of the service's data. */
     void connect(Socket socket, HostPort target) throws IOException {
-        String login = passwordFile
-                .map(file -> "Proxy-Authorization: Basic "
-                        + Base64.getEncoder().encodeToString(("me:" + password(file)).getBytes(UTF_8)) + "\r\n")
-                .orElse("");
+        String login = passwordFile.isEmpty()
+                ? ""
+                : "Proxy-Authorization: Basic "
+                        + Base64.getEncoder().encodeToString(("me:" + password(passwordFile.get())).getBytes(UTF_8))
+                        + "\r\n";
         try {
             socket.connect(new InetSocketAddress("127.0.0.1", port), RESPONSE_MILLIS);
         } catch (ConnectException refused) {

@@ -52,6 +52,11 @@ public record StatusText(JsonNode status, int limit, PrintStream out) {
     }
 
     public void print() {
+        print(Launcher.typed());
+    }
+
+    /** @param program the first word of the commands that it advises */
+    void print(String program) {
         out.println("tunneler, process " + status.path("pid").asLong());
         table(
                 List.of("IDENTITY", "FILE", "STATE"),
@@ -97,9 +102,7 @@ public record StatusText(JsonNode status, int limit, PrintStream out) {
                 .flatMap(identity -> each(identity.path("dialed")))
                 .anyMatch(service ->
                         state(service, service.path("confirmed").asBoolean()).equals(UNCHECKED))) {
-            line(
-                    UNCHECKED,
-                    "no recent dial confirms these services: '" + Launcher.typed() + " explain SERVICE' tries one");
+            line(UNCHECKED, "no recent dial confirms these services: '" + program + " explain SERVICE' tries one");
         }
         List<JsonNode> refusals = new ArrayList<>(each(status.path("refusals")).toList());
         refusals.sort(Comparator.comparing((JsonNode refusal) -> text(refusal, "time"))

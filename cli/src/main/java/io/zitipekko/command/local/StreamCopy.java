@@ -3,10 +3,10 @@ package io.zitipekko.command.local;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.io.PrintStream;
 import java.net.Socket;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
 
 /** Copies bytes between a socket and a command's streams. Each direction ends by itself. */
 final class StreamCopy {
@@ -20,8 +20,7 @@ final class StreamCopy {
      * @param typed whether a person types the input, who should not have to end it after the server has left
      */
     static void run(Socket socket, InputStream in, PrintStream out, boolean typed) throws IOException {
-        CompletableFuture<Void> sent = new CompletableFuture<>();
-        Thread sender = new Thread(() -> send(in, socket, sent), "ziti-connect");
+        Sender sender = new Sender(in, socket);
         // Nothing interrupts a read of standard input.
         sender.setDaemon(true);
         sender.start();
@@ -35,27 +34,47 @@ final class StreamCopy {
         }
         if (!typed) {
             out.close();
-            try {
-                sent.join();
-            } catch (CompletionException e) {
-                throw new IOException("not all input was sent: " + Explanation.of(e));
-            }
+            sender.await();
         }
     }
 
-    private static void send(InputStream in, Socket socket, CompletableFuture<Void> sent) {
-        byte[] buffer = new byte[BUFFER];
-        try {
+    private static final class Sender extends Thread {
+        private final InputStream in;
+        private final Socket socket;
+        private @Nullable IOException failure;
+
+        Sender(InputStream in, Socket socket) {
+            super("ziti-connect");
+            this.in = in;
+            this.socket = socket;
+        }
+
+        @Override
+        public void run() {
+            byte[] buffer = new byte[BUFFER];
             try {
-                for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-                    socket.getOutputStream().write(buffer, 0, count);
+                try {
+                    for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+                        socket.getOutputStream().write(buffer, 0, count);
+                    }
+                } finally {
+                    socket.shutdownOutput();
                 }
-            } finally {
-                socket.shutdownOutput();
+            } catch (IOException e) {
+                failure = e;
             }
-            sent.complete(null);
-        } catch (IOException e) {
-            sent.completeExceptionally(e);
+        }
+
+        void await() throws IOException {
+            try {
+                join();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("not all input was sent");
+            }
+            if (failure != null) {
+                throw new IOException("not all input was sent: " + Explanation.of(failure));
+            }
         }
     }
 }

@@ -2,6 +2,7 @@ package io.zitipekko.command.training;
 
 import io.zitipekko.command.CommandTraining;
 import io.zitipekko.command.Main;
+import io.zitipekko.command.QuickTraining;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.util.List;
 /**
  * One process of the training. Four of them each do what one role does in daily use, and nothing else, because every
  * class in an archive takes memory. The fifth, {@link TrainingNetwork}, sets up their network and supervises them.
+ * {@link QuickTraining} needs no network.
  *
  * <pre>
  * network      config files   administrator   routers, identities   links
@@ -38,6 +40,11 @@ public final class Training {
                 case "router" -> routers();
                 case "tunneler" -> TrainingTraffic.run();
                 case "command" -> commands();
+                case "quick" -> {
+                    QuickTraining.main(args);
+                    // An exit would load the JDK's logging.
+                    return;
+                }
                 default -> throw new IllegalArgumentException("unknown role '" + args[0] + "'");
             }
         } catch (Exception e) {

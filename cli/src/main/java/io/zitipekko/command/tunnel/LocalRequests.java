@@ -20,6 +20,7 @@ import io.zitipekko.command.edge.diagnosis.TrialDial;
 import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.OwnServices;
 import io.zitipekko.command.local.ProxyClient;
+import io.zitipekko.command.local.StatusScreen;
 import io.zitipekko.command.local.UpFolder;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.node.agent.TunnelerSocket;
@@ -71,6 +72,10 @@ final class LocalRequests {
         JsonNode request = JsonText.orMissing(text);
         ObjectNode response = JsonNodeFactory.instance.objectNode();
         try {
+            Optional<String> screen = StatusScreen.answer(text, () -> inTurn(this::status));
+            if (screen.isPresent()) {
+                return screen.get();
+            }
             LocalTunneler.Request kind = Stream.of(LocalTunneler.Request.values())
                     .filter(known -> known.name().equals(request.path("request").asText()))
                     .findAny()
@@ -84,7 +89,7 @@ final class LocalRequests {
         } catch (RuntimeException e) {
             response.put("error", Explanation.of(e));
         }
-        return response.toString();
+        return JsonText.of(response);
     }
 
     private JsonNode answer(LocalTunneler.Request kind, String service, String address) {

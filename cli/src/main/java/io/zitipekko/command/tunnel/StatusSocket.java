@@ -65,15 +65,19 @@ final class StatusSocket {
 
     /** Blocks for some seconds if the network does not respond. */
     ObjectNode json() {
-        ObjectMapper mapper = new ObjectMapper()
+        ObjectNode json = Json.MAPPER.valueToTree(Foreground.await(engine.checked(machine(""))));
+        json.put("pid", ProcessHandle.current().pid());
+        json.put("limits", engine.allowed().toString());
+        frontEnds.forEach((key, state) -> json.set(key, Json.MAPPER.valueToTree(state.get())));
+        return json;
+    }
+
+    /** Made at the first request. A mapper for each would study every record again. */
+    private static final class Json {
+        static final ObjectMapper MAPPER = new ObjectMapper()
                 .registerModule(new SimpleModule()
                         .addSerializer(Instant.class, ToStringSerializer.instance)
                         .addSerializer(Optional.class, new StdDelegatingSerializer(new AsText())));
-        ObjectNode json = mapper.valueToTree(Foreground.await(engine.checked(machine(""))));
-        json.put("pid", ProcessHandle.current().pid());
-        json.put("limits", engine.allowed().toString());
-        frontEnds.forEach((key, state) -> json.set(key, mapper.valueToTree(state.get())));
-        return json;
     }
 
     /** Like the other texts of a status, it is empty where there is nothing to say. */

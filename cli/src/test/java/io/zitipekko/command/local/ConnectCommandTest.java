@@ -18,6 +18,8 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -134,6 +136,25 @@ class ConnectCommandTest {
         assertThat(code.join()).isOne();
         assertThat(err.toString(UTF_8)).isEqualTo("ziti-pekko: the connection to box.ziti:22 failed: it has no host\n");
         assertThat(out.size()).isZero();
+    }
+
+    @Test
+    void aResponseMeansTheSameWithAndWithoutTheParser() {
+        for (String space : List.of("", " ")) {
+            assertThat(ConnectCommand.proxyIn("{\"data\":{}}" + space)).isEmpty();
+            assertThat(ConnectCommand.proxyIn("{\"data\":{\"port\":1080,\"passwordFile\":null}}" + space))
+                    .contains(new ProxyClient(1080, Optional.empty()));
+        }
+        assertThat(ConnectCommand.proxyIn("{\"data\":{\"port\":1,\"passwordFile\":\"p\"}}"))
+                .contains(new ProxyClient(1, Optional.of(Path.of("p"))));
+    }
+
+    @Test
+    void aTunnelerOfAnotherBuildGivesNoScreen() {
+        assertThat(StatusScreen.answer("SCREEN 0.0.1\nziti-pekko", () -> {
+                    throw new AssertionError("the status costs a request to the controller");
+                }))
+                .isEmpty();
     }
 
     @Test

@@ -23,9 +23,6 @@ public record ProductVersion(String number, Optional<SourceCommit> commit) {
             Objects.requireNonNullElse(ProductVersion.class.getPackage().getImplementationVersion(), "development"),
             SourceCommit.ofThisBuild());
 
-    private static final DateTimeFormatter BUILD_DATE =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
-
     /** What a node tells its peers. Controllers of 0.1.0 compare the revision's number up to the first dash after it. */
     public VersionInfo onTheWire() {
         return onTheWire(System.getProperty("os.name"), System.getProperty("os.arch"));
@@ -33,11 +30,13 @@ public record ProductVersion(String number, Optional<SourceCommit> commit) {
 
     /** OpenZiti's nodes report Go's names of systems and architectures. */
     VersionInfo onTheWire(String os, String arch) {
+        DateTimeFormatter date =
+                DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
         return new VersionInfo(
                 COMPATIBLE_WITH,
                 CapabilityLevel.CURRENT.appendTo("ziti-pekko-" + number
                         + commit.map(known -> "-g" + known.id()).orElse("")),
-                commit.map(known -> BUILD_DATE.format(known.time())).orElse("unknown"),
+                commit.map(known -> date.format(known.time())).orElse("unknown"),
                 os.startsWith("Mac") ? "darwin" : os.toLowerCase(Locale.ROOT).replaceFirst(" .*", ""),
                 switch (arch) {
                     case "x86_64" -> "amd64";
@@ -49,6 +48,6 @@ public record ProductVersion(String number, Optional<SourceCommit> commit) {
     /** E.g. {@code 0.2.0 (commit 1a2b3c4d)}. */
     @Override
     public String toString() {
-        return number + commit.map(known -> " (commit " + known.id() + ")").orElse("");
+        return commit.isEmpty() ? number : number + " (commit " + commit.get().id() + ")";
     }
 }

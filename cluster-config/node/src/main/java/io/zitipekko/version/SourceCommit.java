@@ -1,9 +1,7 @@
 package io.zitipekko.version;
 
+import java.io.File;
 import java.io.IOException;
-import java.net.JarURLConnection;
-import java.net.URISyntaxException;
-import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,16 +21,13 @@ public record SourceCommit(String id, Instant time) {
 
     static Optional<SourceCommit> ofThisBuild() {
         // Not by the class's code source: from the AOT cache of a package that was moved, it has no location.
-        URL own = SourceCommit.class.getResource("SourceCommit.class");
-        try {
-            return own != null
-                            && own.openConnection() instanceof JarURLConnection jar
-                            && jar.getJarFileURL().getProtocol().equals("file")
-                    ? beside(Path.of(jar.getJarFileURL().toURI()))
-                    : Optional.empty();
-        } catch (IOException | URISyntaxException e) {
-            return Optional.empty();
+        // Nor by a resource, whose search opens every jar.
+        for (String jar : System.getProperty("java.class.path", "").split(File.pathSeparator)) {
+            if (new File(jar).getName().startsWith("ziti-pekko-node-")) {
+                return beside(Path.of(jar));
+            }
         }
+        return Optional.empty();
     }
 
     /** Empty if the build knew no commit. That must not keep a node from starting. */

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.PrettyPrinter;
+import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -13,6 +15,7 @@ import io.zitipekko.sdk.Internal;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes trees with Jackson's parser and generator alone. An {@code ObjectMapper}, which
@@ -47,9 +50,18 @@ public final class JsonText {
 
     /** The text of a tree of plain JSON values, on one line. A missing node is written as {@code null}. */
     public static String of(JsonNode tree) {
+        return text(tree, null);
+    }
+
+    /** Like {@link #of}, but indented as by {@link JsonNode#toPrettyString}. */
+    public static String pretty(JsonNode tree) {
+        return text(tree, new DefaultPrettyPrinter());
+    }
+
+    private static String text(JsonNode tree, @Nullable PrettyPrinter layout) {
         StringWriter text = new StringWriter();
         try (JsonParser tokens = tree.traverse();
-                JsonGenerator generator = JSON.createGenerator(text)) {
+                JsonGenerator generator = JSON.createGenerator(text).setPrettyPrinter(layout)) {
             while (tokens.nextToken() != null) {
                 if (tokens.hasToken(JsonToken.NOT_AVAILABLE)) {
                     generator.writeNull();

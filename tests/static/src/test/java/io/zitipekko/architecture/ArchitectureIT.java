@@ -192,7 +192,8 @@ final class ArchitectureIT {
             .that()
             .resideInAPackage("io.zitipekko.command..")
             .and()
-            .haveNameNotMatching(".*\\.command\\.(Invocation.*|CommandTraining|logging\\..*|training\\..*)")
+            .haveNameNotMatching(
+                    ".*\\.command\\.(Invocation.*|CommandTraining|QuickTraining|logging\\..*|training\\..*)")
             .should()
             .accessField(System.class, "out")
             .orShould()

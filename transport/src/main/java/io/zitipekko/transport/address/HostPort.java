@@ -11,9 +11,13 @@ import java.util.regex.Pattern;
  * @param host without brackets
  */
 public record HostPort(String host, int port) {
-    private static final Pattern FORM = Pattern.compile("(?:\\[([^]]++)]|([^:]++))(?::0*([0-9]{1,5}))?");
     private static final int MAX_PORT = 65_535;
     private static final int NO_PORT = -1;
+
+    /** A command that only prints an address compiles no pattern. */
+    private static final class Form {
+        static final Pattern PATTERN = Pattern.compile("(?:\\[([^]]++)]|([^:]++))(?::0*([0-9]{1,5}))?");
+    }
 
     /** @throws IllegalArgumentException where {@link #tryParse(String)} is empty */
     public static HostPort parse(String text) {
@@ -37,7 +41,7 @@ public record HostPort(String host, int port) {
 
     /** Also reads a host alone. An IPv6 address then needs no brackets, and its last group is never a port. */
     public static Optional<HostPort> tryParse(String text, int defaultPort) {
-        Matcher form = FORM.matcher(text);
+        Matcher form = Form.PATTERN.matcher(text);
         if (!form.matches()) {
             return IpLiteral.parse(text).map(ipv6 -> new HostPort(text, defaultPort));
         }

@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
 public final class ProcessSocket implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessSocket.class);
     /** The first bytes of each request. */
-    static final byte[] MARK = {1, 0xB, 0xA, 0xD, 0xE, 0xC, 0xA, 0xF, 0xE, 0xF, 0, 0, 0xD};
+    static final byte[] MARK = TunnelerClient.MARK;
 
     static final byte STACK = 1;
     static final byte MEMORY = 3;
@@ -57,7 +57,7 @@ public final class ProcessSocket implements AutoCloseable {
 
     static final String TUNNELER = "tunneler";
     /** The runtime directory of the tunneler's unit. */
-    static final Path SERVICE_FOLDER = Path.of("/run/ziti-pekko-tunnel");
+    static final Path SERVICE_FOLDER = TunnelerClient.SERVICE_FOLDER;
 
     static final byte ANY = 0;
     static final byte CONTROLLER = 1;

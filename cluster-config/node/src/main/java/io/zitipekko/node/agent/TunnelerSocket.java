@@ -1,20 +1,21 @@
 package io.zitipekko.node.agent;
 
+import static io.zitipekko.node.agent.TunnelerClient.ROOT_FOLDER;
+import static io.zitipekko.node.agent.TunnelerClient.isOwn;
+import static io.zitipekko.node.agent.TunnelerClient.name;
+import static io.zitipekko.node.agent.TunnelerClient.ownFolder;
+
 import io.zitipekko.node.NodeException;
 import io.zitipekko.transport.system.OperatingSystem;
 import io.zitipekko.transport.text.Explanation;
 import java.io.File;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -33,8 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class TunnelerSocket {
     private static final Logger LOG = LoggerFactory.getLogger(TunnelerSocket.class);
-    private static final Path ROOT_FOLDER = Path.of("/run/ziti-pekko-status");
-    private static final Duration LONGEST_REQUEST = Duration.ofSeconds(45);
+    private static final Duration LONGEST_REQUEST = Duration.ofSeconds(TunnelerClient.LONGEST_SECONDS);
 
     private TunnelerSocket() {}
 
@@ -73,7 +73,7 @@ public final class TunnelerSocket {
         }
     }
 
-    /** Whether this user runs several tunnelers, of which {@link #ask} reaches only one. */
+    /** Whether this user runs several tunnelers, of which {@link TunnelerClient} reaches only one. */
     public static boolean hasSeveral() {
         try {
             return isOwn(ownFolder()) && new ProcessMarks(ownFolder(), name()).running() > 1;
@@ -101,31 +101,6 @@ public final class TunnelerSocket {
         return File.separatorChar == '/' ? Files.setPosixFilePermissions(folder, ProcessSocket.OWNER_ONLY) : folder;
     }
 
-    private static Path ownFolder() {
-        if (!OperatingSystem.isLinux()) {
-            String below = OperatingSystem.isWindows() ? "AppData/Local" : ".local/state";
-            return Path.of(System.getProperty("user.home"), below, "ziti-pekko-status");
-        }
-        return ProcessSocket.folder()
-                .resolve("ziti-pekko-" + System.getProperty("user.name", "").replaceAll("\\W", "_"));
-    }
-
-    private static boolean isOwn(Path folder) throws IOException {
-        return Files.exists(folder)
-                && (!OperatingSystem.isLinux() || AgentFolder.belongsTo(folder, AgentFolder.user()));
-    }
-
-    private static String name() throws IOException {
-        if (!OperatingSystem.isLinux()) {
-            return "port";
-        }
-        Path namespace = Path.of("/proc/self/ns/net");
-        String number = Files.isSymbolicLink(namespace)
-                ? Files.readSymbolicLink(namespace).toString().replaceAll("\\D", "")
-                : "";
-        return "net" + number + ".sock";
-    }
-
     private static void answer(SocketChannel request, UnaryOperator<String> responses) throws IOException {
         ProcessRequests.read(request, ProcessSocket.MARK.length);
         int length =
@@ -134,45 +109,5 @@ public final class TunnelerSocket {
                 .decode(ProcessRequests.read(request, length))
                 .toString();
         ProcessRequests.write(request, responses.apply(text));
-    }
-
-    /**
-     * Blocks. This user's own tunneler comes before the machine's.
-     *
-     * @return empty if no tunneler runs
-     * @throws NodeException if one runs and does not respond
-     */
-    public static Optional<String> ask(String request) {
-        byte[] text = request.getBytes(StandardCharsets.UTF_8);
-        if (text.length > Short.MAX_VALUE) {
-            throw new NodeException(
-                    "the request has " + text.length + " bytes (expected: at most " + Short.MAX_VALUE + ")");
-        }
-        byte[] framed = ByteBuffer.allocate(Short.BYTES + text.length)
-                .putShort((short) text.length)
-                .put(text)
-                .array();
-        try {
-            List<Path> folders = new ArrayList<>(isOwn(ownFolder()) ? List.of(ownFolder()) : List.of());
-            if (OperatingSystem.isLinux()) {
-                folders.addAll(List.of(ProcessSocket.SERVICE_FOLDER, ROOT_FOLDER));
-            }
-            for (Path folder : folders) {
-                Path socket = folder.resolve(name());
-                try {
-                    if (Files.exists(socket)) {
-                        return Optional.of(
-                                OperatingSystem.isLinux()
-                                        ? AgentConnection.text(socket, LONGEST_REQUEST, framed)
-                                        : LoopbackSocket.text(socket, LONGEST_REQUEST, framed));
-                    }
-                } catch (ConnectException leftByAKilledProcess) {
-                    LOG.debug("nothing listens at {}", socket);
-                }
-            }
-            return Optional.empty();
-        } catch (IOException e) {
-            throw new NodeException("the tunneler does not respond: " + Explanation.of(e), e);
-        }
     }
 }

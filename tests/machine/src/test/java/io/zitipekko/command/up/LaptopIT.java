@@ -23,6 +23,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -151,6 +153,30 @@ final class LaptopIT {
         until(server, "list identities", 0, "router1 .* online");
         assertThat(laptop.run("stat -c %a /run/ziti-pekko-status /run/ziti-pekko-status/*.sock"))
                 .isEqualTo("755\n777");
+    }
+
+    @Test
+    @Order(1)
+    void theQuickCommandsPrintWhatTheFullOnesDo(@TempDir Path own) throws Exception {
+        BiFunction<String, Integer, String> quick = (command, code) -> {
+            List<String> line = java("laptop", Main.class, command.split(" "));
+            line.add(line.indexOf("-Xmx512m"), "-Xlog:class+load:file=" + own.resolve("classes") + "::filecount=0");
+            Running process = laptop.start(line);
+            process.end(code);
+            assertThat(own.resolve("classes")).content().doesNotContain("command.CommandTree");
+            return process.output().strip();
+        };
+        Function<String, String> full = command -> LineCommands.attempt(user, command)
+                .output()
+                .replaceFirst("exit code \\d+\\s*$", "")
+                .strip();
+
+        assertThat(quick.apply("connect db.ziti 22", 1))
+                .contains("no service that you may use")
+                .isEqualTo(full.apply("connect db.ziti 22"));
+        await().pollInSameThread().atMost(PATIENCE).untilAsserted(() -> assertThat(quick.apply("status", 0))
+                .contains("db.ziti")
+                .isEqualTo(full.apply("status")));
     }
 
     @Test

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandTraining;
+import io.zitipekko.command.QuickTraining;
 import io.zitipekko.command.edge.login.RefreshingLogin;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.local.LocalNetwork;
@@ -73,6 +74,10 @@ class EdgeCommandsIT {
         List<String> command =
                 Jvm.of(CommandTraining.class, network.home().apiUrl(), "admin", PASSWORD, own.toString());
         command.add(1, "-Xlog:class+load:file=" + loaded + ":none");
+        // As in a package. For a security provider whose module is missing, the JDK searches the jars.
+        command.add(
+                1,
+                "--limit-modules=java.base,java.logging,java.management,java.naming,java.net.http,java.sql,jdk.unsupported,jdk.crypto.ec,jdk.net");
 
         Running.start(Map.of("ZITI_PEKKO_LOG", "INFO"), command).end(0);
 
@@ -82,6 +87,27 @@ class EdgeCommandsIT {
                 .filteredOn(Pattern.compile("^(org.apache.(pekko|ratis)|scala|ch.qos.logback|com.amazon|com.sun.jna"
                                 + "|com.typesafe|com.google.protobuf|io.(micrometer|opentelemetry))\\.")
                         .asPredicate())
+                .isEmpty();
+    }
+
+    @Test
+    @Tag("full")
+    void quickCommandsLoadNoLibraryAtAll(@TempDir Path own) throws Exception {
+        Path loaded = own.resolve("classes");
+        List<String> command = Jvm.of(QuickTraining.class);
+        // A class archive of the tests would load classes that nothing uses.
+        command.removeIf(option -> option.contains("SharedArchiveFile") || option.contains("AOTCache"));
+        command.add(1, "-Xlog:class+load:file=" + loaded + ":none");
+        command.addAll(0, List.of("sh", "-c", "cd \"$0\" && exec \"$@\"", own.toString()));
+
+        Running.start(Map.of("TMPDIR", "."), command).end(0);
+
+        List<String> classes = Files.readAllLines(loaded);
+        assertThat(classes).anyMatch(line -> line.startsWith("io.zitipekko.command.local.StreamCopy"));
+        // The JVM loads picocli's classes to verify ours.
+        assertThat(classes)
+                .filteredOn(line -> !line.matches("(javax?|jdk|sun|com\\.sun\\.net|io\\.zitipekko|picocli)\\..*")
+                        || line.startsWith("io.zitipekko.command.CommandTree"))
                 .isEmpty();
     }
 

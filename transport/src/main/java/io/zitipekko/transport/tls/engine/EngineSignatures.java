@@ -6,6 +6,7 @@ import java.security.Provider;
 import java.security.Security;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,12 @@ public final class EngineSignatures extends Provider {
     /** RFC 5758 section 3.2. */
     private static final String ECDSA_WITH_SHA2 = "1.2.840.10045.4.3.";
 
+    private static final String CONFIGURED = "security.provider.";
+
+    /** Kerberos, SASL, XML signatures, smart cards and LDAP. SunPKCS11 offers nothing unless a config file follows its name. */
+    private static final Set<String> UNUSED =
+            Set.of("SunJGSS", "SunSASL", "XMLDSig", "SunPCSC", "JdkLDAP", "JdkSASL", "SunPKCS11");
+
     EngineSignatures() {
         super("ziti-pekko-ecdsa", "1", "ECDSA by BoringSSL");
         putService(new Ecdsa(this, "SHA256", ECDSA_WITH_SHA2 + 2));
@@ -28,7 +35,24 @@ public final class EngineSignatures extends Provider {
     /** Makes this process prefer them to the JDK's. Loads nothing before the first signature. */
     public static void install() {
         if (!NativeCryptography.isInstalled()) {
+            dropUnusedProviders();
             Security.insertProviderAt(new EngineSignatures(), 1);
+        }
+    }
+
+    /**
+     * An insertion loads every configured provider. For one that the runtime lacks, the JDK searches all jars, and creates each provider
+     * that it finds there, such as Amazon's.
+     */
+    private static void dropUnusedProviders() {
+        int kept = 0;
+        for (int place = 1; Security.getProperty(CONFIGURED + place) != null; place++) {
+            String name = Security.getProperty(CONFIGURED + place);
+            // The JDK reads up to the first empty entry.
+            Security.setProperty(CONFIGURED + place, "");
+            if (!UNUSED.contains(name)) {
+                Security.setProperty(CONFIGURED + ++kept, name);
+            }
         }
     }
 

@@ -1,0 +1,54 @@
+package io.zitipekko.command.local;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.command.Invocation;
+import io.zitipekko.command.Launcher;
+import io.zitipekko.node.agent.TunnelerClient;
+import io.zitipekko.version.ProductVersion;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Supplier;
+
+/**
+ * The request for a tunneler's status as finished text, which saves {@code status} the start of a JSON parser. It tells nothing that
+ * {@link LocalTunneler.Request#STATUS} does not. Only a tunneler of the same build answers it, so the text is the command's own.
+ *
+ * <pre>
+ * request    SCREEN, a space, the version, a line feed, the program's name as typed
+ * response   the exit code, a line feed, the text
+ * </pre>
+ */
+public final class StatusScreen {
+    private static final String REQUEST = "SCREEN " + ProductVersion.OWN + "\n";
+
+    private StatusScreen() {}
+
+    /** Prints the text, and returns the exit code. Returns nothing, and prints nothing, if no tunneler has one. */
+    public static OptionalInt print() {
+        String response = TunnelerClient.ask(REQUEST + Launcher.typed()).orElse("");
+        if (!response.startsWith("0\n") && !response.startsWith("1\n")) {
+            return OptionalInt.empty();
+        }
+        Invocation.out().print(response.substring(2));
+        return OptionalInt.of(response.charAt(0) - '0');
+    }
+
+    /** The tunneler's end. Empty for another request. */
+    public static Optional<String> answer(String request, Supplier<JsonNode> status) {
+        if (!request.startsWith(REQUEST)) {
+            return Optional.empty();
+        }
+        JsonNode now = status.get();
+        // Without an identity, the command tells how to log in.
+        if (now.path("identities").isEmpty()) {
+            return Optional.empty();
+        }
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        new StatusText(now, StatusText.ROWS, new PrintStream(text, true, StandardCharsets.UTF_8))
+                .print(request.substring(REQUEST.length()));
+        return Optional.of((StatusText.isHealthy(now) ? "0\n" : "1\n") + text.toString(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,182 @@
+package io.zitipekko.node.agent;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.zitipekko.node.NodeException;
+import io.zitipekko.transport.system.OperatingSystem;
+import io.zitipekko.transport.text.Explanation;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.ConnectException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Finds and asks a {@link TunnelerSocket}. Each {@code ssh} through {@code connect} waits for this class to start, so on Linux it uses no
+ * library, no lambda and no regular expression.
+ */
+public final class TunnelerClient {
+    static final Path ROOT_FOLDER = Path.of("/run/ziti-pekko-status");
+    /** The runtime directory of the tunneler's unit. */
+    static final Path SERVICE_FOLDER = Path.of("/run/ziti-pekko-tunnel");
+
+    /** The first bytes of each request, as for OpenZiti's agent. */
+    static final byte[] MARK = {1, 0xB, 0xA, 0xD, 0xE, 0xC, 0xA, 0xF, 0xE, 0xF, 0, 0, 0xD};
+
+    static final int LONGEST_SECONDS = 45;
+
+    private TunnelerClient() {}
+
+    /**
+     * Blocks. This user's own tunneler comes before the machine's.
+     *
+     * @return empty if no tunneler runs
+     * @throws NodeException if one runs and does not respond
+     */
+    public static Optional<String> ask(String request) {
+        byte[] text = request.getBytes(UTF_8);
+        if (text.length > Short.MAX_VALUE) {
+            throw new NodeException(
+                    "the request has " + text.length + " bytes (expected: at most " + Short.MAX_VALUE + ")");
+        }
+        byte[] framed = ByteBuffer.allocate(Short.BYTES + text.length)
+                .putShort((short) text.length)
+                .put(text)
+                .array();
+        try {
+            List<Path> folders = new ArrayList<>(isOwn(ownFolder()) ? List.of(ownFolder()) : List.of());
+            if (OperatingSystem.isLinux()) {
+                folders.addAll(List.of(SERVICE_FOLDER, ROOT_FOLDER));
+            }
+            String name = name();
+            for (Path folder : folders) {
+                Optional<String> response = ask(folder.resolve(name), framed);
+                if (response.isPresent()) {
+                    return response;
+                }
+            }
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new NodeException("the tunneler does not respond: " + Explanation.of(e), e);
+        }
+    }
+
+    private static Optional<String> ask(Path socket, byte[] framed) throws IOException {
+        if (!Files.exists(socket)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(
+                    OperatingSystem.isLinux()
+                            ? exchange(socket, framed, LONGEST_SECONDS * 1000)
+                            : LoopbackSocket.text(socket, Duration.ofSeconds(LONGEST_SECONDS), framed));
+        } catch (ConnectException leftByAKilledProcess) {
+            return Optional.empty();
+        }
+    }
+
+    static String exchange(Path socket, byte[] framed, long millis) throws IOException {
+        ByteArrayOutputStream response = new ByteArrayOutputStream();
+        SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
+        Deadline deadline = new Deadline(channel, millis);
+        try (channel) {
+            deadline.start();
+            channel.connect(UnixDomainSocketAddress.of(socket));
+            channel.write(ByteBuffer.allocate(MARK.length + framed.length)
+                    .put(MARK)
+                    .put(framed)
+                    .flip());
+            ByteBuffer part = ByteBuffer.allocate(8192);
+            while (channel.read(part.clear()) >= 0) {
+                response.write(part.array(), 0, part.position());
+                if (response.size() > AgentConnection.MAX_ANSWER) {
+                    throw new IOException("its answer is longer than " + AgentConnection.MAX_ANSWER + " bytes");
+                }
+            }
+            return response.toString(UTF_8);
+        } catch (ClosedChannelException late) {
+            throw new IOException("no answer within " + millis / 1000 + "s");
+        } finally {
+            deadline.interrupt();
+        }
+    }
+
+    /** Closes the channel when the time is up, or at an interrupt. A Unix socket has no timeout of its own. */
+    private static final class Deadline extends Thread {
+        private final SocketChannel channel;
+        private final long millis;
+
+        Deadline(SocketChannel channel, long millis) {
+            super("ziti-deadline");
+            setDaemon(true);
+            this.channel = channel;
+            this.millis = millis;
+        }
+
+        @Override
+        public void run() {
+            long end = System.nanoTime() + millis * 1_000_000;
+            // Thread.sleep would load a class that no archive can hold.
+            try (channel) {
+                while (!isInterrupted() && end - System.nanoTime() > 0) {
+                    LockSupport.parkNanos(end - System.nanoTime());
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    static Path ownFolder() {
+        if (!OperatingSystem.isLinux()) {
+            String below = OperatingSystem.isWindows() ? "AppData/Local" : ".local/state";
+            return Path.of(System.getProperty("user.home"), below, "ziti-pekko-status");
+        }
+        StringBuilder name = new StringBuilder("ziti-pekko-");
+        String user = System.getProperty("user.name", "");
+        for (int i = 0; i < user.length(); i = user.offsetByCodePoints(i, 1)) {
+            char letter = user.charAt(i);
+            name.append(letter < 128 && Character.isLetterOrDigit(letter) ? letter : '_');
+        }
+        return Path.of(Objects.requireNonNullElse(System.getenv("TMPDIR"), "/tmp"), name.toString());
+    }
+
+    /** Another user could make a folder of the same name, and pose as the tunneler. */
+    static boolean isOwn(Path folder) throws IOException {
+        if (!OperatingSystem.isLinux() || !Files.exists(folder)) {
+            return Files.exists(folder);
+        }
+        Path process = Path.of("/proc/self");
+        return Files.getOwner(folder, LinkOption.NOFOLLOW_LINKS)
+                .equals(Files.exists(process) ? Files.getOwner(process) : AgentFolder.user());
+    }
+
+    static String name() throws IOException {
+        if (!OperatingSystem.isLinux()) {
+            return "port";
+        }
+        Path namespace = Path.of("/proc/self/ns/net");
+        String link = Files.isSymbolicLink(namespace)
+                ? Files.readSymbolicLink(namespace).toString()
+                : "[]";
+        return "net" + link.substring(link.indexOf('[') + 1, link.length() - 1) + ".sock";
+    }
+
+    /** The socket of a tunneler that serves only this user. */
+    public static Path ownSocket() throws IOException {
+        return ownFolder().resolve(name());
+    }
+}
