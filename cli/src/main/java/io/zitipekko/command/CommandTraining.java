@@ -1,5 +1,6 @@
 package io.zitipekko.command;
 
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
@@ -12,16 +13,18 @@ import java.util.stream.Stream;
 public final class CommandTraining {
     private static final String COMMANDS =
             """
-            --help
-            --version
+            version -v
             edge create service --help
             edge login CONTROLLER -u USER -p PASSWORD -y
             edge create service training -a training
             edge update service training -a trained
             edge create service-policy training Dial --service-roles @training --identity-roles #all
-            edge create identity training -o FOLDER/training.jwt
+            edge create identity training --admin -o FOLDER/training.jwt
             enroll FOLDER/training.jwt
+            edge login -f FOLDER/training.json -i certificate
+            edge list services -i certificate
             edge list services
+            api GET /edge/management/v1/version
             edge list identities -j
             list edge-routers
             edge delete service-policy training
@@ -36,15 +39,18 @@ public final class CommandTraining {
         if (args.length != 4) {
             throw new IllegalArgumentException("expected: HOST:PORT USER PASSWORD FOLDER");
         }
+        // The training's address needs no lookup, but most do.
+        var unused = new InetSocketAddress("localhost", 0);
         Invocation training = new Invocation(System.in, System.out, System.err, Path.of(args[3]));
         for (String command : COMMANDS.lines().toList()) {
             String[] words = Stream.of(command.split(" "))
                     .map(word -> filled(word, args))
                     .toArray(String[]::new);
-            int code = training.during(() -> Main.run(words));
-            if (code != 0) {
-                System.exit(code);
-            }
+            // It exits after a failure.
+            training.during(() -> {
+                Main.main(words);
+                return 0;
+            });
         }
     }
 
