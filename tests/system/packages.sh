@@ -105,7 +105,7 @@ else
 fi
 
 macs=("$dist/ziti-pekko-client-$version"-macos-*.tar.gz)
-for mac in "${macs[@]}"; do python3 tests/system/packages/macos.py "$mac"; done
+for mac in "${macs[@]}"; do python3 tests/system/packages/macos.py "$mac" "$tree/runtime"; done
 [ ${#macs[@]} -gt 0 ] || say "there is no client for macOS to check"
 
 say "the packages work"

@@ -30,6 +30,7 @@ make_machine() {
   printf 'nameserver 127.0.0.1\n' >"$machine/etc/resolv.conf"
   systemd-machine-id-setup --root="$machine"
   cp "$packages"/ziti-pekko_*.deb "$machine/root/package.deb"
+  cp "$packages"/ziti-pekko-client_*.deb "$machine/root/client.deb"
 }
 
 inside() { nsenter --all --target "$init" env -i -C /root HOME=/root PATH=/usr/sbin:/usr/bin "$@"; }
@@ -164,6 +165,20 @@ inside "$program" controller restore backup.zip '/srv/my net'
 says 'The server is running in /srv/my net.' "$program" server --service --home '/srv/my net'
 says laptop "$program" list identities
 has_no_file_of_root '/srv/my net'
+
+say "the client's Debian package, and the full one in its place"
+inside dpkg --install client.deb 2>&1 | grep -v 'files list file'
+inside "$program" invite tablet | grep -o 'up ey[^ ]*' | cut -c 4- >"$machine/root/token"
+inside "$program" expose web --on router1 --to 8080 --allow tablet
+says 'ziti-pekko-tunnel.service is running' ziti-pekko up --service token
+await 'the client reaches the service' reaches_web
+says 'removing ziti-pekko-client in favour' dpkg --install package.deb
+inside dpkg --purge ziti-pekko-client
+inside systemctl is-enabled ziti-pekko-tunnel.service
+await 'the full package reaches the service' reaches_web
+says 'removing ziti-pekko in favour' dpkg --install client.deb
+await 'the client reaches the service again' reaches_web
+refused 'needs the full package' ziti-pekko server
 
 say 'a service that joins a cluster'
 inside "$program" server grow -o second.json
