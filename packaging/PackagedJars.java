@@ -97,7 +97,10 @@ public final class PackagedJars {
             "Lkotlin/Metadata;",
             "Lkotlin/jvm/internal/SourceDebugExtension;");
 
-    /** No reflection here reads the generic types of their methods and fields, which are long in Scala. */
+    /**
+     * No reflection here reads the generic types of their methods and fields, which are long in Scala, or which class is nested in which.
+     * The table of nested classes would keep them all.
+     */
     private static final Pattern SCALA = Pattern.compile("(scala|org/apache/pekko)/.*");
 
     /**
@@ -363,7 +366,7 @@ public final class PackagedJars {
             for (Entry original : entries.stream()
                     .sorted(Comparator.comparing(Entry::isDeflated))
                     .toList()) {
-                byte[] content = original.name.endsWith(".so") ? withoutDebugInfo(original.content) : original.content;
+                byte[] content = original.name.endsWith(".so") ? withoutSymbols(original.content) : original.content;
                 ZipEntry entry = new ZipEntry(original.name);
                 entry.setTimeLocal(original.time);
                 if (!original.isDeflated()) {
@@ -380,11 +383,11 @@ public final class PackagedJars {
     }
 
     /** Returns the library as it is where binutils are missing, or do not know its CPU. */
-    private static byte[] withoutDebugInfo(byte[] library) throws IOException, InterruptedException {
+    private static byte[] withoutSymbols(byte[] library) throws IOException, InterruptedException {
         Path file = Files.write(Files.createTempFile("library", ".so"), library);
         try {
             Process strip =
-                    new ProcessBuilder("sh", "-c", "strip --strip-debug \"$0\" 2>/dev/null", file.toString()).start();
+                    new ProcessBuilder("sh", "-c", "strip --strip-unneeded \"$0\" 2>/dev/null", file.toString()).start();
             return strip.waitFor() == 0 ? Files.readAllBytes(file) : library;
         } finally {
             Files.delete(file);
@@ -402,6 +405,20 @@ public final class PackagedJars {
 
             @Override
             public void visitAttribute(Attribute unknownToTheJvm) {}
+
+            @Override
+            public void visitInnerClass(String name, String outer, String inner, int access) {
+                if (!erased) {
+                    super.visitInnerClass(name, outer, inner, access);
+                }
+            }
+
+            @Override
+            public void visitOuterClass(String outer, String method, String descriptor) {
+                if (!erased) {
+                    super.visitOuterClass(outer, method, descriptor);
+                }
+            }
 
             @Override
             public void visitSource(String file, String debugExtension) {
