@@ -1,6 +1,7 @@
 // The forms of `invite`.
-import { button, el, link, time } from '../shared/dom.js';
-import { MANAGEMENT } from '../shared/http.js';
+import { el, link, time } from '../shared/dom.js';
+import { MANAGEMENT, describe } from '../shared/http.js';
+import { copyable, installLines } from '../shared/install.js';
 import { get, manage } from './api.js';
 import { plan } from './expose.js';
 import { change, command, entries, field, input, list, p } from './form.js';
@@ -15,17 +16,21 @@ const expiry = () => new Date(Date.now() + LIFETIME_MILLIS).toISOString();
 /** @type {(collection: string, key: string, value: string) => Promise<any[]>} */
 const find = (collection, key, value) => get(`${MANAGEMENT}/${collection}`, { filter: `${key}="${value.replace(/["\\]/g, '\\$&')}"` });
 
-/** @type {(token: string, expiresAt: string) => HTMLElement[]} */
-function handOver(token, expiresAt) {
-  const line = `ziti-pekko up ${token}`;
-  const copied = el('span', { role: 'status' });
-  const copy = button('Copy the command', () => void navigator.clipboard.writeText(line)
-    .then(() => 'Copied.', () => 'The browser refuses: select the command instead.').then((text) => copied.replaceChildren(text)));
+/** @type {(token: string, expiresAt: string) => Promise<HTMLElement[]>} */
+async function handOver(token, expiresAt) {
   const file = el('a', { class: 'action', download: 'invitation.jwt', href: `data:application/octet-stream,${token}` }, 'Save it for OpenZiti’s apps');
+  // The token is shown only now, so a failure here must not hide it.
+  const installs = await installLines().then(({ linux, macos, windows }) => [
+    [linux ?? macos, [linux && 'Linux', macos && 'macOS'].filter(Boolean).join(' or ')],
+    [windows, 'Windows'],
+  ].flatMap(([line, system]) => (line ? [
+    p(`On ${system}, this line installs the client first.${line === windows ? ' Run it in the Command Prompt.' : ''}`),
+    ...copyable(`${line} up ${token}`, `Copy the line for ${system}`),
+  ] : [])), (error) => [p(`The line that installs the client is missing. ${describe(error)}`)]);
   return [
     p('Run this on that machine. The token works once, and expires at ', time(expiresAt), '.'),
-    el('pre', { class: 'token' }, line),
-    el('div', { class: 'actions' }, copy, file, copied),
+    ...copyable(`ziti-pekko up ${token}`, 'Copy the command', file),
+    ...installs,
     p(link('Overview', '')),
   ];
 }

@@ -1,6 +1,7 @@
 // "Add a device": the steps for one system.
 import { address, el, time, update } from '../shared/dom.js';
 import { hasStatus } from '../shared/http.js';
+import { copyable, installLines } from '../shared/install.js';
 import { action, changes, primary } from './parts.js';
 import { send } from './session.js';
 
@@ -35,18 +36,27 @@ const card = (title, ...children) => el('section', { class: 'card body' }, el('h
 /** @type {(...all: Child[][]) => HTMLElement} */
 const steps = (...all) => el('ol', {}, ...all.map((step) => el('li', {}, ...step)));
 
+/** @type {(me: Me, key: string, install: string | undefined) => HTMLElement} */
+function stepsOfUp(me, key, install) {
+  const [linux, windows] = [key === 'linux', key === 'windows'];
+  /** @type {(text: string) => string} */
+  const quoted = (text) => (/^[\w:/.-]+$/.test(text) ? text : windows ? `"${text.replaceAll('"', '""')}"` : `'${text.replaceAll('\'', '\'\\\'\'')}'`);
+  const up = `up ${quoted(me.url)}${me.signer && ` --signer ${quoted(me.signer)}`}${linux ? ' --service' : ''}`;
+  const run = [`Run this in ${windows ? 'the Command Prompt' : 'a terminal'}, and log in when your browser opens.`,
+    install ? ' It installs ziti-pekko from this server, or upgrades it.' : '',
+    ...copyable(`${install ?? `${linux ? 'sudo ' : ''}ziti-pekko`} ${up}`, 'Copy the line')];
+  return steps(...(install ? [] : [['Install ziti-pekko. This server has no download for that system, so ask your administrator for it.']]), run,
+    [linux ? `Your services now have their addresses on that machine. Without root, leave out ${install ? '' : 'sudo and '}--service: you then reach them through a proxy.`
+      : 'Leave it running. It prints how to reach each service, through its proxy or a local port.']);
+}
+
 /** @type {(me: Me, key: string) => Part} */
 function withUp(me, key) {
-  /** @type {(text: string) => string} */
-  const quoted = (text) => (/^[\w:/.-]+$/.test(text) ? text : `'${key === 'windows' ? text.replace(/['‘’‚‛]/g, '$&$&') : text.replaceAll('\'', '\'\\\'\'')}'`);
-  const up = `ziti-pekko up ${quoted(me.url)}${me.signer && ` --signer ${quoted(me.signer)}`}`;
-  const linux = key === 'linux';
-  return {
-    element: card(linux ? 'With ziti-pekko' : 'With ziti-pekko (preview)', steps(
-      ['Install ziti-pekko. Your administrator has the package.'],
-      [`Run this in ${key === 'windows' ? 'PowerShell' : 'a terminal'}, and log in when your browser opens:`, el('pre', {}, linux ? `sudo ${up} --service` : up)],
-      [linux ? 'Your services now have their addresses on that machine.' : 'Leave it running. It prints how to reach each service, through its proxy or a local port.'])),
-  };
+  const shown = el('div', {});
+  async function refresh() {
+    if (!shown.hasChildNodes()) shown.replaceChildren(stepsOfUp(me, key, (await installLines())[key === 'mac' ? 'macos' : key]));
+  }
+  return { element: card(key === 'linux' ? 'With ziti-pekko' : 'With ziti-pekko (preview)', shown), refresh };
 }
 
 /** @param {string[]} rows of '1' for each dark dot */

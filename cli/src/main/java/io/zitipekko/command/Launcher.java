@@ -2,6 +2,8 @@ package io.zitipekko.command;
 
 import io.zitipekko.transport.system.OperatingSystem;
 import io.zitipekko.transport.text.ProgramName;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /** The script that started this program. A package has a script of its own, which sets the two system properties. */
@@ -17,7 +19,21 @@ public final class Launcher {
 
     /** Returns the path of the package's script. Empty in a source tree. */
     public static Optional<String> packaged() {
-        return Optional.ofNullable(System.getProperty(SCRIPT));
+        return installed().map(Path::toString).or(() -> Optional.ofNullable(System.getProperty(SCRIPT)));
+    }
+
+    /**
+     * Returns the script that starts the current version, if a server's line has installed this program. Units and ssh's
+     * config must name that one, because later upgrades remove this version's folder.
+     */
+    public static Optional<Path> installed() {
+        return Optional.ofNullable(System.getProperty(SCRIPT)).map(Path::of).flatMap(Launcher::current);
+    }
+
+    static Optional<Path> current(Path script) {
+        Path base = script.resolve("../../..").normalize();
+        return Optional.of(base.resolve("bin").resolve(script.getFileName()))
+                .filter(current -> base.endsWith("ziti-pekko-client") && Files.exists(current));
     }
 
     /** Returns the script of the package or of the source tree. Empty if Java was started without one. */

@@ -212,6 +212,16 @@ record Invitations(ManagementClient client, Consumer<String> note) {
                 enrollment -> client.delete(ENROLLMENTS, enrollment.path("id").asText()));
     }
 
+    /** The lines that install the client, by system. The token works without them, so a failure is only a note. */
+    JsonNode installLines() {
+        try {
+            return client.getIfPresent("downloads").path("install");
+        } catch (ManagementException e) {
+            note.accept("cannot tell how to install the client: " + e.getMessage());
+            return object();
+        }
+    }
+
     /** All keys and unused tokens. */
     Table list() {
         Table table = new Table("NAME", "KIND", "USES", "EXPIRES", "KEY ROLES", "EPHEMERAL");

@@ -1,5 +1,6 @@
 package io.zitipekko.command.server;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.actors.model.type.Ephemeral;
 import io.zitipekko.command.AddressOption;
 import io.zitipekko.command.CommandFailure;
@@ -13,8 +14,10 @@ import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.text.GoDuration;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -110,6 +113,8 @@ public final class InviteCommand implements Runnable {
     @Mixin
     TableOutput table = new TableOutput();
 
+    private @Nullable Invitations invitations;
+
     @Override
     public void run() {
         check();
@@ -123,7 +128,27 @@ public final class InviteCommand implements Runnable {
             forApps.write(arguments(wanted()), InviteCommand::note);
         } else {
             // The line is for another machine, where the program is installed.
-            Invocation.out().println("ziti-pekko up " + arguments(wanted()));
+            String arguments = arguments(wanted());
+            Invocation.out().println("ziti-pekko up " + arguments);
+            if (!router) {
+                // Standard error often ends in a log, unless it is a terminal.
+                noteInstallLines(Invocation.console() == null ? "TOKEN" : arguments);
+            }
+        }
+    }
+
+    private void noteInstallLines(String token) {
+        JsonNode lines = invitations().installLines();
+        List<String> systems = Stream.of("Linux", "macOS")
+                .filter(system -> lines.has(system.toLowerCase(Locale.ROOT)))
+                .toList();
+        if (!systems.isEmpty()) {
+            note("To install the client and join in one step, on " + String.join(" or ", systems) + ":");
+            note("  " + lines.path(systems.get(0).toLowerCase(Locale.ROOT)).asText() + " up " + token);
+        }
+        if (lines.has("windows")) {
+            note("To install the client and join in one step, in Windows' Command Prompt:");
+            note("  " + lines.path("windows").asText() + " up " + token);
         }
     }
 
@@ -196,8 +221,11 @@ public final class InviteCommand implements Runnable {
         return token;
     }
 
-    private static Invitations invitations() {
-        return new Invitations(SavedLogin.load().client(), InviteCommand::note);
+    private Invitations invitations() {
+        if (invitations == null) {
+            invitations = new Invitations(SavedLogin.load().client(), InviteCommand::note);
+        }
+        return invitations;
     }
 
     private static void note(String text) {

@@ -31,11 +31,14 @@ import io.zitipekko.transport.address.IpLiteral;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.LimitQuestion;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.version.ProductVersion;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -61,11 +64,20 @@ final class LocalRequests {
      * @param proxy empty if the tunneler intercepts, and so serves every user
      */
     static void serve(RunningTunnel tunnel, Optional<Path> home, Optional<ProxyClient> proxy) {
+        LocalRequests requests = new LocalRequests(tunnel, home, proxy);
+        UpgradeNotice upgrade = new UpgradeNotice(ProductVersion.OWN, requests::downloads, InstantSource.system());
         home.map(UpFolder::new).ifPresent(folder -> tunnel.status()
-                .add("warnings", () -> folder.writeWarning().stream().toList()));
-        TunnelerSocket.open(proxy.isEmpty(), new LocalRequests(tunnel, home, proxy)::answer)
+                .add("warnings", () -> Stream.concat(folder.writeWarning().stream(), upgrade.text().stream())
+                        .toList()));
+        TunnelerSocket.open(proxy.isEmpty(), requests::answer)
                 .ifPresent(
                         socket -> tunnel.system().getWhenTerminated().whenComplete((done, failure) -> socket.close()));
+    }
+
+    private Stream<CompletionStage<JsonNode>> downloads() {
+        return identities().stream()
+                .flatMap(identity -> tunnel.logins().context(identity.key()).stream())
+                .map(ziti -> ziti.get("downloads"));
     }
 
     private String answer(String text) {

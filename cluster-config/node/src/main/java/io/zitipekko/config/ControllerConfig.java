@@ -30,6 +30,7 @@ import java.util.function.Supplier;
  * @param warnings one line for each key without effect
  * @param openZitiStore store of the OpenZiti controller that used this file before; empty when there is none
  * @param certificates files of the certificates of this controller and its HTTP servers
+ * @param downloads directory of the client's archives; empty if downloads are off
  */
 public record ControllerConfig(
         ControllerSettings settings,
@@ -39,7 +40,8 @@ public record ControllerConfig(
         List<EventOutputSettings> events,
         List<String> warnings,
         Optional<Path> openZitiStore,
-        List<Path> certificates) {
+        List<Path> certificates,
+        Optional<Path> downloads) {
 
     public ControllerConfig(
             ControllerSettings settings,
@@ -65,7 +67,7 @@ public record ControllerConfig(
             List<EventOutputSettings> events,
             List<String> warnings,
             Optional<Path> openZitiStore) {
-        this(settings, dataDir, web, cluster, events, warnings, openZitiStore, List.of());
+        this(settings, dataDir, web, cluster, events, warnings, openZitiStore, List.of(), Optional.empty());
     }
 
     /** The addresses at which it listens for routers and HTTP clients. */
@@ -94,7 +96,8 @@ public record ControllerConfig(
     }
 
     private ControllerConfig with(ControllerSettings other) {
-        return new ControllerConfig(other, dataDir, web, cluster, events, warnings, openZitiStore, certificates);
+        return new ControllerConfig(
+                other, dataDir, web, cluster, events, warnings, openZitiStore, certificates, downloads);
     }
 
     /**

@@ -180,12 +180,30 @@ public final class ControllerConfigReader {
                         HostPort.parse(control.advertise().hostAndPort())));
         ClusterSection.warnOfOldSection(root, file, warnings);
         List<EventOutputSettings> events = events();
+        Optional<Path> downloads = downloads(dataDir);
         FixedLimits.checkController(root);
         LogConfig.check(root);
         tolerated(edge, api);
         warnings.addAll(ConfigFiles.withoutEffect(root, file));
         return new ControllerConfig(
-                settings, dataDir, web, cluster, events, List.copyOf(warnings), openZitiStore(dataDir), certificates);
+                settings,
+                dataDir,
+                web,
+                cluster,
+                events,
+                List.copyOf(warnings),
+                openZitiStore(dataDir),
+                certificates,
+                downloads);
+    }
+
+    private Optional<Path> downloads(Path dataDir) {
+        Optional<Section> section = root.section("downloads");
+        Optional<Path> directory =
+                section.flatMap(downloads -> downloads.text("directory")).map(Path::of);
+        return section.flatMap(downloads -> downloads.bool("enabled")).orElse(true)
+                ? directory.or(() -> Optional.of(dataDir.resolveSibling("downloads")))
+                : Optional.empty();
     }
 
     private static List<Path> certificateFiles(IdentityConfig node, List<IdentityConfig> ofWebServers) {

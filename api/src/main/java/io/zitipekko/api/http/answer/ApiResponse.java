@@ -7,8 +7,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.pekko.NotUsed;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpEntities;
+import org.apache.pekko.http.javadsl.model.ResponseEntity;
 import org.apache.pekko.http.javadsl.model.ws.Message;
 import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
 /**
@@ -18,7 +22,7 @@ import org.apache.pekko.util.ByteString;
  * @param body may be empty
  * @param headers in addition to the headers that all answers have
  * @param socket handles the messages of a websocket, if the answer turns the connection into one
- * @param file is sent in place of the body, piece by piece, so that large files need no memory
+ * @param streamed is sent in place of the body, piece by piece, so that large files need no memory
  */
 public record ApiResponse(
         int status,
@@ -26,7 +30,7 @@ public record ApiResponse(
         ByteString body,
         Map<String, String> headers,
         Optional<Flow<Message, Message, NotUsed>> socket,
-        Optional<Path> file) {
+        Optional<ResponseEntity> streamed) {
     public static final String JSON = "application/json";
 
     /** A pseudo-header for the text in the status line. OpenZiti's apps show nothing else of a refused login. */
@@ -81,17 +85,26 @@ public record ApiResponse(
 
     /** 200 with the content of a file. */
     public static ApiResponse file(String contentType, Path file, Map<String, String> headers) {
+        return streamed(contentType, HttpEntities.create(ContentTypes.parse(contentType), file), headers);
+    }
+
+    /** 200 with content of this length. */
+    public static ApiResponse stream(String contentType, long length, Source<ByteString, ?> content) {
+        return streamed(contentType, HttpEntities.create(ContentTypes.parse(contentType), length, content), Map.of());
+    }
+
+    private static ApiResponse streamed(String contentType, ResponseEntity entity, Map<String, String> headers) {
         return new ApiResponse(
-                200, contentType, ByteString.emptyByteString(), headers, Optional.empty(), Optional.of(file));
+                200, contentType, ByteString.emptyByteString(), headers, Optional.empty(), Optional.of(entity));
     }
 
     public ApiResponse withStatus(int other) {
-        return new ApiResponse(other, contentType, body, headers, socket, file);
+        return new ApiResponse(other, contentType, body, headers, socket, streamed);
     }
 
     public ApiResponse withHeader(String name, String value) {
         Map<String, String> more = new LinkedHashMap<>(headers);
         more.put(name, value);
-        return new ApiResponse(status, contentType, body, more, socket, file);
+        return new ApiResponse(status, contentType, body, more, socket, streamed);
     }
 }

@@ -8,7 +8,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -90,8 +89,8 @@ public final class ResponseRenderer {
         if (!preflight && Cors.isCrossOrigin(request)) {
             Cors.GRANT.forEach((name, value) -> headers.add(RawHeader.create(name, value)));
         }
-        if (response.file().isPresent()) {
-            return file(response, request, response.file().get()).addHeaders(headers);
+        if (response.streamed().isPresent()) {
+            return streamed(response, request, response.streamed().get()).addHeaders(headers);
         }
         ResponseEntity entity = entity(response, request, headers);
         return withStatus(response).addHeaders(headers).withEntity(entity);
@@ -110,10 +109,8 @@ public final class ResponseRenderer {
         return address.toLowerCase(Locale.ROOT).replaceFirst(":443$", "");
     }
 
-    private HttpResponse file(ApiResponse response, HttpRequest request, Path file) {
-        HttpResponse plain = HttpResponse.create()
-                .withStatus(response.status())
-                .withEntity(HttpEntities.create(contentType(response.contentType()), file));
+    private static HttpResponse streamed(ApiResponse response, HttpRequest request, ResponseEntity entity) {
+        HttpResponse plain = HttpResponse.create().withStatus(response.status()).withEntity(entity);
         return encoding(request)
                 .map(encoding -> encoding.getValue().encodeMessage(plain))
                 .orElse(plain);

@@ -20,6 +20,7 @@ import io.zitipekko.api.client.ClientContext;
 import io.zitipekko.api.client.SessionCallers;
 import io.zitipekko.api.dashboard.DashboardRoutes;
 import io.zitipekko.api.diagnosis.DiagnosisRoutes;
+import io.zitipekko.api.download.DownloadRoutes;
 import io.zitipekko.api.fabric.ClusterMembership;
 import io.zitipekko.api.fabric.SnapshotRoutes;
 import io.zitipekko.api.history.HistoryRoutes;
@@ -282,6 +283,8 @@ public final class ControllerNode {
                 .watchSettings(new MemberSettings(context.cluster(), SettingsDigests.of(file))::problem);
         StoreSnapshots snapshots =
                 new StoreSnapshots(file.dataDir(), () -> context.model().view().index(), context.clock());
+        DownloadRoutes downloads = ControllerDownloads.of(
+                file, controller.system().dispatchers().lookup(DispatcherSelector.blocking()), context.clock());
         Optional<PublicSite> site = file.settings()
                 .publicName()
                 .map(name -> new PublicSite(name, file.dataDir(), context.cluster(), context.model(), context.clock()));
@@ -295,7 +298,14 @@ public final class ControllerNode {
                         file,
                         control,
                         web -> http(
-                                file, web, controller, member, metrics, snapshots, site.flatMap(PublicSite::acmeKeys)),
+                                file,
+                                web,
+                                controller,
+                                member,
+                                metrics,
+                                snapshots,
+                                downloads,
+                                site.flatMap(PublicSite::acmeKeys)),
                         web -> site.orElseThrow().protocols(web),
                         address -> ConnectionRefusals.at(address, context.events(), context.clock()))
                 .handle((listeners, failure) -> {
@@ -435,6 +445,7 @@ public final class ControllerNode {
             Optional<RunningMember> member,
             Optional<ControllerMetrics> metrics,
             StoreSnapshots snapshots,
+            DownloadRoutes downloads,
             Optional<AcmeKeys> acmeKeys) {
         ControllerContext c = controller.running().context();
         var settings = file.settings();
@@ -469,6 +480,7 @@ public final class ControllerNode {
         others.addAll(HistoryRoutes.routes(web.bindings(), controller.running().history(), client));
         others.addAll(RetirementRoutes.routes(web.bindings(), api, settings));
         others.addAll(ReplacementRoutes.routes(web.bindings(), api, acmeKeys));
+        others.addAll(downloads.routes(web.bindings()));
         if (servesPortal(web)) {
             others.add(PortalRoutes.routes(client));
         }

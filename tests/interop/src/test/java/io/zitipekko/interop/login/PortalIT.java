@@ -376,7 +376,7 @@ final class PortalIT {
         browser.tabTo("Services", Browser.ENTER);
         fine("Your grants Service Until db " + SHOWN + " outage", "From lars", "for 2h Approved");
         browser.tabTo("Add a device", Browser.ENTER);
-        fine("Ziti Desktop Edge for Windows", "PowerShell", "ziti-pekko up 'https://", "#ca=");
+        fine("Ziti Desktop Edge for Windows", "Command Prompt", "ziti-pekko up \"https://", "#ca=");
         browser.tabTo("Linux", Browser.ENTER);
         assertThat(fine("sudo ziti-pekko up 'https://")).doesNotContain("invitation");
     }

@@ -1,0 +1,81 @@
+package io.zitipekko.command.tunnel;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.command.Launcher;
+import io.zitipekko.transport.system.OperatingSystem;
+import io.zitipekko.version.ProductVersion;
+import java.lang.module.ModuleDescriptor.Version;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Tells {@code status} of a controller that is newer than this process. It asks only when somebody wants the status. */
+final class UpgradeNotice {
+    private static final int ASK_EVERY_SECONDS = 20;
+    private static final String NUMBER = "\\d+\\.\\d+\\.\\d+(-\\w[\\w.]*)?";
+
+    private final ProductVersion own;
+    private final Supplier<Stream<CompletionStage<JsonNode>>> downloads;
+    private final InstantSource clock;
+
+    // Guarded by this.
+    private Instant askAgain = Instant.MIN;
+    private List<CompletableFuture<Optional<String>>> notices = List.of();
+
+    /** @param downloads asks the controller of each identity for its downloads */
+    UpgradeNotice(ProductVersion own, Supplier<Stream<CompletionStage<JsonNode>>> downloads, InstantSource clock) {
+        this.own = own;
+        this.downloads = downloads;
+        this.clock = clock;
+    }
+
+    /** Blocks for up to a second. A controller that does not answer, or lacks the operation, gives no notice. */
+    synchronized Optional<String> text() {
+        if (!clock.instant().isBefore(askAgain)) {
+            askAgain = clock.instant().plusSeconds(ASK_EVERY_SECONDS);
+            notices = downloads
+                    .get()
+                    .map(answer -> answer.thenApply(this::notice)
+                            .exceptionally(unknown -> Optional.empty())
+                            .toCompletableFuture())
+                    .toList();
+            CompletableFuture.allOf(notices.toArray(CompletableFuture[]::new))
+                    .completeOnTimeout(null, 1, TimeUnit.SECONDS)
+                    .join();
+        }
+        return notices.stream()
+                .flatMap(notice -> notice.getNow(Optional.empty()).stream())
+                .findFirst();
+    }
+
+    private Optional<String> notice(JsonNode server) {
+        String version = server.path("version").asText();
+        String built = server.path("buildDate").asText();
+        if (!version.matches(NUMBER) || !own.number().matches(NUMBER)) {
+            return Optional.empty();
+        }
+        int order = Version.parse(own.number()).compareTo(Version.parse(version));
+        // The dates sort as text, and an unknown one of our own sorts last.
+        if (order > 0
+                || (order == 0
+                        && !(built.matches("\\d.*")
+                                && own.onTheWire().buildDate().compareTo(built) < 0))) {
+            return Optional.empty();
+        }
+        String system = OperatingSystem.isWindows() ? "windows" : OperatingSystem.isLinux() ? "linux" : "macos";
+        JsonNode line = server.path("install").path(system);
+        String way = Launcher.installed()
+                .filter(script -> line.isTextual())
+                .map(script -> "Unless you already have, upgrade it with this line, and then restart 'up': "
+                        + (script.startsWith("/opt") ? "sudo " : "") + line.asText())
+                .orElse("Install a newer package, and restart 'up'.");
+        return Optional.of(
+                "this client, " + own + ", is older than its server, " + version + " of " + built + ". " + way);
+    }
+}
