@@ -44,7 +44,7 @@ else
   serve provider '^listening' on login "exec '$NODE' '$provider/provider.js' $issuer $work/provider.pem $work/provider.key"
 fi
 on acme "curl -fsS --cacert $work/pebble.pem --connect-to ::127.0.0.1 https://acme.example.com:15000/roots/0" | cat - pebble.pem provider.pem >roots.pem
-for name in server laptop; do on $name "mount --bind $work/roots.pem /etc/ssl/certs/ca-certificates.crt"; done
+for name in server db1 laptop; do on $name "mount --bind $work/roots.pem /etc/ssl/certs/ca-certificates.crt"; done
 start_postgres db1
 
 # The commands differ from the README's only in the addresses of the ACME server and of Keycloak's realm.
@@ -61,6 +61,7 @@ for line in "${commands[@]}"; do
       grep -q ' up https://net.example.com$' out ;;
   esac
 done
+for name in db1 laptop; do grep '^Installed ziti-pekko' $name.log; done
 await PostgreSQL on db1 "$postgres/pg_isready -h 127.0.0.1"
 query="PGCONNECT_TIMEOUT=10 $postgres/psql -h db.ziti -Atc 'select 6 * 7'"
 expect laptop "$query" '^42$'

@@ -2,6 +2,7 @@
 """Logs in at Keycloak or oidc-provider with Chromium: browser-login.py URL. It can serve as $BROWSER.
 
 LOGIN_USER names the user (default: alice). The login is over when the page shows LOGIN_UNTIL (default: the CLI's last page).
+With LOGIN_PRINT, it prints the text of that page.
 With LOGIN_PICTURE, the browser is a phone. It then creates an invitation in the portal, and saves a screenshot in that file.
 """
 
@@ -47,7 +48,7 @@ def send(method: str, url: str, body: object = None) -> Any:
         return json.load(answer)["value"]
 
 
-def proceed(session: str, until: str) -> None:
+def proceed(session: str, until: str) -> str:
     end = time.monotonic() + 120
     text = ""
     while until not in text:
@@ -58,6 +59,7 @@ def proceed(session: str, until: str) -> None:
             text = send("POST", f"{session}/execute/sync", {"script": STEP, "args": [os.environ.get("LOGIN_USER", "alice"), until]}) or ""
         except urllib.error.HTTPError:
             text = "(a page that is being replaced)"
+    return text
 
 
 def photograph_invitation(session: str, picture: str) -> None:
@@ -82,7 +84,9 @@ def main() -> None:
             session = f"{sessions}/{send('POST', sessions, {'capabilities': {'alwaysMatch': wanted}})['sessionId']}"
             try:
                 send("POST", f"{session}/url", {"url": sys.argv[1]})
-                proceed(session, os.environ.get("LOGIN_UNTIL", "Return to your terminal"))
+                text = proceed(session, os.environ.get("LOGIN_UNTIL", "Return to your terminal"))
+                if os.environ.get("LOGIN_PRINT"):
+                    print(text)
                 if picture:
                     photograph_invitation(session, picture)
             finally:

@@ -51,7 +51,13 @@ enter() { # MACHINE COMMAND
   local command=$2
   printf '\n%s$ %s\n' "$1" "$command"
   case $command in
-    'ziti-pekko server '* | 'ziti-pekko up '*)
+    'ziti-pekko server '* | 'ziti-pekko up '* | 'sh -c '*' ziti-pekko up '*)
+      # The server's line finds no program, and installs one that only this machine sees.
+      if [[ $command == sh* ]]; then
+        command="env PATH=/usr/local/bin:${PATH#*:} $command"
+        on "$1" 'mount -t tmpfs bin /usr/local/bin; mkdir /run/opt /run/opt.work
+          mount -t overlay opt -o lowerdir=/opt,upperdir=/run/opt,workdir=/run/opt.work /opt'
+      fi
       if [[ $command == *TOKEN* ]]; then
         command=${command/TOKEN/${tokens[0]}} tokens=("${tokens[@]:1}")
       fi

@@ -1,0 +1,91 @@
+#!/usr/bin/env bash
+# The server's line for Windows, under Wine: tests/system/install/windows.sh FOLDER ZIP FOLDER-OF-TOOLS. Needs root, wine, binutils and MinGW.
+# Wine lacks Windows' curl, tar and certutil. The last folder has conda-forge's libcurl, libarchive and openssl for Windows, which stand in.
+set -euo pipefail
+package=$(readlink -f "${1:?expected: the folder of an unpacked package}")
+zip=$(readlink -f "${2:?expected: the client for Windows}")
+tools=$(readlink -f "${3:?expected: the folder of the tools}")
+cd "$(dirname "${BASH_SOURCE[0]}")/../../.."
+[ "${4:-}" = inside ] || exec unshare --net --mount --pid --fork --kill-child --mount-proc tests/system/install/windows.sh "$package" "$zip" "$tools" inside
+. tests/system/support/steps.sh
+ip link set lo up
+cd "$work"
+export WINEPREFIX=$work/wine WINEDEBUG=-all WINEDLLOVERRIDES='mscoree,mshtml,winemenubuilder.exe=' LC_ALL=C.UTF-8 HOME=$work USER='alice smith'
+unset JAVA_HOME DISPLAY SSL_CERT_FILE {http,https,all}_proxy {HTTP,HTTPS,ALL}_PROXY
+export ZITI_PEKKO_JAVA_OPTS=-XX:TieredStopAtLevel=1
+admin() { ZITI_CONFIG_DIR=$work/admin "$package/bin/ziti-pekko" "$@"; }
+# cmd.exe reads a batch file's line as it reads a typed one.
+typed() { # LINE
+  local file=line-$BASHPID-$RANDOM.cmd
+  printf '@%s\r\n' "$1" >"$file"
+  wine cmd /c "$file"
+}
+
+mkdir wine
+wineserver --persistent
+wineboot --init >wineboot.log 2>&1
+system=wine/drive_c/windows/system32
+# tests/system/windows.sh says why.
+printf 'EXPORTS\nProcessPrng = advapi32.SystemFunction036\n' >forward.def
+[ -e $system/bcryptprimitives.dll ] || ld -m i386pep --shared --entry 0 -o $system/bcryptprimitives.dll forward.def
+cp -n "$tools"/Library/bin/{*.dll,openssl.exe} $system || true
+x86_64-w64-mingw32-gcc -I "$tools/Library/include" -o $system/curl.exe "$root/tests/system/install/curl.c" $system/libcurl.dll
+cp "$tools/Library/bin/bsdtar.exe" $system/tar.exe
+rm -f $system/certutil.exe
+printf '@openssl dgst -sha256 <%%2\r\n' >$system/certutil.cmd
+local=$(echo wine/drive_c/users/alice*/AppData/Local)
+base=$local/Programs/ziti-pekko-client
+mkdir -p "$local/Microsoft/WindowsApps"
+WINEPATH=$(winepath -w "$local/Microsoft/WindowsApps")
+export WINEPATH
+
+start echo python3 -c 'import socket
+server = socket.create_server(("127.0.0.1", 7))
+while True:
+    with server.accept()[0] as client:
+        while data := client.recv(100):
+            client.sendall(data)'
+serve server 'Only this machine' admin server --address localhost --home net
+mkdir net/downloads
+cp "$zip" net/downloads
+admin expose echo --on router1 --to 7 --allow '#all'
+token=$(admin invite laptop 2>out | sed 's/.* //')
+line=$(sed -n 's/^  \(curl .*\) TOKEN$/\1/p' out)
+echo "$line"
+
+say "another server's key, and a damaged download"
+if typed "$(sed -E "s,sha256//[^ ]*,sha256//$(head -c 32 /dev/zero | base64)," <<<"$line") $token" 2>&1 | tee out; then fail "another server's script has run"; fi
+grep -qi 'pinned public key' out
+curl -fsSk https://localhost:1280/install.cmd >whole.cmd
+sed -E 's/[0-9a-f]{64}/0123456789abcdef/' whole.cmd >damaged.cmd
+if typed damaged.cmd 2>&1 | tee out; then fail "a wrong SHA-256 passes"; fi
+grep -q 'wrong SHA-256' out
+head -n -2 whole.cmd >short.cmd
+typed short.cmd || true
+[ ! -e "$base" ]
+
+say "the line installs and joins"
+line+=" $token --forward echo:18000"
+start up typed "$line"
+patience=300 await "'up' runs" grep ProxyCommand up.log
+cat up.log
+exec 7<>/dev/tcp/127.0.0.1/18000
+echoes() { echo "$1" >&7; read -r -t 60 answer <&7; [ "$answer" = "$1" ]; }
+echoes before
+typed 'ziti-pekko status' </dev/null | cat
+
+say "the same line, under an open connection"
+for release in 2 3; do
+  python3 -c 'import sys, zipfile
+with zipfile.ZipFile(sys.argv[1], "a") as archive:
+    archive.writestr(archive.namelist()[0].split("/")[0] + "/release-" + sys.argv[2], "")' net/downloads/*.zip $release
+  typed "$line" </dev/null 2>&1 | tee out
+  grep -q 'keeps its old version' out
+  [ -e "$base/$(tr -d '\r' <"$base/current")/release-$release" ]
+  echoes after
+done
+typed 'ziti-pekko status' </dev/null | grep tcp:127.0.0.1:18000
+[ "$(find "$base" -name java.exe | wc -l)" = 3 ] || fail "the running version has been removed"
+unset 'pid[up]'
+wineserver --kill
+say "the line works under $(wine --version 2>/dev/null)"
