@@ -10,8 +10,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.zip.GZIPOutputStream;
 
 /**
@@ -32,12 +31,10 @@ public record OwnClient(Path root, String version, String platform, Path archive
 
     /** Blocks for some seconds. */
     void write() throws IOException {
-        Map<String, Path> files = new LinkedHashMap<>();
+        List<String> files = Files.readAllLines(root.resolve(LIST));
         long size = 0;
-        for (String line : Files.readAllLines(root.resolve(LIST))) {
-            String[] names = line.split(" -> ", -1);
-            files.put("ziti-pekko-client-" + version + "/" + names[names.length - 1], root.resolve(names[0]));
-            size += attributes(root.resolve(names[0])).size();
+        for (String file : files) {
+            size += attributes(root.resolve(file)).size();
         }
         Path partial = Path.of(archive + ".tmp");
         if (Files.getFileStore(archive.toAbsolutePath().resolveSibling("")).getUsableSpace() < size + SPARE_BYTES) {
@@ -45,8 +42,8 @@ public record OwnClient(Path root, String version, String platform, Path archive
         }
         try {
             try (OutputStream tar = new GZIPOutputStream(Files.newOutputStream(partial), 64 << 10)) {
-                for (Map.Entry<String, Path> file : files.entrySet()) {
-                    add(tar, file.getKey(), file.getValue());
+                for (String file : files) {
+                    add(tar, "ziti-pekko-client-" + version + "/" + file, root.resolve(file));
                 }
                 tar.write(new byte[2 * BLOCK]);
             }

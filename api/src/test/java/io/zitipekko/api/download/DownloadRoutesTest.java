@@ -149,11 +149,11 @@ final class DownloadRoutesTest {
     void aLineSkipsTheCheckOfTheCaOnlyWithAPin() {
         InstallLines pinned = new InstallLines("[::1]:1280", List.of(key), Optional.empty());
         String source = "--pinnedpubkey " + pinned.pin() + " \"https://[::1]:1280/install.";
-        assertThat(pinned.sh()).contains("curl -fsSk " + source, "--no-check-certificate " + source);
+        assertThat(pinned.sh()).contains("curl -fsSk " + source, "--check-certificate=quiet " + source);
         assertThat(pinned.cmd()).contains("curl -fsSk " + source);
         InstallLines named =
                 new InstallLines("ziti.example.com:443", List.of(key), Optional.of("https://net.example.com"));
-        assertThat(named.sh() + named.cmd()).doesNotContain("-fsSk", "--no-check", "ziti.example.com");
+        assertThat(named.sh() + named.cmd()).doesNotContain("-fsSk", "--check", "ziti.example.com");
     }
 
     @Test
@@ -161,7 +161,7 @@ final class DownloadRoutesTest {
         assertThat(install("0.5.0", "up", "a token")).contains("client 0.5.0: up a token");
         Path installed =
                 home.resolve(".local/bin/ziti-pekko").toRealPath().getParent().getParent();
-        assertThat(Files.getLastModifiedTime(installed.resolve("lib/renamed.jar")))
+        assertThat(Files.getLastModifiedTime(installed.resolve("lib/client.jar")))
                 .isEqualTo(BUILT);
         assertThat(installed.resolve("lib/link")).isSymbolicLink().hasContent("a jar");
         assertThat(installed.resolve("lib/controller.jar")).doesNotExist();
@@ -343,10 +343,8 @@ final class DownloadRoutesTest {
             Path lib = Files.createDirectories(root.resolve("lib"));
             Files.setLastModifiedTime(Files.writeString(lib.resolve("client.jar"), "a jar"), BUILT);
             Files.writeString(lib.resolve("controller.jar"), "another");
-            Files.createSymbolicLink(lib.resolve("link"), Path.of("renamed.jar"));
-            Files.write(
-                    root.resolve(OwnClient.LIST),
-                    List.of("bin/ziti-pekko", "lib/client.jar -> lib/renamed.jar", "lib/link"));
+            Files.createSymbolicLink(lib.resolve("link"), Path.of("client.jar"));
+            Files.write(root.resolve(OwnClient.LIST), List.of("bin/ziti-pekko", "lib/client.jar", "lib/link"));
         }
         serve(new ClientArchives(
                 Optional.of(folder.resolve("downloads")),
