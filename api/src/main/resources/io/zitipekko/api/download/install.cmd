@@ -41,7 +41,7 @@ rem Windows lets nobody write to a program that runs. The last version stays too
 if "%~1"=="%folder%" exit /b 0
 if not exist "%base%\%~1\runtime\bin\java.exe" exit /b 0
 set free=
-(type nul >>"%base%\%~1\runtime\bin\java.exe" && set "free=yes") 2>nul
+>>"%base%\%~1\runtime\bin\java.exe" set "free=yes"
 if not defined free set running=yes
 if defined free if not "%~1"=="%before%" rmdir /s /q "%base%\%~1"
 exit /b 0
@@ -83,7 +83,7 @@ rem That folder is on each user's PATH.
 copy /y "%program%" "%link%" >nul 2>&1
 if not exist "%link%" echo Add "%base%\bin" to your PATH.
 echo Installed ziti-pekko @version@ in "%base%".
-for /d %%d in ("%base%\*") do call :prune "%%~nxd"
+for /d %%d in ("%base%\*") do call :prune "%%~nxd" 2>nul
 if not defined running goto run
 echo The running ziti-pekko keeps its old version and its connections. Restart it when it suits you.
 echo So the line has stopped here. Repeat it if you also want to join or log in.

@@ -20,7 +20,7 @@ choose() {
 # The pin vouches for the server in place of a CA.
 fetch() {
   if has curl; then
-    curl -fgk -# --pinnedpubkey '@pin@' --speed-limit 1 --speed-time 90 -o "$1" "$url"
+    curl -fgk "$(if [ -t 2 ]; then echo '-#'; else echo -sS; fi)" --pinnedpubkey '@pin@' --speed-limit 1 --speed-time 90 -o "$1" "$url"
   else
     wget -nv --tries=1 --timeout=90 --check-certificate=quiet --pinnedpubkey '@pin@' -O "$1" "$url"
   fi

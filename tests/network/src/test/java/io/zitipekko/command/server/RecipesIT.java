@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.zitipekko.command.local.UpFolder;
+import io.zitipekko.management.ManagementClient;
 import io.zitipekko.node.LocalSystem;
 import io.zitipekko.node.trace.TracedSystem;
 import io.zitipekko.overlay.Commands;
@@ -18,9 +19,15 @@ import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.tls.SslContexts;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -251,11 +258,37 @@ final class RecipesIT {
             socket.startHandshake();
             assertThat(socket.getSession().getPeerPrincipal().getName()).contains("CN=web");
         }
+        assertHandsOutTheClient(1);
+    }
+
+    /** Its script must pin the key that a client of its own address sees. */
+    private static void assertHandsOutTheClient(int server) throws Exception {
+        int port = PORT + 3 * (server - 1);
+        Path downloads = Files.createDirectories(home(server).resolve("downloads"));
+        Files.writeString(downloads.resolve("ziti-pekko-client-0.5.0-macos-arm64.tar.gz"), "a client");
+        SSLContext tls = SslContexts.anonymousClient(
+                TrustAnchors.of(ManagementClient.fetchAuthorities("https://127.0.0.1:" + port)));
+        HttpResponse<String> script = HttpClient.newBuilder()
+                .sslContext(tls)
+                .build()
+                .send(
+                        HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + port + "/install.sh"))
+                                .build(),
+                        HttpResponse.BodyHandlers.ofString());
+        byte[] key = script.sslSession()
+                .orElseThrow()
+                .getPeerCertificates()[0]
+                .getPublicKey()
+                .getEncoded();
+        String pin = Base64.getEncoder()
+                .encodeToString(MessageDigest.getInstance("SHA-256").digest(key));
+        assertThat(script.body()).contains("sha256//" + pin, "https://127.0.0.1:" + port + "/", "macos-arm64 0.5.0");
+        Files.delete(downloads.resolve("ziti-pekko-client-0.5.0-macos-arm64.tar.gz"));
     }
 
     @Test
     @Order(3)
-    void aNewlyGrownClusterSurvivesItsFirstServer() throws IOException, InterruptedException {
+    void aNewlyGrownClusterSurvivesItsFirstServer() throws Exception {
         String password = Files.readString(home(1).resolve("admin-password")).strip();
         run("login", "127.0.0.1:" + PORT, "-u", "admin", "-p", password, "-y", "-i", "remote");
         String join = folder.resolve("join.json").toString();
@@ -285,6 +318,7 @@ final class RecipesIT {
                             ZitiIdentityFile.read(identity(name)).controllers().size() == 3);
         }
         run("list", "services", "-i", "remote");
+        assertHandsOutTheClient(2);
         String token = run("invite", "late", "-i", "remote").strip().substring("ziti-pekko up ".length());
         end(1);
 
