@@ -23,6 +23,7 @@ import io.zitipekko.bench.footprint.FootprintBench;
 import io.zitipekko.bench.gateway.GatewayBench;
 import io.zitipekko.bench.history.HistoryBench;
 import io.zitipekko.bench.path.DelayBench;
+import io.zitipekko.bench.path.OfficeBench;
 import io.zitipekko.bench.path.PathsBench;
 import io.zitipekko.bench.path.SessionsBench;
 import io.zitipekko.bench.revocation.CrowdBench;
@@ -65,6 +66,7 @@ final class Benches {
             new DelayBench(),
             new PathsBench(),
             new SessionsBench(),
+            new OfficeBench(),
             new TunnelBench(),
             new GatewayBench(),
             new VersusBench(),

@@ -82,14 +82,14 @@ public final class Machine {
         changeAddress();
         line(ROUND_TRIP, 0);
         directions.forEach(Direction::start);
-        open(this::enter);
+        open(() -> enter(name));
     }
 
     private static void ip(List<String> where, String words) {
         SystemCommand.run(where, ("ip " + words).split(" "));
     }
 
-    private int enter() {
+    private static int enter(String name) {
         int namespace = libc("open", "/run/netns/" + name, 0);
         libc("setns", namespace, 0);
         return libc("close", namespace);
@@ -169,6 +169,21 @@ public final class Machine {
 
     /** Opens a socket on this machine. Any thread may then use it. */
     public <T> T open(Callable<T> socket) {
+        return open(opener, name, socket);
+    }
+
+    /** The same in any named network namespace. */
+    static <T> T openOn(String name, Callable<T> socket) {
+        ExecutorService once = Executors.newSingleThreadExecutor(work -> daemon("opener", work));
+        try {
+            open(once, name, () -> enter(name));
+            return open(once, name, socket);
+        } finally {
+            once.shutdown();
+        }
+    }
+
+    private static <T> T open(ExecutorService opener, String name, Callable<T> socket) {
         try {
             return opener.submit(socket).get();
         } catch (ExecutionException e) {

@@ -37,6 +37,15 @@ final class Server implements AutoCloseable {
         return setup;
     }
 
+    /** Runs commands with the administrator's saved login. */
+    Launcher admin() {
+        return launcher;
+    }
+
+    RunningProcess process() {
+        return process;
+    }
+
     /** Stops it by SIGTERM. */
     @Override
     public void close() {

@@ -11,11 +11,11 @@ final class SystemCommand {
     private SystemCommand() {}
 
     /**
-     * Runs a command with other words in front of it.
+     * Runs a command with other words in front of it, and returns its output.
      *
      * @throws BenchException when the command fails, with its output
      */
-    static void run(List<String> first, String... rest) {
+    static String run(List<String> first, String... rest) {
         List<String> line = new ArrayList<>(first);
         line.addAll(List.of(rest));
         try {
@@ -24,6 +24,7 @@ final class SystemCommand {
             if (process.waitFor() != 0) {
                 throw new BenchException(String.join(" ", line) + ": " + said.strip());
             }
+            return said;
         } catch (IOException e) {
             throw new BenchException(
                     "'" + line.get(0) + "' cannot be run: " + e.getMessage() + " (expected: iproute2)", e);

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -16,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  *
  * @param megabytes of 1,000,000 bytes
  */
-record Iperf(double megabytes, double seconds) {
+public record Iperf(double megabytes, double seconds) {
     /** The server's port. The bench's namespace has no other users. */
     static final int PORT = 5201;
 
@@ -25,17 +27,31 @@ record Iperf(double megabytes, double seconds) {
 
     /** @param time is rounded up to whole seconds */
     static Iperf through(InetSocketAddress tunneler, Duration time) {
+        return between(List.of(), List.of(), tunneler, time, false);
+    }
+
+    /**
+     * @param clientAt first words of the client's command, such as those that enter a namespace
+     * @param download whether the server sends, and the client counts
+     */
+    public static Iperf between(
+            List<String> clientAt, List<String> serverAt, InetSocketAddress to, Duration time, boolean download) {
         long seconds = time.plusMillis(999).toSeconds();
         // A server that has just served a client would refuse the next for a moment.
-        Process server = start(seconds, "-s -1 -B 127.0.0.1 --forceflush -p " + PORT);
+        Process server = start(
+                serverAt,
+                seconds,
+                "-s -1 -B " + (serverAt.isEmpty() ? "127.0.0.1" : "0.0.0.0") + " --forceflush -p " + PORT);
         try (BufferedReader output = server.inputReader(StandardCharsets.UTF_8)) {
             String first = output.readLine();
             if (first == null || !first.startsWith("---")) {
                 throw new BenchException("iperf3 does not listen: " + first);
             }
             Process client = start(
+                    clientAt,
                     seconds,
-                    "-J -c " + tunneler.getAddress().getHostAddress() + " -p " + tunneler.getPort() + " -t " + seconds);
+                    "-J -c " + to.getAddress().getHostAddress() + " -p " + to.getPort() + " -t " + seconds
+                            + (download ? " -R" : ""));
             JsonNode result = JSON.readTree(client.getInputStream().readAllBytes());
             JsonNode received = result.at("/end/sum_received");
             if (received.path("bytes").asLong() <= 0) {
@@ -51,11 +67,11 @@ record Iperf(double megabytes, double seconds) {
         }
     }
 
-    private static Process start(long seconds, String arguments) {
+    private static Process start(List<String> where, long seconds, String arguments) {
+        List<String> line = new ArrayList<>(where);
+        line.addAll(List.of(("iperf3 " + arguments).split(" ")));
         try {
-            Process process = new ProcessBuilder(("iperf3 " + arguments).split(" "))
-                    .redirectErrorStream(true)
-                    .start();
+            Process process = new ProcessBuilder(line).redirectErrorStream(true).start();
             CompletableFuture.delayedExecutor(seconds + PATIENCE_SECONDS, TimeUnit.SECONDS)
                     .execute(process::destroyForcibly);
             return process;
@@ -64,7 +80,7 @@ record Iperf(double megabytes, double seconds) {
         }
     }
 
-    double rate() {
+    public double rate() {
         return megabytes / seconds;
     }
 }
