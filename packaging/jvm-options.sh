@@ -25,6 +25,14 @@ choose_role() {
   esac
 }
 
+# Whether the client's jars are enough. A command that calls the API opens each jar on its class path.
+needs_only_client() {
+  case "$role ${1:-} ${2:-}" in
+    'quick '* | 'command edge list' | 'command list '* | 'command api '* | 'command status '* | 'command history '*) ;;
+    *) return 1 ;;
+  esac
+}
+
 # Whether 'status' needs nothing but the tunneler's answer. It does not with a login or a proxy.
 is_for_tunneler_alone() {
   [ -z "${http_proxy:-}${https_proxy:-}${all_proxy:-}${HTTP_PROXY:-}${HTTPS_PROXY:-}${ALL_PROXY:-}" ] && [ -n "${HOME:-}" ] || return
@@ -89,7 +97,7 @@ add_memory_options() { # JAVA-VERSION ROLE
     *) case $2:$((heap_mib > 1024)) in command:* | quick:* | router:0 | tunneler:0) collector=serial ;; *) collector=g1 ;; esac ;;
   esac
   case $collector:$2 in
-    serial:command | serial:quick) add -XX:+UseSerialGC -Xms24m -Xmn8m ;;
+    serial:command | serial:quick) add -XX:+UseSerialGC -Xms20m -Xmn4m ;;
     serial:*)
       # The young generation grows with the live data. A router starts with more, because it carries the traffic of many.
       young=12
@@ -145,6 +153,8 @@ fit_heap() { # ROLE ROOT-OF-FILE-SYSTEM
   apply_cgroup_limits "$2"
   # The JVM takes 128 MiB, and TLS connections take as much again as the heap. With 1.5 GiB the model comes first.
   heap_mib=$(((memory - 128) / 2))
+  # A tunneler has few of those, but each connection to a slow reader holds data.
+  [ "$1" != tunneler ] || [ "$memory" -lt 256 ] || [ $heap_mib -gt 96 ] || heap_mib=96
   [ "$memory" -lt 1536 ] || [ $heap_mib -gt 1024 ] || heap_mib=1024
   if [ "$memory" = "$machine" ]; then
     # Other programs need the machine, too. With few cores, a router moves too little data to need more than 1 GiB.

@@ -40,11 +40,11 @@ classpath=
 while read -r jar; do
   classpath=$classpath${classpath:+:}$lib/$jar
 done <"$home/lib/classpath"
+choose_role "$@"
 # The client's jars come first, because a class archive stays valid with more jars at the end.
-[ ! -d "$home/lib/server" ] || while read -r jar; do
+[ ! -d "$home/lib/server" ] || needs_only_client "$@" || while read -r jar; do
   classpath=$classpath:$lib/server/$jar
 done <"$home/lib/server/classpath"
-choose_role "$@"
 jvm_options "$version" "$role"
 is_unchanged() { [ "$(list_jars "$1")" = "$(cat "$1/archived-jars" 2>/dev/null || echo none)" ]; } # FOLDER
 archive_option=

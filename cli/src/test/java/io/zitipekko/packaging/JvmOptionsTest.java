@@ -63,6 +63,7 @@ class JvmOptionsTest {
         "controller, 900,   2, , ,                               386",
         "controller, 262144, 2, , ,                              30720",
         "router,     16384, 8, memory.max, 268435456,            64",
+        "tunneler,   16384, 8, memory.max, 268435456,            96",
         "router,     16384, 2, slice/memory.max, 8589934592,     4032",
         "router,     16384, 2, slice/unit/memory.max, max,       1024",
         "router,     16384, 2, memory/memory.limit_in_bytes, 536870912, 192",

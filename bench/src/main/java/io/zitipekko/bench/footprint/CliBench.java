@@ -18,7 +18,7 @@ public final class CliBench implements Bench {
 
     @Override
     public String description() {
-        return "wall time, CPU time and peak memory of '--help' and 'edge list services'; needs GNU time";
+        return "wall time, CPU time and peak memory of '--help', 'version' and 'edge list services'; needs GNU time";
     }
 
     @Override

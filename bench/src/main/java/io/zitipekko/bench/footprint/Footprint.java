@@ -8,6 +8,7 @@ import io.zitipekko.bench.tunnel.Route;
 import io.zitipekko.bench.tunnel.Servers;
 import io.zitipekko.bench.tunnel.Traffic;
 import io.zitipekko.bench.tunnel.Tunnelers;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -46,15 +47,20 @@ public final class Footprint {
         measure(setting, new Traffic(setting.sizes(), servers, route), roles, rounds);
     }
 
-    /** Starts {@code tunnel run}, and measures it alone. */
+    /** Starts {@code tunnel run}, and measures it alone, and then the commands that ask it. */
     static void throughRun(Setting setting, Servers servers, Tunnelers tunnelers, Rounds rounds)
-            throws InterruptedException {
+            throws IOException, InterruptedException {
         Route route = tunnelers.run();
         measure(
                 setting,
                 new Traffic(setting.sizes(), servers, route),
                 List.of(new Role("run", route.client())),
                 rounds);
+        Commands commands = new Commands(tunnelers.nodes(), "user");
+        commands.roundBeside(route.client(), route.echo(), new Rounds());
+        for (int i = 0; i < setting.sizes().rounds(); i++) {
+            commands.roundBeside(route.client(), route.echo(), rounds);
+        }
     }
 
     private static void measure(Setting setting, Traffic traffic, List<Role> roles, Rounds rounds)

@@ -11,6 +11,7 @@ import io.zitipekko.bench.tunnel.Tunnelers;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The resident memory of nodes and tunnelers. Without {@link Namespaces} it leaves out {@code tunnel run}. */
 public final class FootprintBench implements Bench {
@@ -29,6 +30,8 @@ public final class FootprintBench implements Bench {
         List<String> roles = new ArrayList<>(Footprint.ROLES);
         if (Namespaces.areAllowed()) {
             roles.addAll(Footprint.RUN);
+            return Stream.concat(Footprint.figures(roles).stream(), Commands.BESIDE_TUNNELER.stream())
+                    .toList();
         }
         return Footprint.figures(roles);
     }
@@ -39,6 +42,7 @@ public final class FootprintBench implements Bench {
             throw new BenchException("resident memory cannot be read (expected: Linux)");
         }
         if (Namespaces.isInside()) {
+            Commands.requireTime();
             Tunnelers.cacheNoLookUps();
         } else if (Namespaces.areAllowed()) {
             Namespaces.run(name(), setting);
