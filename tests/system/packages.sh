@@ -69,7 +69,8 @@ tar -C "$work/any system" -xzf "$packages-portable.tar.gz"
 portable="$work/any system/ziti-pekko-$version"
 ln -s "$portable/bin/ziti-pekko" "$work/linked"
 [ "$("$work/linked" --version)" = "ziti-pekko $version${commit:+ (commit $commit)}" ]
-(cd "$work" && bash --posix ./linked pki create root --pki-root pki --trust-domain example.com)
+(cd "$work" && bash --posix ./linked pki create root --pki-root pki --trust-domain example.com 2>log.portable)
+[ ! -s "$work/log.portable" ]
 [ -f "$portable/bin/ziti-pekko.cmd" ]
 # Conscrypt, JNA, libsodium and SQLite, for two Macs, two Linuxes and Windows. Amazon's provider is there only for this machine.
 natives=$(native_libraries "$portable" | grep -v amazon | sed 's/.*\.//; s/jnilib/dylib/' | sort | uniq -c | xargs)

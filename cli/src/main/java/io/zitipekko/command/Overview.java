@@ -76,6 +76,9 @@ final class Overview {
 
     static String text(boolean ofClient) {
         String text = TEXT + "Run '" + Launcher.typed() + " COMMAND --help' for the options of a command.\n";
+        if (Launcher.packaged().isPresent()) {
+            text = text.replace("bench, ", "");
+        }
         if (ofClient) {
             text = without(without(text, "  server ", "  invite "), "  quickstart ", "\nCheck:")
                             .replace("controller, router, ", "")

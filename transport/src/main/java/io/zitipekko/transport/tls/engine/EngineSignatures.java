@@ -45,13 +45,10 @@ public final class EngineSignatures extends Provider {
      * that it finds there, such as Amazon's.
      */
     private static void dropUnusedProviders() {
-        int kept = 0;
-        for (int place = 1; Security.getProperty(CONFIGURED + place) != null; place++) {
-            String name = Security.getProperty(CONFIGURED + place);
-            // The JDK reads up to the first empty entry.
-            Security.setProperty(CONFIGURED + place, "");
-            if (!UNUSED.contains(name)) {
-                Security.setProperty(CONFIGURED + ++kept, name);
+        for (int place = 2; Security.getProperty(CONFIGURED + place) != null; place++) {
+            if (UNUSED.contains(Security.getProperty(CONFIGURED + place))) {
+                // The JDK skips a repeated entry. Java 17 would complain of an empty one.
+                Security.setProperty(CONFIGURED + place, Security.getProperty(CONFIGURED + 1));
             }
         }
     }
