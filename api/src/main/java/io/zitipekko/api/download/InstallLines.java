@@ -21,7 +21,7 @@ public record InstallLines(String address, List<PublicKey> keys, Optional<String
         String source = source("install.sh");
         boolean pinned = publicUrl.isEmpty();
         return "sh -c \"$(if command -v curl >/dev/null; then curl -fsS" + (pinned ? "k " : " ") + source
-                + "; else wget -nv -O- " + (pinned ? "--check-certificate=quiet " : "") + source
+                + "; else wget -nv -O- " + (pinned ? "--no-check-certificate " : "") + source
                 + "; fi || echo false)\" ziti-pekko";
     }
 

@@ -29,6 +29,14 @@ public record OwnClient(Path root, String version, String platform, Path archive
     /** The Raft log and the history need the rest of the disk more. */
     private static final long SPARE_BYTES = 256 << 20;
 
+    /** The first download waits for it. The usual level takes much longer, and saves only a twentieth. */
+    private static final class QuickGzip extends GZIPOutputStream {
+        QuickGzip(OutputStream file) throws IOException {
+            super(file, 64 << 10);
+            def.setLevel(2);
+        }
+    }
+
     /** Blocks for some seconds. */
     void write() throws IOException {
         List<String> files = Files.readAllLines(root.resolve(LIST));
@@ -41,7 +49,7 @@ public record OwnClient(Path root, String version, String platform, Path archive
             throw new IOException("its disk needs " + ((size + SPARE_BYTES) >> 20) + " MiB of free space");
         }
         try {
-            try (OutputStream tar = new GZIPOutputStream(Files.newOutputStream(partial), 64 << 10)) {
+            try (OutputStream tar = new QuickGzip(Files.newOutputStream(partial))) {
                 for (String file : files) {
                     add(tar, "ziti-pekko-client-" + version + "/" + file, root.resolve(file));
                 }

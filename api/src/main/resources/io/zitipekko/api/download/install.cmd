@@ -76,14 +76,19 @@ if not exist "%base%\%folder%\bin\ziti-pekko.cmd" setlocal & call :install & end
 if not exist "%base%\%folder%\bin\ziti-pekko.cmd" exit /b 1
 rem Each version has a folder of its own, because a running process goes on reading its files.
 if not exist "%base%\bin" mkdir "%base%\bin"
->"%program%" echo @for /f "usebackq" %%%%v in ("%%LOCALAPPDATA%%\Programs\ziti-pekko-client\current") do @"%%LOCALAPPDATA%%\Programs\ziti-pekko-client\%%%%v\bin\ziti-pekko.cmd" %%*
+>"%program%" echo @set /p ZITI_PEKKO_FOLDER=^<"%%LOCALAPPDATA%%\Programs\ziti-pekko-client\current"
+>>"%program%" echo @"%%LOCALAPPDATA%%\Programs\ziti-pekko-client\%%ZITI_PEKKO_FOLDER%%\bin\ziti-pekko.cmd" %%*
 >"%base%\next" echo %folder%
 move /y "%base%\next" "%base%\current" >nul
+if exist "%base%\next" echo ziti-pekko: cannot switch to the new version: try again 1>&2
+if exist "%base%\next" exit /b 1
 rem That folder is on each user's PATH.
 copy /y "%program%" "%link%" >nul 2>&1
 if not exist "%link%" echo Add "%base%\bin" to your PATH.
 echo Installed ziti-pekko @version@ in "%base%".
-for /d %%d in ("%base%\*") do call :prune "%%~nxd" 2>nul
+pushd "%base%"
+for /d %%d in (*) do call :prune "%%d" 2>nul
+popd
 if not defined running goto run
 echo The running ziti-pekko keeps its old version and its connections. Restart it when it suits you.
 echo So the line has stopped here. Repeat it if you also want to join or log in.

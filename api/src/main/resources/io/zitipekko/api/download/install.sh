@@ -22,7 +22,7 @@ fetch() {
   if has curl; then
     curl -fgk "$(if [ -t 2 ]; then echo '-#'; else echo -sS; fi)" --pinnedpubkey '@pin@' --speed-limit 1 --speed-time 90 -o "$1" "$url"
   else
-    wget -nv --tries=1 --timeout=90 --check-certificate=quiet --pinnedpubkey '@pin@' -O "$1" "$url"
+    wget -nv --tries=1 --timeout=90 --no-check-certificate --pinnedpubkey '@pin@' -O "$1" "$url"
   fi
 }
 

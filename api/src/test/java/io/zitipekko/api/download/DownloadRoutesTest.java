@@ -149,11 +149,11 @@ final class DownloadRoutesTest {
     void aLineSkipsTheCheckOfTheCaOnlyWithAPin() {
         InstallLines pinned = new InstallLines("[::1]:1280", List.of(key), Optional.empty());
         String source = "--pinnedpubkey " + pinned.pin() + " \"https://[::1]:1280/install.";
-        assertThat(pinned.sh()).contains("curl -fsSk " + source, "--check-certificate=quiet " + source);
+        assertThat(pinned.sh()).contains("curl -fsSk " + source, "--no-check-certificate " + source);
         assertThat(pinned.cmd()).contains("curl -fsSk " + source);
         InstallLines named =
                 new InstallLines("ziti.example.com:443", List.of(key), Optional.of("https://net.example.com"));
-        assertThat(named.sh() + named.cmd()).doesNotContain("-fsSk", "--check", "ziti.example.com");
+        assertThat(named.sh() + named.cmd()).doesNotContain("-fsSk", "--no-check", "ziti.example.com");
     }
 
     @Test

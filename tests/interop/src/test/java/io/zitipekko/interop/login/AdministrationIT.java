@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
 import io.zitipekko.management.ManagementClient;
@@ -69,6 +70,10 @@ final class AdministrationIT {
         home.prepare();
         network = new LocalNetwork(home);
         network.startNewController("admin", PASSWORD);
+        Path downloads = Files.createDirectories(ControllerConfigReader.readOnce(home.controllerFile())
+                .downloads()
+                .orElseThrow());
+        Files.writeString(downloads.resolve("ziti-pekko-client-0.5.0-macos-arm64.tar.gz"), "a client");
         api = network.login("admin", PASSWORD);
         network.enrollRouter(0);
         network.startRouter(0);
@@ -162,6 +167,7 @@ final class AdministrationIT {
         browser.tabTo("Name", "db1" + Browser.ENTER);
         checks("Nobody gains or loses a service", "ziti-pekko invite db1");
         press("Invite", "The token works once");
+        checks("On macOS, this line installs", "--pinnedpubkey sha256//", "echo false)\" ziti-pekko up eyJ");
         ZitiContext host = join("db1");
 
         press("Overview", "Next: expose a service");
