@@ -25,7 +25,7 @@ public final class DirectCommand implements Runnable {
     @Override
     public void run() {
         if (wanted != null && !wanted.matches("on|off")) {
-            throw new CommandFailure("direct '" + wanted + "' (expected: on or off)");
+            throw new CommandFailure("'" + wanted + "' is no state of direct paths (expected: on or off)");
         }
         ManagementClient client = SavedLogin.load().client();
         JsonNode state = client.getIfPresent(PATH);
@@ -34,7 +34,8 @@ public final class DirectCommand implements Runnable {
         }
         if (wanted != null) {
             state = client.call(
-                    "PUT", PATH, JsonNodeFactory.instance.objectNode().put("enabled", wanted.equals("on")));
+                            "PUT", PATH, JsonNodeFactory.instance.objectNode().put("enabled", wanted.equals("on")))
+                    .path("data");
         }
         Invocation.out().println("Direct paths are " + describe(state));
     }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import io.zitipekko.sdk.Internal;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.transport.channel.Channel;
+import io.zitipekko.transport.channel.ChannelClosedException;
 import io.zitipekko.transport.channel.ChannelHandler;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
@@ -471,6 +472,9 @@ public final class EdgeChannel implements ChannelHandler {
     @Override
     public void onClosed(String reason) {
         closed = true;
+        if (ChannelClosedException.isByPeer(reason)) {
+            news.resumes().waiting().routerHungUp();
+        }
         String lost = "the connection to router '" + router + "' was lost: " + reason;
         sinks.forEach((id, sink) -> {
             if (sinks.remove(id, sink)) {

@@ -150,13 +150,15 @@ public final class DirectPaths {
             all = new HashMap<>(past);
             connections = List.copyOf(open.values());
         }
-        connections.forEach(connection -> all.merge(connection.subject(), connection.report(), DirectPaths::sum));
+        connections.stream()
+                .sorted(Comparator.comparingLong(connection -> connection.since))
+                .forEach(connection -> all.merge(connection.subject(), connection.report(), DirectPaths::sum));
         return all.values().stream()
                 .sorted(Comparator.comparing(PathReport::service).thenComparing(PathReport::peer))
                 .toList();
     }
 
-    /** An open connection with a path says most about the state, and then any open one. */
+    /** An open connection with a path says most about the state, and then the newest open one. */
     private static PathReport sum(PathReport earlier, PathReport later) {
         PathReport state = earlier.path().isPresent() || earlier.open() > 0 && later.open() == 0 ? earlier : later;
         return new PathReport(

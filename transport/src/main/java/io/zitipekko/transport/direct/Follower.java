@@ -27,7 +27,7 @@ public final class Follower {
     final DirectEnd end;
     private final DirectPaths paths;
     private final boolean hosted;
-    private final long since = System.nanoTime();
+    final long since = System.nanoTime();
     volatile Channel router;
     // Set once, when the connection opens.
     private volatile String service = "";
@@ -121,7 +121,7 @@ public final class Follower {
         } else if (DirectPaths.DECLINED.equals(offer)) {
             return "the other end has direct paths turned off";
         } else if (offer != null && DirectPaths.process(offer).isEmpty()) {
-            return "the other end takes no direct paths: it is a router, a trial of 'explain' or an older release";
+            return "the other end takes no direct paths: it is an older release, or a trial of 'explain'";
         } else if (joined == null) {
             return PathReport.TOO_YOUNG;
         }

@@ -202,8 +202,7 @@ final class Pair {
                 return;
             }
             if (sealed.kind() == SealedNotes.Kind.FAILED) {
-                failed("the other end says: "
-                        + PlainText.of(sealed.note().text().utf8String()));
+                failed(PlainText.of(sealed.note().text().utf8String()) + ", says the other end");
             } else {
                 running.arrived(sealed.note());
             }

@@ -142,6 +142,13 @@ public final class WaitingConnections {
         }
     }
 
+    /** A router has closed a channel of this end. A peer that has hung up just before has probably met the same fate. */
+    public synchronized void routerHungUp() {
+        troubled.stream()
+                .filter(connection -> connection.condition == PathCondition.HUNG_UP)
+                .forEach(connection -> connection.peerLives = true);
+    }
+
     private void considerTick() {
         if (!ticking && (!troubled.isEmpty() || !aliveAt.isEmpty())) {
             ticking = true;

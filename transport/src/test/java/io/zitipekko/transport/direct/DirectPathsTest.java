@@ -122,6 +122,16 @@ final class DirectPathsTest {
     }
 
     @Test
+    void anEndThatLosesAccessStillTellsItsLastBytes() {
+        End client = direct();
+        desks.stream(730 * MILLI, client);
+        client.end.receive(PathNotice.ACCESS_LOST.toMessage(client.end.circuitId(), false));
+
+        assertThat(client.closed).isNotNull();
+        assertThat(client.reportedSent + client.reportedReceived).isEqualTo(report().directBytes());
+    }
+
+    @Test
     void anHonestEndStopsWithinTheLeaseWhenTheCircuitIsCutAndItsPeerGoesOn() {
         End client = direct();
         End server = client.other;
@@ -292,7 +302,7 @@ final class DirectPathsTest {
         "dialer,this end has direct paths turned off",
         "host,the other end has direct paths turned off",
         "unverified,not verified",
-        "peer,a router or an older release"
+        "peer,an older release"
     })
     void whoeverRefusesLearnsAndTellsNoAddress(String who, String reason) {
         desks.verdict = who.equals("network") ? reason : who.equals("old") ? "" : desks.verdict;

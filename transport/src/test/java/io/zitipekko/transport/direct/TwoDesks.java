@@ -163,7 +163,7 @@ final class TwoDesks {
 
         @Override
         public void carriedDirectly(long sent, long received) {
-            if (closed != null) {
+            if (closed != null && closed.cause() == CircuitClosed.Cause.FINISHED) {
                 throw new AssertionError("the router has forgotten the circuit");
             }
             reportedSent += sent;

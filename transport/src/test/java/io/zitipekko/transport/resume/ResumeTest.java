@@ -362,6 +362,19 @@ final class ResumeTest {
     }
 
     @Test
+    void aHangUpJustBeforeTheRoutersOwnSaysNothingAboutThePeer() {
+        Connection connection = opened();
+        connection.first().dead = true;
+
+        connection.first().atHost.tell(PathNotice.HUNG_UP);
+        network.pass(ofMillis(50));
+        network.host.waiting().routerHungUp();
+        network.pass(ofSeconds(10));
+
+        assertThat(connection.hosting().closed).isNull();
+    }
+
+    @Test
     void aPeerThatHasResumedOneConnectionGetsTheWholeTimeForTheOthers() {
         Connection quick = opened();
         Connection slow = opened();

@@ -44,7 +44,9 @@ public final class PathText {
 
     static String of(PathReport report) {
         if (report.path().isEmpty()) {
-            return report.whyNot().isEmpty() ? "closed; it had a direct path" : "routed: " + report.whyNot();
+            return report.whyNot().isEmpty()
+                    ? "closed; it had a direct path"
+                    : (report.open() == 0 ? "closed; it was routed: " : "routed: ") + report.whyNot();
         }
         PathReport.Path path = report.path().get();
         String way = "direct to " + address(path)

@@ -25,9 +25,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.KillSwitches;
-import org.apache.pekko.stream.UniqueKillSwitch;
+import org.apache.pekko.stream.SharedKillSwitch;
 import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
@@ -143,14 +142,17 @@ public final class TrialDial {
 
     /** A trace takes no direct path. So this dials as a program does, and stays until the search has ended. */
     private void search(ObjectNode json) {
-        Pair<CompletionStage<OutgoingConnection>, UniqueKillSwitch> run = Source.<ByteString>never()
+        // A connection stays open while either of its directions does.
+        SharedKillSwitch end = KillSwitches.shared("ping");
+        CompletionStage<OutgoingConnection> open = Source.<ByteString>never()
+                .via(end.flow())
                 .viaMat(choice.connection(ziti, service), Keep.right())
-                .viaMat(KillSwitches.single(), Keep.both())
+                .via(end.flow())
                 .to(Sink.ignore())
                 .run(TunnelerView.of(ziti).system());
         try {
             Optional<PathReport> found =
-                    Foreground.await(run.first().thenCompose(this::searched).exceptionally(failure -> {
+                    Foreground.await(open.thenCompose(this::searched).exceptionally(failure -> {
                         json.put(
                                 "path",
                                 "unknown, because a second dial has failed: " + ZitiException.reasonOf(failure));
@@ -160,7 +162,7 @@ public final class TrialDial {
             found.flatMap(PathReport::path)
                     .ifPresent(path -> json.put("directTime", Terminal.millis(path.roundTrip())));
         } finally {
-            run.second().shutdown();
+            end.shutdown();
         }
     }
 

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.zitipekko.command.edge.diagnosis.TrialDial;
 import io.zitipekko.overlay.Commands;
 import io.zitipekko.overlay.DirectEcho;
 import io.zitipekko.overlay.MiniOverlay;
@@ -151,7 +152,7 @@ class DirectPathsIT {
 
             // Without traffic nothing but the controller's notice can tell the ends.
             for (ZitiContext end : List.of(client, host)) {
-                soon().until(() -> DirectEcho.report(end, service).whyNot().contains("withdrawn"));
+                soon().until(() -> DirectEcho.report(end, service).whyNot().contains("while it was open"));
             }
             long direct = DirectEcho.report(client, service).directBytes();
             OverlayCircuit later = open(client, service);
@@ -160,6 +161,7 @@ class DirectPathsIT {
                 later.assertEchoes("routed");
             }
             assertThat(DirectEcho.report(client, service).directBytes()).isEqualTo(direct);
+            assertThat(DirectEcho.report(client, service).whyNot()).startsWith(reason);
             assertThat(cli.run("ping", service, "-i", file.toString())).contains("Path: routed: " + reason);
             assertThat(cli.attempt("explain", service, service).out()).contains("Path: routed: " + reason);
         } finally {
@@ -172,7 +174,7 @@ class DirectPathsIT {
         assertThat(cli.run("direct")).startsWith("Direct paths are on.");
         assertThat(cli.run("direct", "off")).startsWith("Direct paths are off.");
         String status = cli.attempt("status").out();
-        cli.run("direct", "on");
+        assertThat(cli.run("direct", "on")).startsWith("Direct paths are on.");
 
         assertThat(status).containsPattern("off +direct paths .*ziti-pekko direct on");
         assertThat(cli.attempt("status").out()).containsPattern("ok +direct paths +on");
@@ -238,6 +240,15 @@ class DirectPathsIT {
         assertThat(cli.run("ping", "pinged", "-i", expose("pinged").toString()))
                 .containsPattern("the same host, directly +[\\d.]+ ?ms")
                 .contains("moves to the direct path");
+    }
+
+    @Test
+    void pingLeavesNoConnectionOpenInARunningClient() throws IOException {
+        ZitiContext client = connect(expose("tidy"));
+
+        assertThat(new TrialDial(client, "tidy", "").ping().has("directTime")).isTrue();
+
+        soon().until(() -> DirectEcho.report(host, "tidy").open() == 0);
     }
 
     @Test

@@ -88,6 +88,7 @@ final class DirectLease {
     private long unreportedSent;
     private long unreportedReceived;
     private boolean reportDue;
+    private CircuitEnd.@Nullable Fabric lastRouter;
 
     /** @param refusal empty if the network allows a direct path */
     DirectLease(
@@ -208,7 +209,9 @@ final class DirectLease {
                 peerLeaseUntil = PAST;
                 acksDirect = false;
             }
-            case ROUTED -> refuse("the network has withdrawn its permission for this connection");
+            case ROUTED ->
+                refuse(
+                        "the network or the service has refused direct paths while it was open (a new connection asks again)");
             default -> {
                 // The other notices concern the circuit.
             }
@@ -415,7 +418,9 @@ final class DirectLease {
      */
     List<Runnable> takeCalls(boolean quiet, @Nullable CircuitClosed closed) {
         DirectEnd.Listener told = listener;
-        CircuitEnd.Fabric router = path.fabric();
+        lastRouter = path.fabric() != null ? path.fabric() : lastRouter;
+        // A router still counts for a circuit that has just ended. While the end may resume, the next one will.
+        CircuitEnd.Fabric router = closed != null ? lastRouter : path.fabric();
         long sent = unreportedSent;
         long received = unreportedReceived;
         boolean reports = quiet

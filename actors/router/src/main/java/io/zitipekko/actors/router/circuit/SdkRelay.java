@@ -87,6 +87,8 @@ public final class SdkRelay implements LocalEnd, SdkEnd {
     /** Whether the ends have begun to search a direct path, which shows that both understand a {@link PathNotice}. */
     private volatile boolean searches;
 
+    private volatile boolean routerStops;
+
     // Guarded by this.
     private final CircuitMemory.Part memory;
     private final ArrayDeque<Message> waiting = new ArrayDeque<>();
@@ -402,8 +404,14 @@ public final class SdkRelay implements LocalEnd, SdkEnd {
 
     @Override
     public void onHungUp() {
-        tellOtherEnd(PathNotice.HUNG_UP);
+        tellOtherEnd(routerStops ? PathNotice.LEFT : PathNotice.HUNG_UP);
         abandon();
+    }
+
+    /** A channel that this router closes as it stops can look as if the SDK had closed it. */
+    @Override
+    public void onRouterStopping() {
+        routerStops = true;
     }
 
     /** The SDK has lost its permission, so it does not receive earlier messages either. */

@@ -14,6 +14,7 @@ import io.zitipekko.transport.edge.EdgeContentType;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import io.zitipekko.transport.memory.SharedMemory;
 import io.zitipekko.transport.tls.TlsPeer;
+import io.zitipekko.transport.xgress.Acknowledgement;
 import io.zitipekko.transport.xgress.CircuitId;
 import io.zitipekko.transport.xgress.PathNotice;
 import io.zitipekko.transport.xgress.Payload;
@@ -79,6 +80,25 @@ class SdkRelayEndTest {
 
         assertThat(sent).singleElement().satisfies(message -> assertThat(message.contentType())
                 .isEqualTo(EdgeContentType.STATE_CLOSED));
+    }
+
+    @Test
+    void aStoppingRouterDoesNotSayThatTheSdksProcessHasEnded() {
+        XgressAddress far = new XgressAddress("far");
+        SdkRelay other = relay(memory);
+        forwarder.attachEgress(far, other);
+        forwarder.attachEgress(relay.address(), relay);
+        forwarder.route(
+                CIRCUIT, new ControllerId("c"), List.of(new Forward(relay.address(), far, Forward.Kind.END)), Map.of());
+        relay.markResumable();
+        room = true;
+
+        forwarder.onRouterStopping();
+        relay.onHungUp();
+
+        assertThat(sent)
+                .map(message -> PathNotice.in(Acknowledgement.from(message).flags()))
+                .containsExactly(PathNotice.LEFT);
     }
 
     @Test
