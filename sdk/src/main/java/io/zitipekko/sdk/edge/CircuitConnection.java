@@ -54,6 +54,8 @@ public final class CircuitConnection extends EdgeConnection {
     private static final String TRACE_TYPE = "sdk/java";
     /** One for the whole process, because all contexts share its heap. */
     private static final CircuitMemory UNREAD = CircuitMemory.of(SharedMemory.ofHeap());
+    /** Apart from that, so that an application's slow readers do not slow down what it writes. */
+    private static final SharedMemory UNACKNOWLEDGED = SharedMemory.ofHeap();
 
     private final CircuitId circuit;
     private final CircuitEnd end;
@@ -78,7 +80,7 @@ public final class CircuitConnection extends EdgeConnection {
         super(edge, id, name);
         this.circuit = circuit;
         this.end = new CircuitEnd(
-                new CircuitEnd.Spec(circuit, side, XgressOptions.SDK, TRACE_TYPE, unread),
+                new CircuitEnd.Spec(circuit, side, XgressOptions.SDK, TRACE_TYPE, unread, UNACKNOWLEDGED),
                 toRouter,
                 new ToStream(),
                 edge.timer());

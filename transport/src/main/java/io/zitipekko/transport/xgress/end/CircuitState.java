@@ -2,6 +2,7 @@ package io.zitipekko.transport.xgress.end;
 
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
+import io.zitipekko.transport.memory.SharedMemory;
 import io.zitipekko.transport.xgress.Acknowledgement;
 import io.zitipekko.transport.xgress.CircuitControl;
 import io.zitipekko.transport.xgress.CircuitId;
@@ -45,6 +46,9 @@ final class CircuitState {
     private static final int WAITING_COUNT_HIGH = 256;
     private static final int WAITING_COUNT_LOW = 128;
     private static final long WAITING_BYTES_LIMIT = 64L << 20;
+    /** So much may be unacknowledged, however little memory is left. */
+    private static final int LEAST_SHARE = 64 << 10;
+
     private static final int MAX_CONTROLS = 16;
     private static final long RETRY_NANOS = 20_000_000;
     private static final long CAPABILITY_WAIT_NANOS = 1_000_000_000;
@@ -66,11 +70,13 @@ final class CircuitState {
     private final SendBuffer outbound;
     private final Inbound inbound;
     private final CircuitMemory.Part longPayloads;
+    private final SharedMemory unacknowledged;
     private final AckBatch acks;
     private final Hints hints = new Hints();
     private final ArrayDeque<CircuitControl> controls = new ArrayDeque<>();
 
     private @Nullable DirectLease lease;
+    private long counted;
     private long longBytes;
     private boolean started;
     // The terminator sends nothing before the initiator's first payload has arrived.
@@ -110,6 +116,7 @@ final class CircuitState {
         this.outbound = new SendBuffer(options, firstSequence);
         this.inbound = new Inbound(
                 options.receiveBuffer(), firstSequence, spec.memory().part());
+        this.unacknowledged = spec.unacknowledged();
         this.longPayloads = spec.memory().part();
         this.acks = new AckBatch(options.ackDelay().toNanos(), options.receiveBuffer() / 8, timer.nanoTime());
     }
@@ -209,7 +216,7 @@ final class CircuitState {
         if (!sendClosed) {
             sendClosed = true;
             outbound.clear();
-            releaseLongPayloads();
+            countSentData();
             hints.peerStopped();
         }
     }
@@ -239,7 +246,7 @@ final class CircuitState {
             progress |= outbound.acknowledge(sequence, now);
         }
         if (progress) {
-            releaseLongPayloads();
+            countSentData();
             outbound.detectOvertaken();
             if (localGone) {
                 closeBy = closeDeadline(now);
@@ -360,6 +367,7 @@ final class CircuitState {
         long waitedBefore = outbound.waitingBytes();
         if (!body.isEmpty()) {
             outbound.add(0, payloadHeaders, body);
+            countSentData();
         }
         if (outbound.isExhausted()) {
             close(protocol("the circuit's sequence numbers are exhausted"), true);
@@ -368,7 +376,9 @@ final class CircuitState {
         }
     }
 
-    private void releaseLongPayloads() {
+    private void countSentData() {
+        unacknowledged.add(undelivered() - counted);
+        counted = undelivered();
         long held = outbound.longBytes();
         if (held != longBytes) {
             longPayloads.give(longBytes - held);
@@ -384,11 +394,18 @@ final class CircuitState {
         if (!isSendOpen()) {
             return CircuitEnd.SendResult.CLOSED;
         }
-        if (outbound.waitingBytes() < WAITING_BYTES_HIGH && outbound.waitingCount() < WAITING_COUNT_HIGH) {
+        if (outbound.waitingBytes() < WAITING_BYTES_HIGH
+                && outbound.waitingCount() < WAITING_COUNT_HIGH
+                && hasMemory()) {
             return CircuitEnd.SendResult.OPEN;
         }
         hints.wantWritable();
         return CircuitEnd.SendResult.FULL;
+    }
+
+    /** Each slow reader would otherwise keep a whole window in this end's heap. */
+    private boolean hasMemory() {
+        return counted < LEAST_SHARE || counted < unacknowledged.allowance();
     }
 
     void halfClose() {
@@ -477,7 +494,7 @@ final class CircuitState {
             }
         }
         outbound.clear();
-        releaseLongPayloads();
+        countSentData();
         inbound.close(how);
         // No timer may keep the circuit in memory for a local side that takes nothing any more.
         closeBy = localGone ? SendBuffer.NEVER : untakenUntil();
@@ -675,7 +692,9 @@ final class CircuitState {
 
     /** @param sent whether all messages have been offered. The fabric learns of the close only then */
     Hints.@Nullable Update takeNews(boolean sent) {
-        boolean roomy = outbound.waitingBytes() < WAITING_BYTES_LOW && outbound.waitingCount() < WAITING_COUNT_LOW;
+        boolean roomy = outbound.waitingBytes() < WAITING_BYTES_LOW
+                && outbound.waitingCount() < WAITING_COUNT_LOW
+                && hasMemory();
         return hints.take(inbound.hasDeliveries(), roomy || !isSendOpen(), sent && !closeMessageDue ? closed : null);
     }
 

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.memory.SharedMemory;
+import io.zitipekko.transport.xgress.Acknowledgement;
 import io.zitipekko.transport.xgress.CircuitId;
 import io.zitipekko.transport.xgress.Payload;
 import io.zitipekko.transport.xgress.PayloadFlags;
 import io.zitipekko.transport.xgress.XgressOptions;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.Test;
 
@@ -68,14 +71,45 @@ class CircuitMemoryTest {
         assertThat(free.taken()).isZero();
     }
 
+    @Test
+    void sendersThatGetNoAcknowledgementShareALimitAndGoOnWhenTheyGetOne() {
+        SharedMemory unacknowledged = SharedMemory.of(8 * LIMIT);
+        List<CircuitState> senders = new ArrayList<>();
+        for (int i = 0; i < 200; i++) {
+            CircuitState sender = sender(shared, unacknowledged, "stalled");
+            do {
+                sender.send(ByteString.fromArrayUnsafe(new byte[16 << 10]), Headers.EMPTY);
+                while (sender.nextOutgoing() != null) {
+                    // The fabric takes all that the window allows.
+                }
+            } while (sender.sendResult() == CircuitEnd.SendResult.OPEN);
+            senders.add(sender);
+        }
+        CircuitState last = senders.get(199);
+
+        assertThat(senders.get(0).undelivered()).isGreaterThan(256 << 10);
+        assertThat(last.undelivered()).isEqualTo(64 << 10);
+        assertThat(last.takeNews(true)).isNull();
+        last.onAcknowledgement(
+                Acknowledgement.of(new CircuitId("stalled"), PayloadFlags.ORIGINATOR, 0, 0, 0, 1), false);
+        assertThat(last.takeNews(true).writable()).isTrue();
+        senders.forEach(sender -> sender.close(new CircuitClosed(CircuitClosed.Cause.LOCAL, "done"), false));
+        assertThat(unacknowledged.taken()).isZero();
+    }
+
     private static CircuitState sender(SharedMemory shared, String id) {
+        return sender(shared, SharedMemory.unbounded(), id);
+    }
+
+    private static CircuitState sender(SharedMemory shared, SharedMemory unacknowledged, String id) {
         CircuitState sender = new CircuitState(
                 new CircuitEnd.Spec(
                         new CircuitId(id),
                         CircuitEnd.Side.INITIATOR,
                         XgressOptions.DEFAULTS,
                         "test",
-                        CircuitMemory.of(shared)),
+                        CircuitMemory.of(shared),
+                        unacknowledged),
                 new CircuitPath(
                         new CircuitId(id), new RecordingEnd(CircuitEnd.Side.INITIATOR, new SimulatedTime()), true),
                 new SimulatedTime(),
