@@ -46,7 +46,7 @@ class NightlyTest {
         assertThat(first.output()).contains("Not passed: mutation.");
         assertThat(takeCalls())
                 .containsOnlyOnce("ziti-pekko package")
-                .contains("package tar deb portable image chart", "\npackages.sh /", "\nimage.sh /");
+                .contains("package tar deb client client-deb portable image chart", "\npackages.sh /", "\nimage.sh /");
 
         assertThat(tree.run("touch target/repaired; " + nightly)).containsPattern("image +\\d+:\\d+ +passed");
         assertThat(takeCalls()).contains("mutation").doesNotContain("package", "image");
