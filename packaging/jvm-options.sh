@@ -25,12 +25,26 @@ choose_role() {
   esac
 }
 
-# Whether the client's jars are enough. A command that calls the API opens each jar on its class path.
+# Whether the client's jars are enough. The JVM opens each jar on its class path, which takes time and memory.
 needs_only_client() {
   case "$role ${1:-} ${2:-}" in
     'quick '* | 'command edge list' | 'command list '* | 'command api '* | 'command status '* | 'command history '*) ;;
+    'tunneler up '*) has_only_identities "$@" ;;
     *) return 1 ;;
   esac
+}
+
+# Whether the state directory of 'up' has an identity and no router. 'up' refuses a router's token there. UpFolder.usual has the defaults.
+has_only_identities() {
+  state=${STATE_DIRECTORY:-} before=
+  if [ -n "$state" ]; then state=${state%%:*}; elif [ "$(id -un 2>/dev/null)" = root ]; then state=/var/lib/ziti-pekko-up; fi
+  for word; do
+    case $word in --service*) return 1 ;; --home=*) state=${word#*=} ;; esac
+    [ "$before" != --home ] || state=$word
+    before=$word
+  done
+  set -- "$state"/identities/*.json
+  [ -n "$state" ] && [ -f "$1" ] && [ ! -e "$state/router.yml" ]
 }
 
 # Whether 'status' needs nothing but the tunneler's answer. It does not with a login or a proxy.

@@ -55,6 +55,31 @@ class JvmOptionsTest {
 
     @ParameterizedTest
     @CsvSource({
+        "'',         up --home laptop,           true",
+        "'',         up --strict --home=laptop,  true",
+        "laptop:new, up,                         true",
+        "router,     up --home laptop,           true",
+        "laptop,     up --home router,           false",
+        "laptop,     up token --home new,        false",
+        "laptop,     up --service,               false",
+        "new,        up token,                   false",
+        "'',         up --home both,             false",
+        "laptop,     server --home laptop,       false"
+    })
+    void upLeavesOutTheServersJarsOnlyWhereItCannotRunARouter(String ofUnit, String arguments, boolean leftOut)
+            throws Exception {
+        for (String file :
+                List.of("laptop/identities/a.json", "router/router.yml", "both/identities/a.json", "both/router.yml")) {
+            tree.write(file, "");
+        }
+
+        assertThat(inPlainShell("STATE_DIRECTORY=" + ofUnit + "; set -- " + arguments
+                        + "; choose_role \"$@\"; if needs_only_client \"$@\"; then echo true; else echo false; fi"))
+                .isEqualTo(String.valueOf(leftOut));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
         "router,     16384, 2, , ,                               1024",
         "router,     16384, 8, , ,                               4096",
         "tunneler,   16384, 8, , ,                               1024",
