@@ -146,7 +146,7 @@ public final class Main {
     public static void main(String[] args) {
         OptionalInt quick = QuickCommands.run(args);
         if (quick.isEmpty()) {
-            NativeFolder.avoidFullDisk();
+            NativeFolder.choose();
             HeapTrimmer.startIfWanted();
         }
         int code = quick.isPresent() ? quick.getAsInt() : run(args);

@@ -12,6 +12,7 @@ choose() {
   system=$(uname -s | sed 's/Linux/linux/; s/Darwin/macos/')-$(uname -m | sed 's/x86_64/x64/; s/aarch64/arm64/')
   # shellcheck disable=SC2046 # The controller fills in three words for each platform.
   set -- $(echo '@offers@' | sed -n "s/^$system //p")
+  case $system in linux-x64 | linux-arm64 | macos-*) ;; *) die "there is no client for $system: use one of OpenZiti's tunnelers" ;; esac
   [ $# = 3 ] || die "this server has no client for $system: ask your administrator to add it to the downloads"
   version=$1 url='@downloads@'/$2 sha256=$3
   folder=$base/$version-$(echo "$sha256" | cut -c 1-12)
@@ -28,10 +29,14 @@ fetch() {
 
 download() {
   say "Downloading ziti-pekko $version for $system."
-  for pause in 5 15 45 none; do
-    ! fetch "$1" || break
+  for pause in 5 20 40 60 120 none; do
+    fetch "$1" && break
+    # These are curl's and wget's codes for a file that cannot be written.
+    case $?:$(has curl || echo wget) in
+      23: | 3:wget) die "cannot write the download to ${1%/*}, and nothing has changed: free 100 MB there, or set TMPDIR" ;;
+    esac
     [ $pause != none ] || die "the download of $url has failed, and nothing has changed: try again later"
-    say "Retrying in $pause seconds. A busy server answers 429."
+    say "Retrying in $pause seconds. If the error was 429, the server is busy with other downloads."
     sleep $pause
   done
   actual=$(if has sha256sum; then sha256sum; else shasum -a 256; fi <"$1")
@@ -47,8 +52,10 @@ install() (
   if ! "$folder/bin/ziti-pekko" --version >/dev/null 2>&1; then
     download "$archive"
     $sudo mkdir -p "$new"
-    $sudo tar -xzof - -C "$new" --strip-components 1 <"$archive" || die "cannot unpack into $base, and nothing has changed"
-    "$new/bin/ziti-pekko" --version >/dev/null || die "the client does not run on this system, and nothing has changed"
+    $sudo tar -xzof - -C "$new" --strip-components 1 <"$archive" \
+      || die "cannot unpack into $base, and nothing has changed: it needs 200 MB, or the server's archive is incomplete"
+    "$new/bin/ziti-pekko" --version >/dev/null \
+      || die "the client does not run on this system, and nothing has changed: it needs glibc on Linux, and $base must not be mounted noexec"
     $sudo rm -rf "$folder"
     $sudo mv "$new" "$folder"
     sync
@@ -94,7 +101,10 @@ fi
 for other in "$link" "$([ -n "$sudo" ] || command -v ziti-pekko || true)" /usr/bin/ziti-pekko; do
   [ -e "$other" ] || continue
   [ "$(readlink "$other")" != "$base/bin/ziti-pekko" ] || break
-  say "$other comes from a package or from another user, so it stays as it is. Upgrade it the way it was installed."
+  case $(readlink "$other") in
+    /opt/ziti-pekko-client/*) say "$other belongs to root, so it stays as it is. To upgrade it, run the line as root." ;;
+    *) say "$other comes from a package or from another user, so it stays as it is. Upgrade it the way it was installed." ;;
+  esac
   run "$other" "$@"
 done
 
@@ -119,9 +129,9 @@ has ziti-pekko || say "Add ${link%/*} to your PATH."
 processes=$(if [ -d /proc/self ]; then grep -ah '' /proc/[0-9]*/cmdline | tr '\000' ' '; else ps -Aww -o args=; fi 2>/dev/null)
 [ "$before" = "$folder" ] || remove_old_versions
 if [ -n "$before" ] && [ "$before" != "$folder" ] && is_running "$base" 'Main up( |$)'; then
-  say "The running 'up' keeps its old version and its connections. Restart it when it suits you; for the service:"
-  say "  sudo systemctl restart ziti-pekko-tunnel"
-  [ $# = 0 ] || say "So the line has stopped before '$1'. Repeat it if you also want that."
+  say "The running 'up' keeps its old version and its connections. Restart it when it suits you."
+  [ "$base" != /opt/ziti-pekko-client ] || say "For the service: sudo systemctl restart ziti-pekko-tunnel"
+  [ $# = 0 ] || say "The line has not run 'ziti-pekko $1'."
   exit 0
 fi
 run "$link" "$@"

@@ -218,6 +218,12 @@ final class DownloadRoutesTest {
     }
 
     @Test
+    void aFullTempDirectoryIsNamedAndNotRetried() throws Exception {
+        program(tools.resolve("curl"), "exit 23");
+        assertThat(install("0.5.0")).startsWith("failed").contains("set TMPDIR").doesNotContain("Retrying");
+    }
+
+    @Test
     void aClientThatDoesNotRunIsNotInstalledAndABrokenOneIsRepaired() throws Exception {
         install("0.5.0");
         Files.writeString(base.resolve("bin/ziti-pekko"), "#!/bin/sh\nexit 1");

@@ -2,31 +2,31 @@ package io.zitipekko.transport.system;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 
 /**
  * Where native libraries are unpacked before they are loaded. Without them a tunneler can neither intercept nor verify
- * connections, so on a full disk they go into memory.
+ * connections, so they avoid a full disk, and a folder that is mounted with {@code noexec}.
  */
 public final class NativeFolder {
-    private static final Path MEMORY = Path.of("/dev/shm");
     private static final long NEEDED_BYTES = 16 << 20;
 
     private NativeFolder() {}
 
     /** Call this before a library is loaded. A folder that the user has chosen for one stays. */
-    public static void avoidFullDisk() {
+    public static void choose() {
         File temporary = new File(System.getProperty("java.io.tmpdir"));
         // JNA prefers the user's cache, if it may write there.
         File home = new File(System.getProperty("user.home"));
-        if (OperatingSystem.isLinux()
-                && (!hasRoom(temporary) || (home.canWrite() && !hasRoom(home)))
-                && hasRoom(MEMORY.toFile())
-                && allowsPrograms(MEMORY)) {
-            System.getProperties().putIfAbsent("jna.tmpdir", MEMORY.toString());
-            System.getProperties().putIfAbsent("org.conscrypt.native.workdir", MEMORY.toString());
+        if (!OperatingSystem.isLinux() || (isUsable(temporary) && (!home.canWrite() || hasRoom(home)))) {
+            return;
+        }
+        for (File folder : List.of(new File("/dev/shm"), temporary, home)) {
+            if (isUsable(folder)) {
+                System.getProperties().putIfAbsent("jna.tmpdir", folder.getPath());
+                System.getProperties().putIfAbsent("org.conscrypt.native.workdir", folder.getPath());
+                return;
+            }
         }
     }
 
@@ -34,19 +34,17 @@ public final class NativeFolder {
         return folder.canWrite() && folder.getUsableSpace() >= NEEDED_BYTES;
     }
 
-    /** Containers often mount it with {@code noexec}. */
-    private static boolean allowsPrograms(Path folder) {
+    /** A temporary file of the JDK's would cost each command the start of SecureRandom. */
+    private static boolean isUsable(File folder) {
+        File probe = new File(folder, ".ziti-" + System.nanoTime());
         try {
-            Path probe = Files.createTempFile(
-                    folder,
-                    "ziti-",
-                    "",
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-            boolean allowed = Files.isExecutable(probe);
-            Files.delete(probe);
-            return allowed;
+            if (!hasRoom(folder) || !probe.createNewFile()) {
+                return false;
+            }
         } catch (IOException unusable) {
             return false;
         }
+        boolean runsPrograms = probe.setExecutable(true) && probe.canExecute();
+        return probe.delete() && runsPrograms;
     }
 }

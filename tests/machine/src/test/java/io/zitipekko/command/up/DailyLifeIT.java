@@ -227,6 +227,22 @@ final class DailyLifeIT {
 
     @Test
     @Order(4)
+    void aMachineWhoseTempDirectoryRunsNoProgramsStillVerifies() throws IOException {
+        Path locked = Files.createDirectory(folder.resolve("noexec"));
+        machine.run("mount -t tmpfs -o noexec locked " + locked);
+        List<String> command =
+                Jvm.of(Main.class, "up", invite("locked").strip(), "--enroll-only", "--home", locked + "/up");
+        command.add(1, "-Djava.io.tmpdir=" + locked);
+
+        Running up = machine.start(command);
+        up.awaitLine("enrolled");
+        up.finish();
+
+        assertThat(up.output()).doesNotContain("cannot verify");
+    }
+
+    @Test
+    @Order(4)
     void upRunsOnAFullDiskAndOnAReadOnlyOne() throws IOException {
         Path disk = Files.createDirectory(folder.resolve("disk"));
         machine.run("mount -t tmpfs -o size=1m disk " + disk + "; mkdir " + disk + "/tmp");
