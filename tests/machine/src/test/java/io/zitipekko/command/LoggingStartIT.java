@@ -159,7 +159,8 @@ final class LoggingStartIT {
         private ManyThreads() {}
 
         public static void main(String[] args) {
-            Main.main(new String[] {"--version"});
+            // The quick commands, such as --version, have no log.
+            Main.main(new String[] {"list", "--help"});
             CyclicBarrier together = new CyclicBarrier(THREADS);
             for (int i = 0; i < THREADS; i++) {
                 String name = "logger-" + i;
