@@ -79,9 +79,9 @@ find_users_options() { users_options=" ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS
 # The JIT's options. The training run uses them, too.
 add_compiler_options() { # JAVA-VERSION ROLE
   case $2 in
-    # It ends before optimized code would pay off.
     # Only a long transfer is worth the compiler.
     quick) add -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=50 -XX:-UsePerfData ;;
+    # It ends before optimized code would pay off.
     command)
       add -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5 -XX:-UsePerfData
       [ "$1" -lt 25 ] || add -Djdk.reflect.useNativeAccessorOnly=true ;;
