@@ -1,7 +1,8 @@
-// The session and all requests. The token is in sessionStorage: it survives a reload, but not the tab.
+// The session and all requests. The token is in sessionStorage, and the browser's other tabs share it.
 import { MANAGEMENT, call } from '../shared/http.js';
+import { drop, offer, offered } from '../shared/locks.js';
 
-/** @typedef {{token: string, name: string, timeoutSeconds: number, admin?: boolean}} Session */
+/** @typedef {{token: string, name: string, timeoutSeconds: number, admin?: boolean, password?: boolean}} Session */
 
 const KEY = 'ziti-pekko-session';
 
@@ -9,9 +10,20 @@ const KEY = 'ziti-pekko-session';
 export const session = () => JSON.parse(sessionStorage.getItem(KEY) ?? 'null');
 
 /** @type {(complete: Session) => void} */
-export const keep = (complete) => sessionStorage.setItem(KEY, JSON.stringify(complete));
+export function keep(complete) {
+  sessionStorage.setItem(KEY, JSON.stringify(complete));
+  offer(`${KEY} `, JSON.stringify(complete));
+}
 
-export const forget = () => sessionStorage.removeItem(KEY);
+export const forget = () => drop(KEY);
+
+/** Offers this tab's session to the others, or else takes theirs. Tells whether this tab has one then. */
+export async function share() {
+  const other = await offered(`${KEY} `);
+  const found = session() ?? JSON.parse(other ?? 'null');
+  if (found) keep(found);
+  return Boolean(found);
+}
 
 /** @type {(path: string, parameters: Record<string, string | string[]>) => Promise<any>} */
 export function get(path, parameters) {

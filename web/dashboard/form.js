@@ -61,7 +61,7 @@ export function command(name, parameters, options = {}) {
     return value.startsWith('-') ? [`--${option}=${value}`] : [`--${option}`, value];
   }));
   const words = parameters.some((word) => word.startsWith('-')) ? [...given, '--', ...parameters] : [...parameters, ...given];
-  return ['ziti-pekko', name, ...words].map(quoted).join(' ');
+  return ['ziti-pekko', ...name.split(' '), ...words].map(quoted).join(' ');
 }
 
 /** @type {(name: string, attributes?: Record<string, string>) => HTMLInputElement} */
@@ -91,7 +91,7 @@ export function field(text, control, hint) {
 }
 
 /** @param {ParentNode} part */
-function clearErrors(part) {
+export function clearErrors(part) {
   part.querySelectorAll('.field > .error').forEach((error) => error.replaceChildren());
   part.querySelectorAll('[aria-invalid]').forEach((control) => control.removeAttribute('aria-invalid'));
 }

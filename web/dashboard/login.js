@@ -73,10 +73,10 @@ export function logIn(parent, message, done) {
 
   /**
    * @param {any} answer the new API session
-   * @param {string} name for the header
+   * @param {string} [person] who has logged in by SSO
    */
-  async function opened(answer, name = answer.identity.name) {
-    const session = { token: answer.token, name, timeoutSeconds: answer.expirationSeconds };
+  async function opened(answer, person) {
+    const session = { token: answer.token, name: person ?? answer.identity.name, timeoutSeconds: answer.expirationSeconds, password: !person };
     /** @type {{typeId: string, isTotpEnrolled?: boolean}[]} */
     const factors = answer.authQueries ?? [];
     if (factors.some((factor) => factor.typeId !== 'MFA')) {

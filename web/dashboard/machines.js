@@ -84,7 +84,9 @@ export function oneIdentity(identity) {
     if (row.state === 'disabled') return actions(['Undo the revocation', 'restore', { who }], ['Revoke again', 'revoke', { who }]);
     /** @type {Parameters<typeof actions>} */
     const token = PENDING[row.enrollment] && !row.person ? [['New token', 'invite-machine', { name: identity }]] : [];
-    return actions(...token, ['Grant access', 'grant', { who }], ['Revoke', 'revoke', { who }]);
+    /** @type {Parameters<typeof actions>} */
+    const roles = row.kind === 'machine' ? [['Change roles', 'edit-roles', { name: identity }]] : [];
+    return actions(...token, ['Grant access', 'grant', { who }], ...roles, ['Revoke', 'revoke', { who }]);
   }
   const about = facts('identity', { identity }, columns, changes);
   const { dial, bind } = accessOf({ identity });

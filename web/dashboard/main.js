@@ -2,7 +2,7 @@
 import { count, el, update } from '../shared/dom.js';
 import { describe, hasStatus } from '../shared/http.js';
 import { chooseNext, passOn } from '../shared/sso.js';
-import { data, end, forget, session } from './api.js';
+import { data, end, forget, session, share } from './api.js';
 import { logIn } from './login.js';
 import { page } from './pages.js';
 import { finishTrial } from './providers.js';
@@ -11,6 +11,8 @@ import { showCompany } from './settings.js';
 import { lowerTabs, retitle, tabOf } from './tabs.js';
 
 const POLL_MILLIS = 3000;
+/** The time of the last input in any tab. */
+const INPUT = 'ziti-pekko-input';
 /** Older addresses of pages. */
 const MOVED = new Map([['history', 'activity'], ['routers', 'network'], ['requests', 'grants']]);
 
@@ -64,7 +66,21 @@ function logOut(message) {
 /** Each poll extends the session. So the page itself applies the timeout, to the user's input. */
 function logOutIfIdle() {
   const current = session();
-  if (current && Date.now() - lastInput > current.timeoutSeconds * 1000) logOut('You were logged out for inactivity.');
+  const elsewhere = Number(localStorage.getItem(INPUT));
+  // A time in the future comes from a clock that was set back.
+  const idle = Date.now() - Math.max(lastInput, elsewhere <= Date.now() ? elsewhere : 0);
+  if (current && idle > current.timeoutSeconds * 1000) logOut('You were logged out for inactivity.');
+}
+
+function noteInput() {
+  lastInput = Date.now();
+  if (session() && Math.abs(lastInput - Number(localStorage.getItem(INPUT))) > POLL_MILLIS) localStorage.setItem(INPUT, String(lastInput));
+}
+
+/** @param {string} message for the login, if no tab has a session */
+async function showOrAsk(message) {
+  if (await share()) show();
+  else askAgain(message);
 }
 
 async function countRequests() {
@@ -82,8 +98,11 @@ async function poll() {
     if (mine === polls) report('');
   } catch (error) {
     if (mine !== polls) return;
-    if (hasStatus(error, 401)) askAgain('Your session has ended. Log in again.');
-    else if (hasStatus(error, 404)) report(describe(error), true);
+    if (hasStatus(error, 401)) {
+      clear();
+      forget();
+      await showOrAsk('Your session has ended. Log in again.');
+    } else if (hasStatus(error, 404)) report(describe(error), true);
     else report(`This page is not up to date. ${describe(error)}`);
   }
   if (mine === polls) timer = setTimeout(poll, POLL_MILLIS);
@@ -93,6 +112,7 @@ function show() {
   const current = session();
   if (!current) return;
   clear();
+  noteInput();
   const [asked, query] = location.hash.slice(2).split(/\?(.*)/s);
   const name = MOVED.get(asked) ?? asked;
   const next = page(name, new URLSearchParams(query));
@@ -111,7 +131,7 @@ function show() {
 for (const type of ['pointerdown', 'pointermove', 'keydown', 'input', 'wheel']) {
   addEventListener(type, () => {
     logOutIfIdle();
-    lastInput = Date.now();
+    noteInput();
   }, { capture: true, passive: true });
 }
 addEventListener('hashchange', show);
@@ -126,6 +146,8 @@ if (!passOn()) {
   // A controller that does not answer is reported by the page.
   showCompany().catch(() => {});
   if (session()) finishTrial();
-  if (session()) show();
-  else askAgain('Use an administrator’s account.');
+  const message = 'Use an administrator’s account.';
+  // A provider's answer is a login of its own, which may be somebody else's.
+  if (!session() && new URLSearchParams(location.search).has('state')) askAgain(message);
+  else void showOrAsk(message);
 }

@@ -10,6 +10,7 @@ import { decide, end, extend, grant } from './grants.js';
 import { wholeHistory } from './history.js';
 import { inviteMachine, invitePerson } from './invite.js';
 import { identities, machines, oneIdentity } from './machines.js';
+import { editGroups, editRoles } from './members.js';
 import { links, network } from './network.js';
 import { overview } from './overview.js';
 import { groups, oneGroup, onePerson, people } from './people.js';
@@ -67,6 +68,8 @@ export function page(name, parameters) {
     case 'unexpose': return unexpose(service);
     case 'invite-machine': return inviteMachine(title);
     case 'invite-person': return invitePerson(title);
+    case 'edit-groups': return editGroups(title);
+    case 'edit-roles': return editRoles(title);
     case 'grant': return grant(who, service);
     case 'extend': return extend(who, service);
     case 'end': return end(who, service);

@@ -1,6 +1,6 @@
 // The pages of people and groups. The rows' types are the records of PeopleTables.java.
 import { lines, named } from '../shared/cells.js';
-import { count, muted } from '../shared/dom.js';
+import { count, muted, state } from '../shared/dom.js';
 import { accessOf, grants } from './access.js';
 import { contact, linked, presence, to } from './cells.js';
 import { useOf } from './chart.js';
@@ -21,10 +21,10 @@ import { facts, table } from './views.js';
 
 /** @type {Column<Person>[]} */
 const PERSON = [
-  ['Status', (row) => presence(row.state)],
+  ['Status', (row) => (row.state === 'offline' && row.devices === 0 ? state('idle', 'No device') : presence(row.state))],
   ['Groups', (row) => linked('group', row.groups)],
   ['Devices', (row) => (row.devices > 0 ? `${count(row.online)} of ${count(row.devices)} online` : muted('None'))],
-  ['Last contact', (row) => contact(row.contact)],
+  ['Last contact', (row) => (row.devices === 0 && !row.contact.at ? muted('–') : contact(row.contact))],
 ];
 
 /** @type {Column<Group>[]} */
@@ -66,7 +66,7 @@ export function onePerson(person) {
   /** @type {(row: Person) => HTMLElement} */
   const changes = (row) => (row.state === 'revoked'
     ? actions(['Undo the revocation', 'restore', { who }], ['Revoke again', 'revoke', { who }])
-    : actions(['Grant access', 'grant', { who }], ['Invite a device', 'invite-person', { name: person }], ['Revoke', 'revoke', { who }]));
+    : actions(['Grant access', 'grant', { who }], ['Change groups', 'edit-groups', { name: person }], ['Invite a device', 'invite-person', { name: person }], ['Revoke', 'revoke', { who }]));
   const { dial, bind } = accessOf({ person });
   return [facts('person', { person }, about, changes), useOf({ person }), dial, devices(person), grants({ person }), bind, connections({ person }), historyOf({ person })];
 }

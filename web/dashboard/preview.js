@@ -100,6 +100,6 @@ export function effects(report) {
 
 /**
  * The preview of a change that is no plan, from Previews.java.
- * @type {(action: string, parameters: Record<string, string | string[]>) => Promise<Resolved & {held: {id: string, expiresAt: string}[], request: import('../shared/rows.js').Request}>}
+ * @type {(action: string, parameters: Record<string, string | string[]>) => Promise<Resolved & {before: string[], held: {id: string, expiresAt: string}[], request: import('../shared/rows.js').Request}>}
  */
 export const previewOf = (action, parameters) => data('preview', { action, ...parameters });

@@ -2,10 +2,11 @@
 import { lines, named } from '../shared/cells.js';
 import { address, count, el, link, update } from '../shared/dom.js';
 import { MANAGEMENT, call } from '../shared/http.js';
-import { data, manage } from './api.js';
+import { data, manage, session } from './api.js';
 import { card, inside } from './cards.js';
 import { to } from './cells.js';
 import { actions, change, command, field, input, p } from './form.js';
+import { changePassword } from './password.js';
 import { own } from './preview.js';
 import { editProvider, oneProvider, removeProvider, rule } from './providers.js';
 import { changeScim } from './scim.js';
@@ -67,7 +68,8 @@ function settings() {
     ['Logs in with', (row) => LOGINS[row.login]],
     ['May', (row) => (row.readOnly ? 'Only read' : 'Change everything')],
   ];
-  return [{ element: first, refresh }, table({ title: 'Administrators', source: 'administrators', hint: 'Search by name', limit: 10, columns }), { element: groups }, webhooks()];
+  const password = session()?.password ? [{ element: card('Your login', '', inside(p(link('Change your password', 'password')))) }] : [];
+  return [{ element: first, refresh }, table({ title: 'Administrators', source: 'administrators', hint: 'Search by name', limit: 10, columns }), { element: groups }, ...password, webhooks()];
 }
 
 /**
@@ -79,6 +81,7 @@ export function settingsPage(page, name) {
   switch (page) {
     case 'settings': return { title: 'Settings', tab: page, parts: settings() };
     case 'company': return rename();
+    case 'password': return changePassword();
     case 'provider': return oneProvider(name);
     case 'add-provider': return editProvider('');
     case 'edit-provider': return editProvider(name);

@@ -1,7 +1,6 @@
-// The person's session, and all requests. The token is in sessionStorage: it survives a reload, but not the tab.
-// Each tab also holds a Web Lock with the token in its name. Only this origin can list those, they work while a tab is frozen,
-// and they end with their tab. So a new tab finds the session, although neither a cookie nor localStorage has it.
+// The person's session, and all requests. The token is in sessionStorage, and the browser's other tabs share it.
 import { call } from '../shared/http.js';
+import { drop, offer, offered } from '../shared/locks.js';
 
 /** @typedef {{readOnly: string, name: string, approver: boolean, joined: boolean, url: string, signer: string, apps: boolean, ssh: boolean}} Me */
 
@@ -12,34 +11,19 @@ export const PERSON = 'ziti-pekko-person';
 
 export const hasSession = () => sessionStorage.getItem(KEY) !== null && sessionStorage.getItem(PERSON) === localStorage.getItem(PERSON);
 
-/**
- * The tokens that have ended here. Another tab may not have noticed yet.
- * @type {Set<string | null>}
- */
-const ended = new Set();
-let release = () => {};
-
-export function forget() {
-  ended.add(sessionStorage.getItem(KEY));
-  sessionStorage.removeItem(KEY);
-  release();
-}
+export const forget = () => drop(KEY);
 
 /** Offers this tab's session to the others. Without one, it first takes that of another tab, and tells whether it has. */
 export async function share() {
-  const { held = [] } = await navigator.locks.query();
   const person = localStorage.getItem(PERSON);
   const prefix = `${KEY} ${person} `;
-  const found = !hasSession() && held.flatMap(({ name }) => (name?.startsWith(prefix) ? [name.slice(prefix.length)] : [])).find((token) => !ended.has(token));
+  const other = await offered(prefix);
+  const found = !hasSession() && other;
   if (found) {
     sessionStorage.setItem(KEY, found);
     sessionStorage.setItem(PERSON, `${person}`);
   }
-  release();
-  if (hasSession()) {
-    const released = new Promise((resolve) => (release = () => resolve(null)));
-    void navigator.locks.request(prefix + sessionStorage.getItem(KEY), { mode: 'shared' }, () => released);
-  }
+  if (hasSession()) offer(prefix, `${sessionStorage.getItem(KEY)}`);
   return Boolean(found);
 }
 

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
 
-/** When each identity last logged in at this controller, or was connected to a router. Not stored. Thread-safe. */
+/** When each identity last logged in at this controller, used its dashboard, or was connected to a router. Not stored. Thread-safe. */
 final class Contacts {
     /** Nothing earlier is known. */
     final Instant since;
@@ -39,7 +39,7 @@ final class Contacts {
         }
     }
 
-    private void note(IdentityId identity, Instant at) {
+    void note(IdentityId identity, Instant at) {
         ModelView view = model.view();
         // A silence is reported some seconds after it began.
         latest.merge(identity, at, BinaryOperator.maxBy(Comparator.<Instant>naturalOrder()));

@@ -114,6 +114,7 @@ public final class DashboardRoutes {
     }
 
     private CompletionStage<ApiResponse> data(RequestContext request) {
+        contacts.note(request.requireCaller().identityId(), request.now());
         return snapshot.get().thenApply(network -> ApiResponse.ok(Json.tree(data(request, network)))
                 .withHeader("Cache-Control", "no-store"));
     }

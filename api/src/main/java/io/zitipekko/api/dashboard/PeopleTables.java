@@ -19,6 +19,7 @@ import io.zitipekko.actors.model.type.people.Groups;
 import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
+import io.zitipekko.actors.model.type.people.SsoAdministrators;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.api.dashboard.Search.Found;
 import io.zitipekko.transport.refusal.PlainText;
@@ -43,6 +44,7 @@ record PeopleTables(Snapshot network, Contacts contacts, Instant now) {
 
     /** @param provider empty for a local person */
     record PersonRow(
+            String id,
             String name,
             String displayName,
             String email,
@@ -61,6 +63,7 @@ record PeopleTables(Snapshot network, Contacts contacts, Instant now) {
      * @param loginEnds null unless its person logs in by SSO
      */
     record IdentityRow(
+            String id,
             String name,
             String displayName,
             String kind,
@@ -136,6 +139,7 @@ record PeopleTables(Snapshot network, Contacts contacts, Instant now) {
     PersonRow person(Owner owner, int mostNames) {
         Person person = Objects.requireNonNull(owner.person());
         return new PersonRow(
+                person.id().value(),
                 person.name(),
                 Objects.toString(person.displayName(), ""),
                 Objects.toString(person.email(), ""),
@@ -144,13 +148,17 @@ record PeopleTables(Snapshot network, Contacts contacts, Instant now) {
                 Names.of(person.groups().stream(), mostNames),
                 owner.identities().size(),
                 owner.identities().stream().filter(network::isOnline).count(),
-                contact(owner.identities()));
+                contact(Stream.concat(
+                                owner.identities().stream(),
+                                SsoAdministrators.identityOf(network.view, person.id()).stream())
+                        .toList()));
     }
 
     IdentityRow identity(Identity identity, int mostNames) {
         Map<String, Object> sdk = identity.sdkInfo();
         String application = reported(sdk, "appId", "appVersion");
         return new IdentityRow(
+                identity.id().value(),
                 identity.name(),
                 DeviceNames.of(network.view, identity),
                 network.kind(identity),

@@ -29,9 +29,12 @@ import io.zitipekko.actors.model.type.people.GroupNames;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.PersonNames;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
+import io.zitipekko.actors.model.type.people.SsoAdministrators;
+import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.people.Subject;
 import io.zitipekko.actors.model.type.people.Suggestions;
 import io.zitipekko.actors.model.writer.Draft;
+import io.zitipekko.api.entity.Shapes;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.api.http.RequestContext;
 import io.zitipekko.api.http.answer.ApiErrors;
@@ -57,6 +60,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Previews {
     private static final String IMAGINED = "preview";
+    private static final String ENDS_OWN_LOGIN =
+            "This ends your own login, and only another administrator can undo it.";
 
     private final ModelView view;
     private final RequestContext request;
@@ -85,8 +90,9 @@ final class Previews {
     }
 
     CompletionStage<ObjectNode> of(AccessPreview access) {
+        String action = text("action");
         Holder holder =
-                switch (text("action")) {
+                switch (action) {
                     case "grant" -> grant(holder(), service());
                     case "extend" -> grants(false);
                     case "end" -> grants(true);
@@ -95,9 +101,13 @@ final class Previews {
                     case "revoke" -> revoke(true);
                     case "restore" -> revoke(false);
                     case "invite" -> invite();
-                    default ->
-                        throw ApiErrors.couldNotValidate("action", "is no change of the dashboard", text("action"));
+                    case "groups" -> groups();
+                    case "roles" -> roles();
+                    default -> throw ApiErrors.couldNotValidate("action", "is no change of the dashboard", action);
                 };
+        if (action.equals("groups") || action.equals("roles")) {
+            AccessPreview.addLifted(out, view, draft.view());
+        }
         return access.of(view, draft.view(), holder::in, request.now()).thenApply(out::setAll);
     }
 
@@ -233,9 +243,8 @@ final class Previews {
         Holder holder = holder();
         Person person = holder.person();
         Identity identity = holder.identity();
-        IdentityId caller = request.requireCaller().identityId();
-        if (revoked && (holder.id().equals(caller) || holder.id().value().equals(NetworkUse.user(view, caller)))) {
-            out.put("warning", "This ends your own login, and only another administrator can undo it.");
+        if (revoked && isCaller(holder.id())) {
+            out.put("warning", ENDS_OWN_LOGIN);
         }
         if (person != null) {
             draft.add(new Change.Put<>(People.TYPE, person.withRevokedAt(revoked ? request.now() : null), person));
@@ -250,6 +259,60 @@ final class Previews {
         } else if (identity != null) {
             draft.add(new Change.Put<>(Identities.TYPE, identity.withDisabled(null, null), identity));
         }
+        return holder;
+    }
+
+    private Holder groups() {
+        Holder holder = holder();
+        Person before = holder.person();
+        if (before == null) {
+            throw refusal("who", "'" + text("who") + "' is no person, so it has no groups");
+        }
+        out.set("before", Shapes.texts(before.localGroups()));
+        Person after = PersonResource.inGroups(before, request.parameters("group"), view);
+        draft.add(new Change.Put<>(People.TYPE, after, before));
+        warnOfRights(before, after);
+        return holder;
+    }
+
+    /** A local group also counts for a provider's admin group, and for its rule of who may join. */
+    private void warnOfRights(Person before, Person after) {
+        SsoProviders.of(view, before).ifPresent(provider -> {
+            boolean was = SsoAdministrators.includes(view, provider, before);
+            boolean is = SsoAdministrators.includes(draft.view(), provider, after);
+            if (is && !was) {
+                addWarning("'" + before.name() + "' becomes an administrator of this network.");
+            } else if (was && !is) {
+                addWarning(
+                        isCaller(before.id())
+                                ? ENDS_OWN_LOGIN
+                                : "'" + before.name() + "' stops being an administrator.");
+            }
+            if (SsoProviders.mayJoin(view, provider, before) && !SsoProviders.mayJoin(draft.view(), provider, after)) {
+                addWarning("'" + before.name() + "' is then in no group that may join by the company login.");
+            }
+        });
+    }
+
+    private void addWarning(String message) {
+        out.withArrayProperty("warnings").addObject().put("message", message);
+    }
+
+    private boolean isCaller(EntityId holder) {
+        IdentityId caller = request.requireCaller().identityId();
+        return holder.equals(caller) || holder.value().equals(NetworkUse.user(view, caller));
+    }
+
+    private Holder roles() {
+        Holder holder = holder();
+        Identity before = holder.identity();
+        if (before == null) {
+            throw refusal("who", "'" + text("who") + "' is a person, who has groups and no roles");
+        }
+        out.set("before", Shapes.texts(before.roleAttributes()));
+        draft.add(new Change.Put<>(
+                Identities.TYPE, before.withRoleAttributes(new TreeSet<>(request.parameters("role"))), before));
+        AccessPreview.fileWarning(before, "'" + before.name() + "'").ifPresent(this::addWarning);
         return holder;
     }
 
@@ -268,6 +331,7 @@ final class Previews {
         Devices.create(person, new IdentityId(IMAGINED), "new-device", AuthPolicies.DEFAULT, null, request.now())
                 .forEach(draft::add);
         if (before != null) {
+            warnOfRights(before, person);
             String given =
                     before.localGroups().isEmpty() ? "none" : String.join(", ", new TreeSet<>(before.localGroups()));
             out.put(

@@ -21,6 +21,10 @@ final class Ownership {
         return entity.meta().tags().get(FILE) instanceof String name ? name : null;
     }
 
+    static String undoneBy(String file, String what) {
+        return what + " comes from the network file '" + file + "', whose next apply undoes this change";
+    }
+
     /**
      * The tags of an entry with these two. An entity that exists keeps its owner.
      *

@@ -398,8 +398,7 @@ final class Planner {
     private void warnIfOfOtherFile(Entity stored, Place at, String what) {
         String owner = Ownership.file(stored);
         if (owner != null && !owner.equals(file.name()) && !request.adopt()) {
-            findings.warning(
-                    at, what + " comes from the network file '" + owner + "', whose next apply undoes this change");
+            findings.warning(at, Ownership.undoneBy(owner, what));
         }
     }
 

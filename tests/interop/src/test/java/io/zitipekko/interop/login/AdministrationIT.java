@@ -512,6 +512,48 @@ final class AdministrationIT {
 
     @Test
     @Order(7)
+    void groupsAndRolesAreChangedWithTheirPreview() throws IOException {
+        byOther("{'file': {'name': 'lab', 'identities': {'pi': {'roleAttributes': 'old'}},"
+                + " 'expose': {'logs': {'on': '#loggers', 'to': 514, 'allow': 'group:audit'}}}}");
+        open("person?name=bob", "Change groups");
+        press("Change groups", "All their devices", "support");
+        press("Preview", "You have changed nothing");
+        press("Remove support");
+        browser.fill("[name=localGroups]", "group:audit");
+        press(
+                "Preview",
+                "Groups: support → audit",
+                "bob may no longer reach nas",
+                "bob may reach logs",
+                "may reach logs unverified",
+                "ziti-pekko update person bob --group audit");
+        checks();
+        String person = api.get("named-people?name=bob").at("/0/id").asText();
+        api.patch("people", person, (ObjectNode) JSON.readTree("{\"localGroups\": [\"support\", \"late\"]}"));
+        press("Apply", "Check the new preview", "Now: Groups: late, support → audit");
+        press("Apply", "It is saved");
+        assertThat(api.get("people/" + person).path("groups").toString()).isEqualTo("[\"audit\"]");
+
+        open("machine?name=pi", "Change roles");
+        press("Change roles", "in place of each machine", "old");
+        browser.fill("[name=roleAttributes]", "#group:audit");
+        press("Preview");
+        assertThat(errorAtFocus("reserved")).startsWith("roleAttributes: ");
+        press("Remove group:audit");
+        browser.fill("[name=roleAttributes]", "#loggers");
+        press(
+                "Preview",
+                "'pi' comes from the network file 'lab'",
+                "pi may host logs",
+                "ziti-pekko update identity pi --role-attributes old,loggers");
+        press("Apply", "It is saved");
+        assertThat(api.list("identities", "name=\"pi\"").at("/data/0/roleAttributes"))
+                .map(JsonNode::asText)
+                .containsExactlyInAnyOrder("old", "loggers");
+    }
+
+    @Test
+    @Order(7)
     void aRequestOfAnotherSiteCarriesNoLogin() {
         assertThat(browser.run(
                                 "return fetch('/edge/management/v1/people/revoke', {method: 'POST', credentials: 'include', body: '{\"who\": \"bob\"}'}).then(answer => answer.status + document.cookie)")
@@ -526,7 +568,7 @@ final class AdministrationIT {
 
     @Test
     @Order(8)
-    void aReadOnlyAdministratorSeesNoButtons() throws IOException {
+    void aReadOnlyAdministratorChangesNothingButTheirPassword() throws IOException {
         String id = api.create(
                         "identities",
                         (ObjectNode)
@@ -541,7 +583,7 @@ final class AdministrationIT {
                         .put("username", "reader")
                         .put("password", PASSWORD)
                         .put("identityId", id));
-        browser.run("sessionStorage.clear()");
+        browser.run(DashboardIT.FORGET);
         logIn("reader");
 
         Map.of(
@@ -569,12 +611,29 @@ final class AdministrationIT {
                             .isZero();
                     checks();
                 });
+
+        open("settings", "Change your password");
+        press("Change your password", "New password again");
+        browser.fill("[name=currentPassword]", "wrong");
+        browser.fill("[name=password]", "another-secret");
+        browser.fill("[name=again]", "another-sercet" + Browser.ENTER);
+        assertThat(errorAtFocus("differ")).startsWith("again: ");
+        browser.fill("[name=again]", "another-secret" + Browser.ENTER);
+        assertThat(errorAtFocus("is wrong")).isEqualTo("currentPassword: The current password is wrong.");
+        assertThat(browser.console()).singleElement().asString().contains("status of 401");
+        browser.fill("[name=currentPassword]", PASSWORD + Browser.ENTER);
+        checks("Your password is changed");
+        assertThat(network.login("reader", "another-secret")
+                        .get("current-identity")
+                        .path("name")
+                        .asText())
+                .isEqualTo("reader");
     }
 
     @Test
     @Order(9)
     void theSettingsHaveTheCompanyAndItsWebhooks() {
-        browser.run("sessionStorage.clear()");
+        browser.run(DashboardIT.FORGET);
         logIn("admin");
         open("settings", "Default Admin Password", "From the config file");
         press("Change the company’s name", "Such as Example");
@@ -637,14 +696,18 @@ final class AdministrationIT {
             press("Turn off", "ziti-pekko sso scim company --off");
             press("Remove the token", "SCIM is off");
 
-            browser.run("sessionStorage.clear(); localStorage.clear()");
+            browser.run("localStorage.clear(); " + DashboardIT.FORGET);
             browser.open(provider.logins.redirectUri);
             browser.sees("Log in with company");
             press("Log in with company", "Routers online");
             assertThat(browser.run("return document.querySelector('#user').innerText")
                             .asText())
                     .isEqualTo("erin");
+            open("person?name=erin", "Status No device");
+            assertThat(browser.sees()).doesNotContain("Never", "Last contact –");
+            press("Change groups", "come from the company login, and stay: admins, staff");
             open("settings", "erin Company login", "The members of admins");
+            assertThat(browser.sees()).doesNotContain("Change your password");
             press("Change the admin group of company", "Client ID");
             browser.fill("[name=joinGroups]", "sales");
             press("Preview", "No longer administrators: erin");
@@ -661,7 +724,7 @@ final class AdministrationIT {
                     "This ends your own login",
                     "sso remove company --with-people");
 
-            browser.run("sessionStorage.clear()");
+            browser.run(DashboardIT.FORGET);
             logIn("admin");
             open("edit-provider?name=company", "Client ID");
             browser.fill("[name=adminGroup]", Browser.ENTER);
@@ -670,6 +733,13 @@ final class AdministrationIT {
             assertThat(api.get("sso-providers").at("/0/adminGroup").isNull()).isTrue();
             assertThat(api.get("sso-providers").at("/0/hasClientSecret").asBoolean())
                     .isTrue();
+            api.patch(
+                    "sso-providers",
+                    api.get("sso-providers").at("/0/id").asText(),
+                    JSON.createObjectNode().put("adminGroup", "bosses"));
+            open("edit-groups?name=erin", "All their devices");
+            browser.fill("[name=localGroups]", "group:bosses");
+            press("Preview", "'erin' becomes an administrator");
             open("remove-provider?name=company", "1 person is deleted");
             press("Remove", "It is removed");
             assertThat(api.get("sso-providers")).isEmpty();

@@ -45,6 +45,9 @@ import org.junit.jupiter.api.Timeout;
 final class DashboardIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String PASSWORD = "dashboard-secret";
+    /** A script that makes the tab drop its session, which it then offers to no other tab. */
+    static final String FORGET = "return import('/dashboard/files/api.js').then(api => api.forget())";
+
     static final String HOSTILE = "<img src=x onerror=alert(1)> \"'&amp;?a=%20#" + Character.toString(0x202E);
     static final String SHOWN = HOSTILE.replace(Character.toString(0x202E), "[U+202E]");
     private static final String SERVICE = "db " + HOSTILE;
@@ -167,7 +170,7 @@ final class DashboardIT {
     /** Chromium also logs each answer with an error status. */
     @AfterEach
     void theConsoleHasNoErrorOrViolation() {
-        browser.run("sessionStorage.clear()");
+        browser.run(FORGET);
         assertThat(browser.console())
                 .allMatch(line -> line.matches(".*(/authenticate|/dashboard/data/).* status of 40[014] .*"));
     }
@@ -356,7 +359,7 @@ final class DashboardIT {
         browser.awaitText("Routers online");
         String first = token();
         assertThat(browser.run(
-                                "return location.href + document.cookie + Object.values({...localStorage, 'ziti-pekko-guide': ''}).join('')")
+                                "return location.href + document.cookie + Object.values({...localStorage, 'ziti-pekko-guide': '', 'ziti-pekko-input': ''}).join('')")
                         .asText())
                 .endsWith("/dashboard/");
         browser.click("#logout");
@@ -376,6 +379,34 @@ final class DashboardIT {
                 "return fetch('/edge/management/v1/current-api-session', {method: 'DELETE', headers: {'zt-session': '"
                         + token() + "'}}).then(() => dispatchEvent(new Event('refresh')))");
         browser.awaitText("Your session has ended");
+    }
+
+    @Test
+    void tabsShareALoginItsIdleTimeAndItsLogout() {
+        logIn("admin", PASSWORD);
+        browser.awaitText("Routers online");
+        String shared = token();
+        String later = "const now = Date.now; Date.now = () => now() + %d * 60_000;";
+
+        browser.inNewTab(() -> {
+            browser.open(network.home().apiUrl() + "/dashboard/#/settings");
+            sees("Administrators");
+            assertThat(token()).isEqualTo(shared);
+            browser.run(later.formatted(20) + " dispatchEvent(new Event('wheel'))");
+        });
+        browser.run(later.formatted(40) + " dispatchEvent(new Event('refresh'))");
+        assertThat(token()).isEqualTo(shared);
+
+        // The tabs have the same clock again.
+        browser.open(network.home().apiUrl());
+        sees("Routers online");
+        browser.inNewTab(() -> {
+            browser.open(network.home().apiUrl() + "/dashboard/");
+            sees("Routers online");
+            browser.click("#logout");
+            awaitEnd(shared);
+        });
+        sees("Your session has ended");
     }
 
     @Test

@@ -1,0 +1,78 @@
+// The forms for a person's groups and a machine's roles.
+import { MANAGEMENT } from '../shared/http.js';
+import { data, get, manage } from './api.js';
+import { to } from './cells.js';
+import { change, command, field, p } from './form.js';
+import { picker } from './picker.js';
+import { own, previewOf } from './preview.js';
+
+/** @typedef {import('./form.js').Page} Page */
+
+/**
+ * The server names the present values, so a preview is outdated once somebody else has changed them.
+ * @type {(label: string, before: string[], after: string[]) => HTMLElement}
+ */
+function difference(label, before, after) {
+  const [was, is] = [before, after].map((names) => [...names].sort().join(', ') || 'none');
+  if (was === is) throw new Error('You have changed nothing.');
+  return p(`${label}: `, own(was), ' → ', own(is));
+}
+
+/** @type {(name: string) => Page} */
+export function editGroups(name) {
+  const groups = picker('localGroups', ['group'], { many: true, fresh: true, bare: true, placeholder: 'Add a group' });
+  const others = p();
+  others.hidden = true;
+  let id = '';
+
+  async function load() {
+    ({ id } = await data('person', { person: name }));
+    /** @type {{groups: string[], localGroups: string[]}} */
+    const person = await get(`${MANAGEMENT}/people/${encodeURIComponent(id)}`, {});
+    const provided = person.groups.filter((group) => !person.localGroups.includes(group));
+    groups.set(person.localGroups);
+    others.append('These groups come from the company login, and stay: ', own(provided.join(', ')), '.');
+    others.hidden = provided.length === 0;
+  }
+
+  async function prepare() {
+    const localGroups = await groups.values();
+    const report = await previewOf('groups', { who: `person:${id}`, group: localGroups });
+    return {
+      report,
+      about: [difference('Groups', report.before, localGroups)],
+      command: command('update person', [report.who.replace(/^person:/, '')], { group: localGroups.join(',') }),
+      verb: 'Apply',
+      make: () => manage('PATCH', `people/${encodeURIComponent(id)}`, { localGroups }).then(() => [p('It is saved. Open ', to('person', name))]),
+    };
+  }
+
+  const fields = [field('Groups', groups.element, 'All their devices reach what these groups may reach.'), others];
+  return { title: name, kind: 'Change groups', tab: 'people', parts: [change(fields, prepare, load, true)] };
+}
+
+/** @type {(name: string) => Page} */
+export function editRoles(name) {
+  const roles = picker('roleAttributes', ['role'], { many: true, fresh: true, bare: true, placeholder: 'Add a role' });
+  let path = '';
+
+  async function load() {
+    path = `identities/${encodeURIComponent((await data('identity', { identity: name })).id)}`;
+    roles.set((await manage('GET', path)).roleAttributes ?? []);
+  }
+
+  async function prepare() {
+    const roleAttributes = await roles.values();
+    const report = await previewOf('roles', { who: `name:${name}`, role: roleAttributes });
+    return {
+      report,
+      about: [difference('Roles', report.before, roleAttributes)],
+      command: command('update identity', [name], { 'role-attributes': roleAttributes.join(',') }),
+      verb: 'Apply',
+      make: () => manage('PATCH', path, { roleAttributes }).then(() => [p('It is saved. Open ', to('machine', name))]),
+    };
+  }
+
+  const fields = [field('Roles', roles.element, 'A service can name a role, in place of each machine that hosts or reaches it.')];
+  return { title: name, kind: 'Change roles', tab: 'machines', parts: [change(fields, prepare, load, true)] };
+}
