@@ -1,7 +1,7 @@
 // Who may reach or host which service, and why. The rows' types are the records of AccessTables.java.
 import { lines, named } from '../shared/cells.js';
 import { count, el, link, muted, state, time } from '../shared/dom.js';
-import { addresses, presence, tags, to, working } from './cells.js';
+import { addresses, ownersPresence, tags, to, working } from './cells.js';
 import { actionColumn, actions } from './form.js';
 import { table } from './views.js';
 
@@ -43,7 +43,7 @@ const WHY = ['Why', (row) => lines(
 const EXPLAIN = ['Check', ({ who, service }) => link('Explain', 'explain', { identity: `${who.kind === 'person' ? 'person:' : ''}${who.name}`, service }), 'end'];
 
 /** @type {Column<Access>[]} */
-const WHO = [['Who', ({ who }) => to(who.kind, who.name)], ['Status', (row) => presence(row.state)]];
+const WHO = [['Who', ({ who }) => to(who.kind, who.name)], ['Status', ownersPresence]];
 
 /** @type {Column<Access>[]} */
 const WHAT = [['Service', (row) => to('service', row.service)], ['Address', (row) => addresses(row.addresses)], ['Status', (row) => working(row.status)]];

@@ -6,6 +6,8 @@ const FOR_FORMS = [
   [/^no identity (is named|has the name or id) /, 'no machine, person or group is named '],
   [/: create it with 'invite .*', or under identities in a network file/s, ''],
   [/: see 'list people'|; 'list groups' shows the known ones| \(--name ''\)| with --web-name \(in a file, webName\)/g, ''],
+  [/^(roleAttributes|localGroups) (?=')/, ''],
+  [/set 'port' to/, 'set “Port”, under “More options”, to'],
   [/add --web, or write/, 'choose “Web app”, or write'],
   [/: to overwrite that, repeat with --replace and all options$/, ', so this form cannot change them'],
   [/ allows nobody to dial /, ' lets nobody reach '],

@@ -66,6 +66,9 @@ export function working({ problem, workedAt, open }, whole) {
 /** @type {(text: string) => HTMLElement} */
 export const presence = (text) => state(text === 'online' ? 'good' : text === 'offline' ? 'idle' : 'warn', label(text));
 
+/** @type {(row: {state: string, devices: number}) => HTMLElement} */
+export const ownersPresence = (row) => (row.state === 'offline' && row.devices === 0 ? state('idle', 'No device') : presence(row.state));
+
 /** @param {Contact} last */
 export function contact({ online, at, since }) {
   if (online) return 'Now';

@@ -102,7 +102,7 @@ export function answer(identity, service) {
       const has = (/** @type {string} */ result) => steps.some((each) => each.result === result);
       const can = has('failed') ? 'cannot' : has('unknown') ? 'may not be able to' : 'can';
       const partly = steps.find((each) => each.result !== 'ok')?.step === 'devices';
-      const [who, what] = [el('bdi', {}, all.displayName ?? identity), el('bdi', {}, service)];
+      const [who, what] = [el('bdi', {}, (all.displayName ?? identity).replace(/^person:/, '')), el('bdi', {}, service)];
       verdict.replaceChildren(...(partly ? [what, ' works on only some devices of ', who] : [who, ` ${can} ${service ? 'reach ' : 'log in'}`, what]));
       list.replaceChildren(...steps.map((each) => row(each)));
       perDevice.replaceChildren(...devices(service ? all.devices ?? [] : []));

@@ -71,7 +71,7 @@ const reached = ({ addresses, ports, unenrolledHosts = [], ssh, web }) => [
 /** The fields of a service, and the options of its short form that they stand for. */
 function serviceFields() {
   const kinds = KINDS.map(([value]) => input('kind', { type: 'radio', value }));
-  const texts = { to: input('to', { required: '' }), ssh: input('ssh', { required: '' }), webName: input('webName'), maxDuration: input('maxDuration', { placeholder: '8h' }), name: input('name') };
+  const texts = { to: input('to', { required: '' }), ssh: input('ssh', { required: '' }), webName: input('webName'), maxDuration: input('maxDuration', { placeholder: '8h' }), name: input('name'), port: input('port', { inputmode: 'numeric' }) };
   const who = (/** @type {string} */ key) => picker(key, ['group', 'person', 'machine', 'role', 'all'], { many: true, fresh: true, placeholder: 'Add a group, person or machine' });
   const lists = { on: picker('on', ['machine', 'role'], { many: true, fresh: true, required: true, placeholder: 'Add a machine or role' }), allow: who('allow'), requesters: who('requesters'), approvers: who('approvers') };
   const verified = el('select', { name: 'verified' }, ...Object.entries(VERIFIED).map(([value, text]) => el('option', { value }, text)));
@@ -79,12 +79,11 @@ function serviceFields() {
   const target = field(LABELS.to, texts.to, 'As the hosts reach it, such as 127.0.0.1:5432 or udp:10.0.0.2:53. A web app may have a URL, such as https://nas.lan.');
   const user = field(LABELS.ssh, texts.ssh, 'Such as deploy. Each host must allow this user, which its invitation can do.');
   const webName = field(LABELS.webName, texts.webName, 'The first label of its URL, if that is not the service’s name.');
+  const port = field(LABELS.port, texts.port, 'The one that clients use, if that is not the target’s.');
   const kind = () => kinds.find((each) => each.checked)?.value;
-  /** @type {number | ''} */
-  let port = '';
 
   function adapt() {
-    target.hidden = texts.to.disabled = kind() === 'ssh';
+    target.hidden = port.hidden = texts.to.disabled = texts.port.disabled = kind() === 'ssh';
     user.hidden = texts.ssh.disabled = kind() !== 'ssh';
     webName.hidden = kind() !== 'web';
   }
@@ -96,7 +95,6 @@ function serviceFields() {
     kinds[options.ssh ? 2 : options.web ? 1 : 0].checked = true;
     verified.value = String(options.verified ?? 'auto');
     direct.checked = options.direct !== false;
-    port = options.port ?? '';
     adapt();
   }
 
@@ -105,7 +103,6 @@ function serviceFields() {
     ...Object.fromEntries(Object.entries(texts).map(([key, each]) => [key, each.disabled ? '' : each.value.trim()])),
     ...Object.fromEntries(await Promise.all(Object.entries(lists).map(async ([key, each]) => [key, await each.values()]))),
     name: texts.name.value.split(/[\s,]+/).filter(Boolean),
-    port: kind() === 'ssh' ? '' : port,
     web: kind() === 'web',
     verified: verified.value,
     direct: direct.checked,
@@ -123,6 +120,7 @@ function serviceFields() {
     el('details', {}, el('summary', {}, 'More options'),
       field(LABELS.maxDuration, texts.maxDuration, 'The longest time that somebody may ask for.'),
       field(LABELS.name, texts.name, 'What clients call it, if that is not NAME.ziti. Separate several with commas.'),
+      port,
       webName,
       field(LABELS.verified, verified, 'Both ends prove their identity, so no router can read or forge the traffic. OpenZiti’s apps cannot do that.'),
       el('label', { class: 'check' }, 'Allow direct paths, if the network has them on. Clients and hosts then learn each other’s addresses.', direct)),
@@ -167,7 +165,7 @@ export function expose(existing) {
     if (changed.length === 0) throw new Error('You have changed nothing.');
     const { version, options: stands } = await current();
     const byOthers = Object.keys({ ...loaded, ...stands }).filter((key) => differ(loaded[key], stands[key]));
-    const sent = changed.map(([key, value]) => [key, value === '' ? null : key === 'verified' && value !== 'auto' ? value === 'true' : value]);
+    const sent = changed.map(([key, value]) => [key, value === '' ? null : key === 'verified' && value !== 'auto' ? value === 'true' : key === 'port' ? Number(value) || value : value]);
     const request = { merge: true, versions: { [service]: version }, file: { expose: { [service]: Object.fromEntries(sent) } } };
     const options = changed.map(([key, value]) => {
       const option = key.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);

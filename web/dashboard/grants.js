@@ -21,6 +21,9 @@ function seconds(text) {
 
 const duration = () => input('duration', { required: '', value: '2h' });
 
+/** @type {(who: string) => string} */
+const nameOf = (who) => who.replace(/^(person|name):/, '');
+
 const back = () => p(link('All requests and grants', 'grants'));
 
 /** @param {{holderName: string, serviceName: string, expiresAt: string}} grant */
@@ -63,23 +66,23 @@ export function extend(who, service) {
     const later = new Date(Date.parse(expiresAt) + durationSeconds * 1000).toISOString();
     return {
       report,
-      about: [p('The grant of ', own(report.who), ' will expire at ', time(later), ' instead of ', time(expiresAt), '.')],
+      about: [p('The grant of ', own(nameOf(report.who)), ' will expire at ', time(later), ' instead of ', time(expiresAt), '.')],
       command: command('grant', [report.who, service], { extend: text }),
       verb: 'Extend',
       make: () => manage('POST', `grants/${encodeURIComponent(id)}/extend`, { durationSeconds }).then(granted),
     };
   }
 
-  return { title: service, kind: 'Extend a grant', tab: 'grants', parts: [change([field('By', length, 'Such as 30m, 2h or 7d.')], prepare)] };
+  return { title: `${service} for ${nameOf(who)}`, kind: 'Extend a grant', tab: 'grants', parts: [change([field('By', length, 'Such as 30m, 2h or 7d.')], prepare)] };
 }
 
 /** @type {(who: string, service: string) => Page} */
 export const end = (who, service) => ({
-  title: service, kind: 'End a grant', tab: 'grants', parts: [change([], async () => {
+  title: `${service} for ${nameOf(who)}`, kind: 'End a grant', tab: 'grants', parts: [change([], async () => {
     const report = await previewOf('end', { who, service });
     return {
       report,
-      about: [p('This ends ', report.held.length > 1 ? `all ${report.held.length} grants` : 'the grant', ' of ', own(report.who), ', which would last until ', time(report.held[0].expiresAt), '.')],
+      about: [p('This ends ', report.held.length > 1 ? `all ${report.held.length} grants` : 'the grant', ' of ', own(nameOf(report.who)), ', which would last until ', time(report.held[0].expiresAt), '.')],
       command: command('grant', [report.who, service], { end: true }),
       verb: 'End',
       async make() {

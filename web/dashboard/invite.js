@@ -30,7 +30,7 @@ async function handOver(token, expiresAt, sshUsers) {
     ...copyable(`${line} ${up}`, `Copy the line for ${system}`),
   ] : [])), (error) => [p(`The line that installs the client is missing. ${describe(error)}`)]);
   return [
-    p('Run this on that machine. The token works once, and expires at ', time(expiresAt), '.'),
+    p('Run this on the computer that should join. The token works once, and expires at ', time(expiresAt), '.'),
     ...copyable(`${sshUsers ? 'sudo ' : ''}ziti-pekko ${up}`, 'Copy the command', ...(sshUsers ? [] : [file])),
     ...installs,
     p(link('Overview', '')),

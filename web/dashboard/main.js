@@ -123,7 +123,6 @@ function show() {
   nav.querySelectorAll('a').forEach((tab) => (tab.ariaCurrent = tab.hash === tabOf(next.tab) ? 'page' : null));
   main.replaceChildren(el('div', { class: 'top' }, heading, ...lowerTabs(name)), ...parts.map((part) => part.element));
   retitle(next.kind, next.title);
-  nav.scrollLeft += (nav.querySelector('[aria-current]')?.getBoundingClientRect().left ?? 0) - innerWidth / 3;
   heading.focus();
   void poll();
 }

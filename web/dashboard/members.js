@@ -1,6 +1,5 @@
 // The forms for a person's groups and a machine's roles.
-import { MANAGEMENT } from '../shared/http.js';
-import { data, get, manage } from './api.js';
+import { data, manage } from './api.js';
 import { to } from './cells.js';
 import { change, command, field, p } from './form.js';
 import { picker } from './picker.js';
@@ -18,29 +17,43 @@ function difference(label, before, after) {
   return p(`${label}: `, own(was), ' → ', own(is));
 }
 
+/**
+ * Applies only the user's own edits, so that those of others stay.
+ * @type {(loaded: string[], edited: string[], present: string[]) => string[]}
+ */
+const merged = (loaded, edited, present) => [...new Set([
+  ...present.filter((name) => edited.includes(name) || !loaded.includes(name)),
+  ...edited.filter((name) => !loaded.includes(name)),
+])];
+
 /** @type {(name: string) => Page} */
 export function editGroups(name) {
   const groups = picker('localGroups', ['group'], { many: true, fresh: true, bare: true, placeholder: 'Add a group' });
   const others = p();
   others.hidden = true;
   let id = '';
+  /** @type {string[]} */
+  let loaded = [];
+
+  /** @type {() => Promise<{groups: string[], localGroups: string[], providerId: string | null}>} */
+  const read = () => manage('GET', `people/${encodeURIComponent(id)}`);
 
   async function load() {
     ({ id } = await data('person', { person: name }));
-    /** @type {{groups: string[], localGroups: string[]}} */
-    const person = await get(`${MANAGEMENT}/people/${encodeURIComponent(id)}`, {});
+    const person = await read();
     const provided = person.groups.filter((group) => !person.localGroups.includes(group));
-    groups.set(person.localGroups);
+    groups.set(loaded = person.localGroups);
     others.append('These groups come from the company login, and stay: ', own(provided.join(', ')), '.');
     others.hidden = provided.length === 0;
   }
 
   async function prepare() {
-    const localGroups = await groups.values();
+    const person = await read();
+    const localGroups = merged(loaded, await groups.values(), person.localGroups);
     const report = await previewOf('groups', { who: `person:${id}`, group: localGroups });
     return {
       report,
-      about: [difference('Groups', report.before, localGroups)],
+      about: [difference(person.providerId ? 'Local groups' : 'Groups', report.before, localGroups), ...(person.providerId ? [p('This also ends their session in the portal.')] : [])],
       command: command('update person', [report.who.replace(/^person:/, '')], { group: localGroups.join(',') }),
       verb: 'Apply',
       make: () => manage('PATCH', `people/${encodeURIComponent(id)}`, { localGroups }).then(() => [p('It is saved. Open ', to('person', name))]),
@@ -55,14 +68,19 @@ export function editGroups(name) {
 export function editRoles(name) {
   const roles = picker('roleAttributes', ['role'], { many: true, fresh: true, bare: true, placeholder: 'Add a role' });
   let path = '';
+  /** @type {string[]} */
+  let loaded = [];
+
+  /** @type {() => Promise<string[]>} */
+  const read = async () => (await manage('GET', path)).roleAttributes ?? [];
 
   async function load() {
     path = `identities/${encodeURIComponent((await data('identity', { identity: name })).id)}`;
-    roles.set((await manage('GET', path)).roleAttributes ?? []);
+    roles.set(loaded = await read());
   }
 
   async function prepare() {
-    const roleAttributes = await roles.values();
+    const roleAttributes = merged(loaded, await roles.values(), await read());
     const report = await previewOf('roles', { who: `name:${name}`, role: roleAttributes });
     return {
       report,

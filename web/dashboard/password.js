@@ -9,18 +9,19 @@ export function changePassword() {
   const [current, fresh, again] = [['currentPassword', 'current-password'], ['password', 'new-password'], ['again', 'new-password']]
     .map(([name, autocomplete]) => input(name, { type: 'password', required: '', autocomplete }));
   const problem = el('p', { class: 'error', role: 'alert' });
-  const form = el('form', { class: 'card form' }, field('Current password', current), field('New password', fresh), field('New password again', again),
+  const form = el('form', { class: 'card form' }, field('Current password', current), field('New password', fresh, 'Choose a long one that you use nowhere else.'), field('New password again', again),
     el('div', {}, el('button', { type: 'submit', class: 'primary' }, 'Change the password')), problem);
   let busy = false;
 
   async function save() {
+    if (fresh.value === current.value) throw new Mistake([['password', 'This is your current password.']]);
     if (fresh.value !== again.value) throw new Mistake([['again', 'The two new passwords differ.']]);
     /** @type {{id: string}[]} */
     const [stored] = await get(`${MANAGEMENT}/current-identity/authenticators`, { filter: 'method="updb"' });
     if (!stored) throw new Error('Your login has no password here. Change it at your company’s login provider.');
     await manage('PATCH', `current-identity/authenticators/${encodeURIComponent(stored.id)}`, { currentPassword: current.value, password: fresh.value });
     const heading = el('h2', { tabindex: '-1' }, 'Done');
-    form.replaceChildren(heading, p('Your password is changed. ', link('Settings', 'settings')));
+    form.replaceChildren(heading, p('Your password is changed. That ends no login: whoever is logged in with the old one stays so.'), p(link('Settings', 'settings')));
     heading.focus();
   }
 

@@ -1,8 +1,8 @@
 // The pages of people and groups. The rows' types are the records of PeopleTables.java.
 import { lines, named } from '../shared/cells.js';
-import { count, muted, state } from '../shared/dom.js';
+import { count, muted } from '../shared/dom.js';
 import { accessOf, grants } from './access.js';
-import { contact, linked, presence, to } from './cells.js';
+import { contact, linked, ownersPresence, to } from './cells.js';
 import { useOf } from './chart.js';
 import { connections } from './connections.js';
 import { actions } from './form.js';
@@ -16,12 +16,12 @@ import { facts, table } from './views.js';
  * @typedef {import('../shared/table.js').Column<R>} Column
  */
 /** @typedef {import('../shared/rows.js').Names} Names */
-/** @typedef {{name: string, displayName: string, email: string, provider: string, state: string, groups: Names, devices: number, online: number, contact: import('./cells.js').Contact}} Person */
-/** @typedef {{name: string, displayName: string, people: number, services: Names}} Group */
+/** @typedef {{name: string, displayName: string, email: string, provider: string, admin: boolean, state: string, groups: Names, devices: number, online: number, contact: import('./cells.js').Contact}} Person */
+/** @typedef {{name: string, displayName: string, admin: boolean, people: number, services: Names}} Group */
 
 /** @type {Column<Person>[]} */
 const PERSON = [
-  ['Status', (row) => (row.state === 'offline' && row.devices === 0 ? state('idle', 'No device') : presence(row.state))],
+  ['Status', ownersPresence],
   ['Groups', (row) => linked('group', row.groups)],
   ['Devices', (row) => (row.devices > 0 ? `${count(row.online)} of ${count(row.devices)} online` : muted('None'))],
   ['Last contact', (row) => (row.devices === 0 && !row.contact.at ? muted('–') : contact(row.contact))],
@@ -39,19 +39,19 @@ const fullName = (row) => (row.displayName && row.displayName !== row.name ? nam
  */
 export function people(limit, group) {
   /** @type {Column<Person>[]} */
-  const columns = [['Name', (row) => lines(to('person', row.name), row.displayName && named(row.displayName))], ...PERSON];
+  const columns = [['Name', (row) => lines(to('person', row.name), row.displayName && named(row.displayName), row.admin ? 'Administrator' : '')], ...PERSON];
   const empty = group ? 'No members.' : 'No people yet. Invite them, or connect your company’s login under Settings.';
   return table({ title: 'People', source: 'people', nouns: group ? ['member', 'members'] : ['person', 'people'], parameters: group ? { group } : {}, limit, hint: 'Search by name or group', empty, columns });
 }
 
 export function groups() {
   /** @type {Column<Group>[]} */
-  const columns = [['Name', (row) => lines(to('group', row.name), fullName(row))], ...GROUP];
+  const columns = [['Name', (row) => lines(to('group', row.name), fullName(row), row.admin ? 'Admin group' : '')], ...GROUP];
   return table({ title: 'Groups', source: 'groups', nouns: ['group', 'groups'], hint: 'Search by name', empty: 'No groups yet. They come with people’s logins and invitations, or by SCIM.', columns });
 }
 
 /** @param {string} group */
-export const oneGroup = (group) => [facts('group', { group }, [...GROUP, ['Name at the provider', fullName]]), policiesOf(group), people(25, group)];
+export const oneGroup = (group) => [facts('group', { group }, [...GROUP, ['Name at the provider', fullName], ['Rights', (row) => (row.admin ? 'Its members with a company login administer this network.' : '')]]), policiesOf(group), people(25, group)];
 
 /** @param {string} person */
 export function onePerson(person) {
@@ -59,6 +59,7 @@ export function onePerson(person) {
   const about = [
     ...PERSON,
     ['Joins by', (row) => (row.provider ? lines('SSO', named(row.provider)) : 'Invitation')],
+    ['Rights', (row) => (row.admin ? 'Administrator' : '')],
     ['Full name', (row) => row.displayName && named(row.displayName)],
     ['E-mail', (row) => (row.email && row.email !== row.name ? named(row.email) : '')],
   ];

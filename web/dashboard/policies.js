@@ -1,6 +1,6 @@
 // The policies, to read. The rows' type is a record of PolicyTables.java.
 import { lines, named } from '../shared/cells.js';
-import { el, label } from '../shared/dom.js';
+import { el, label, muted } from '../shared/dom.js';
 import { linked, tags, whom } from './cells.js';
 import { table } from './views.js';
 
@@ -8,7 +8,7 @@ import { table } from './views.js';
 /** @typedef {import('../shared/table.js').Column<{name: string, who: Names, may: string, what: Names, checks: Names}>} Column */
 
 /** @type {Column} */
-const NAME = ['Policy', (row) => named(row.name)];
+const NAME = ['Policy', (row) => (/^edge-router-.+-system$/.test(row.name) ? muted('Comes with the router') : named(row.name))];
 
 /** @type {Column} */
 const WHO = ['Who', (row) => whom(row.who)];

@@ -1,6 +1,7 @@
 package io.zitipekko.api.client;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.zitipekko.actors.controller.enrollment.EnrollmentException;
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Authenticator;
@@ -27,8 +28,10 @@ import io.zitipekko.api.query.Page;
 import io.zitipekko.api.query.Query;
 import io.zitipekko.api.query.SymbolTable;
 import io.zitipekko.api.query.Window;
+import io.zitipekko.transport.text.Cause;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -137,6 +140,9 @@ final class CurrentIdentityRoutes {
                 .authenticatorRenewals()
                 .changePassword(
                         authenticator, body.currentPassword(), body.username(), body.password(), request.source())
+                // Otherwise the history would record a refused enrollment.
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                        Cause.of(failure) instanceof EnrollmentException refusal ? ApiErrors.of(refusal) : failure))
                 .thenApply(done -> ApiResponse.empty());
     }
 

@@ -49,6 +49,7 @@ record PeopleTables(Snapshot network, Contacts contacts, Instant now) {
             String displayName,
             String email,
             String provider,
+            boolean admin,
             String state,
             Names groups,
             int devices,
@@ -79,8 +80,11 @@ record PeopleTables(Snapshot network, Contacts contacts, Instant now) {
             Contact contact,
             @Nullable Instant loginEnds) {}
 
-    /** @param services those whose Dial policies name the group */
-    record GroupRow(String name, String displayName, int people, Names services) {}
+    /**
+     * @param admin whether it is a provider's admin group
+     * @param services those whose Dial policies name the group
+     */
+    record GroupRow(String name, String displayName, boolean admin, int people, Names services) {}
 
     /** @param group the key of theirs; empty for everybody */
     Found<PersonRow> people(Optional<String> group, Search search) {
@@ -109,6 +113,8 @@ record PeopleTables(Snapshot network, Contacts contacts, Instant now) {
         return new GroupRow(
                 key,
                 groupName(view, key),
+                view.all(SsoProviders.TYPE).stream()
+                        .anyMatch(provider -> SsoAdministrators.isGroup(view, provider, key)),
                 view.count(People.TYPE, People.BY_GROUP, key),
                 Names.of(
                         view.all(ServicePolicies.TYPE).stream()
@@ -144,6 +150,9 @@ record PeopleTables(Snapshot network, Contacts contacts, Instant now) {
                 Objects.toString(person.displayName(), ""),
                 Objects.toString(person.email(), ""),
                 SsoProviders.of(network.view, person).map(SsoProvider::name).orElse(""),
+                SsoProviders.of(network.view, person)
+                        .filter(provider -> SsoAdministrators.includes(network.view, provider, person))
+                        .isPresent(),
                 network.state(owner, now),
                 Names.of(person.groups().stream(), mostNames),
                 owner.identities().size(),

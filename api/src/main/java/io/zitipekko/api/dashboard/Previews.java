@@ -91,6 +91,10 @@ final class Previews {
 
     CompletionStage<ObjectNode> of(AccessPreview access) {
         String action = text("action");
+        if (action.equals("groups") || action.equals("roles")) {
+            Holder holder = holder();
+            return lasting(access, holder, action.equals("groups") ? groups(holder) : roles(holder));
+        }
         Holder holder =
                 switch (action) {
                     case "grant" -> grant(holder(), service());
@@ -101,14 +105,33 @@ final class Previews {
                     case "revoke" -> revoke(true);
                     case "restore" -> revoke(false);
                     case "invite" -> invite();
-                    case "groups" -> groups();
-                    case "roles" -> roles();
                     default -> throw ApiErrors.couldNotValidate("action", "is no change of the dashboard", action);
                 };
-        if (action.equals("groups") || action.equals("roles")) {
-            AccessPreview.addLifted(out, view, draft.view());
-        }
         return access.of(view, draft.view(), holder::in, request.now()).thenApply(out::setAll);
+    }
+
+    /** Like a plan, it lists grants apart, because one would hide that its service is gained or lost for good. */
+    private CompletionStage<ObjectNode> lasting(AccessPreview access, Holder holder, Change change) {
+        draft.add(change);
+        AccessPreview.addLifted(out, view, draft.view());
+        Draft ungranted = new Draft(view);
+        ArrayNode kept = out.putObject("grants").putArray("items");
+        for (Grant grant : view.findAll(
+                Grants.TYPE,
+                holder.person() == null ? Grants.BY_IDENTITY : Grants.BY_PERSON,
+                holder.id().value())) {
+            ungranted.add(new Change.Delete(Grants.TYPE, grant.id()));
+            kept.addObject()
+                    .put("holder", Grants.holderName(view, grant))
+                    .put("service", Grants.serviceName(view, grant));
+        }
+        ModelView before = ungranted.view();
+        Draft after = new Draft(before);
+        after.add(change);
+        return access.of(view, draft.view(), holder::in, request.now())
+                .thenCombine(
+                        access.of(before, after.view(), holder::in, request.now()),
+                        (present, permanent) -> out.<ObjectNode>setAll(present).set("access", permanent.get("access")));
     }
 
     private String text(String name) {
@@ -262,24 +285,22 @@ final class Previews {
         return holder;
     }
 
-    private Holder groups() {
-        Holder holder = holder();
+    private Change groups(Holder holder) {
         Person before = holder.person();
         if (before == null) {
             throw refusal("who", "'" + text("who") + "' is no person, so it has no groups");
         }
         out.set("before", Shapes.texts(before.localGroups()));
         Person after = PersonResource.inGroups(before, request.parameters("group"), view);
-        draft.add(new Change.Put<>(People.TYPE, after, before));
         warnOfRights(before, after);
-        return holder;
+        return new Change.Put<>(People.TYPE, after, before);
     }
 
     /** A local group also counts for a provider's admin group, and for its rule of who may join. */
     private void warnOfRights(Person before, Person after) {
         SsoProviders.of(view, before).ifPresent(provider -> {
             boolean was = SsoAdministrators.includes(view, provider, before);
-            boolean is = SsoAdministrators.includes(draft.view(), provider, after);
+            boolean is = SsoAdministrators.includes(view, provider, after);
             if (is && !was) {
                 addWarning("'" + before.name() + "' becomes an administrator of this network.");
             } else if (was && !is) {
@@ -288,7 +309,7 @@ final class Previews {
                                 ? ENDS_OWN_LOGIN
                                 : "'" + before.name() + "' stops being an administrator.");
             }
-            if (SsoProviders.mayJoin(view, provider, before) && !SsoProviders.mayJoin(draft.view(), provider, after)) {
+            if (SsoProviders.mayJoin(view, provider, before) && !SsoProviders.mayJoin(view, provider, after)) {
                 addWarning("'" + before.name() + "' is then in no group that may join by the company login.");
             }
         });
@@ -303,17 +324,15 @@ final class Previews {
         return holder.equals(caller) || holder.value().equals(NetworkUse.user(view, caller));
     }
 
-    private Holder roles() {
-        Holder holder = holder();
+    private Change roles(Holder holder) {
         Identity before = holder.identity();
         if (before == null) {
             throw refusal("who", "'" + text("who") + "' is a person, who has groups and no roles");
         }
         out.set("before", Shapes.texts(before.roleAttributes()));
-        draft.add(new Change.Put<>(
-                Identities.TYPE, before.withRoleAttributes(new TreeSet<>(request.parameters("role"))), before));
         AccessPreview.fileWarning(before, "'" + before.name() + "'").ifPresent(this::addWarning);
-        return holder;
+        return new Change.Put<>(
+                Identities.TYPE, before.withRoleAttributes(new TreeSet<>(request.parameters("role"))), before);
     }
 
     private Holder invite() {

@@ -25,12 +25,15 @@ import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Configs;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.RequestPolicies;
+import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.people.DeviceNames;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.Groups;
 import io.zitipekko.actors.model.type.people.People;
+import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.actors.model.type.people.SsoAdministrators;
 import io.zitipekko.actors.model.type.people.Subject;
 import io.zitipekko.actors.model.type.web.WebApps;
@@ -151,7 +154,7 @@ final class Snapshot {
     final List<Owner> people;
     /** The people, and the identities that are no devices. */
     final List<Owner> owners;
-    /** The keys of all groups. */
+    /** The keys of all groups, also of those that only a policy names. */
     final List<String> groups;
     /** The first to end first. */
     final List<Grant> grants;
@@ -219,9 +222,11 @@ final class Snapshot {
         identitiesOnline = identities.stream().filter(this::isOnline).count();
         owners = sorted(Subject.all(view).map(Owner::of).toList(), Owner::name);
         people = owners.stream().filter(owner -> owner.person() != null).toList();
-        groups = Stream.concat(
+        groups = Stream.of(
                         view.all(Groups.TYPE).stream().map(Group::key),
-                        view.all(People.TYPE).stream().flatMap(person -> person.groups().stream()))
+                        view.all(People.TYPE).stream().flatMap(person -> person.groups().stream()),
+                        groupsInPolicies())
+                .flatMap(keys -> keys)
                 .distinct()
                 .sorted()
                 .toList();
@@ -300,6 +305,17 @@ final class Snapshot {
                 .filter(person -> person.name().equalsIgnoreCase(name))
                 .findFirst()
                 .orElseThrow(() -> unknown("person", name));
+    }
+
+    private Stream<String> groupsInPolicies() {
+        String prefix = "#" + ReservedAttributes.GROUP;
+        return Stream.concat(
+                        view.all(ServicePolicies.TYPE).stream().flatMap(policy -> policy.identityRoles().stream()),
+                        view.all(RequestPolicies.TYPE).stream()
+                                .flatMap(policy -> Stream.concat(
+                                        policy.requesterRoles().stream(), policy.approverRoles().stream())))
+                .filter(role -> role.startsWith(prefix))
+                .map(role -> role.substring(prefix.length()));
     }
 
     String group(String key) {

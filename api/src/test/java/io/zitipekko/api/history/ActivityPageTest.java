@@ -85,6 +85,12 @@ final class ActivityPageTest {
             CONNECTION | FAILED | exceeded maximum [2] retries creating circuit [c1] (error cr… | bob on laptop could not reach db: its host or a router refused the connection
             CONNECTION | FAILED | web request from [::1]: the app sent no response | bob on laptop could not open db: the app sent no response
             LOGIN | OK | certificate 3f9a0c1d77e2 from 192.0.2.7 | bob on laptop logged in with a certificate
+            CONNECTION | FAILED | the gateway cannot reach this app: service 'db' has no terminators | bob on laptop could not reach db: no machine hosts it
+            LOGIN | REFUSED | password from 192.0.2.7: wrong password for identity c0mybcmju | bob on laptop could not log in with a password: wrong password
+            LOGIN | REFUSED | password from 192.0.2.7: identity c0mybcmju is disabled | bob on laptop could not log in with a password: the account is disabled
+            LOGIN | REFUSED | enrollment from 192.0.2.7: ENROLLMENT_EXPIRED | bob on laptop could not join: its token has expired
+            LOGIN | REFUSED | enrollment from 192.0.2.7: ENROLLMENT_NO_VALID_CAS | bob on laptop could not join: its certificate is not accepted
+            LOGIN | REFUSED | enrollment from 192.0.2.7: COULD_NOT_PROCESS_CSR | bob on laptop could not join: its request is not valid
             LOGIN | REFUSED | SSO from 192.0.2.7: the login has expired | bob on laptop could not log in by SSO: the login has expired
             LOGIN | OK | browser session 3f9a0c1d used from 192.0.2.7 | bob opened db in a browser
             LOGIN | OK | logout of the portal from 192.0.2.7 | bob logged out of the portal

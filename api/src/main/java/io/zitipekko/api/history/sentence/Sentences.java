@@ -134,10 +134,11 @@ public final class Sentences {
         }
         String how = login.group(1).equals("SSO") ? " by SSO" : " with a " + login.group(1);
         String refused = login.group(1).equals("enrollment") ? "could not join" : "could not log in" + how;
+        String reason = Objects.toString(login.group(4), "");
         return new Clause(
                 who,
                 Words.of(record.result() == Result.OK ? "logged in" + how : refused)
-                        .with(": {}", Objects.toString(login.group(4), ""))
+                        .with(": {}", reason.isEmpty() ? "" : Reasons.of(reason))
                         .with("; {}", Objects.toString(login.group(5), "")));
     }
 

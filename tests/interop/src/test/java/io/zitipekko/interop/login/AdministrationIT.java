@@ -249,11 +249,13 @@ final class AdministrationIT {
         press("Overview", "db is hosted.");
         press("Invite a person", "Groups");
         browser.tabTo("Name", "bob");
-        browser.fill("[name=group]", "support");
+        browser.fill("[name=group]", "sales");
         browser.tabTo("Preview", Browser.ENTER);
-        assertThat(errorAtFocus("does not exist yet")).startsWith("group: 'support'");
+        assertThat(errorAtFocus("does not exist yet")).startsWith("group: 'sales'");
         browser.click("[name=group]");
-        browser.sees("support New group");
+        browser.sees("sales New group");
+        browser.fill("[name=group]", "supp");
+        browser.sees("support Group, 0 people");
         browser.click("[role=option]");
         browser.fill("[name=device]", "laptop");
         press("Preview", "ziti-pekko invite laptop --person bob --group support");
@@ -515,6 +517,14 @@ final class AdministrationIT {
     void groupsAndRolesAreChangedWithTheirPreview() throws IOException {
         byOther("{'file': {'name': 'lab', 'identities': {'pi': {'roleAttributes': 'old'}},"
                 + " 'expose': {'logs': {'on': '#loggers', 'to': 514, 'allow': 'group:audit'}}}}");
+        String person = api.get("named-people?name=bob").at("/0/id").asText();
+        api.create(
+                "grants",
+                JSON.createObjectNode()
+                        .put("personId", person)
+                        .put("serviceId", api.find("services", "logs").orElseThrow())
+                        .put("durationSeconds", 600)
+                        .put("reason", "must not hide the gain"));
         open("person?name=bob", "Change groups");
         press("Change groups", "All their devices", "support");
         press("Preview", "You have changed nothing");
@@ -527,18 +537,17 @@ final class AdministrationIT {
                 "bob may reach logs",
                 "may reach logs unverified",
                 "ziti-pekko update person bob --group audit");
-        checks();
-        String person = api.get("named-people?name=bob").at("/0/id").asText();
+        checks("bob keeps a grant for logs");
         api.patch("people", person, (ObjectNode) JSON.readTree("{\"localGroups\": [\"support\", \"late\"]}"));
-        press("Apply", "Check the new preview", "Now: Groups: late, support → audit");
+        press("Apply", "Check the new preview", "Now: Groups: late, support → audit, late");
         press("Apply", "It is saved");
-        assertThat(api.get("people/" + person).path("groups").toString()).isEqualTo("[\"audit\"]");
+        assertThat(api.get("people/" + person).path("groups").toString()).isEqualTo("[\"audit\",\"late\"]");
 
         open("machine?name=pi", "Change roles");
         press("Change roles", "in place of each machine", "old");
         browser.fill("[name=roleAttributes]", "#group:audit");
         press("Preview");
-        assertThat(errorAtFocus("reserved")).startsWith("roleAttributes: ");
+        assertThat(errorAtFocus("reserved")).startsWith("roleAttributes: 'group:audit'");
         press("Remove group:audit");
         browser.fill("[name=roleAttributes]", "#loggers");
         press(
@@ -550,6 +559,14 @@ final class AdministrationIT {
         assertThat(api.list("identities", "name=\"pi\"").at("/data/0/roleAttributes"))
                 .map(JsonNode::asText)
                 .containsExactlyInAnyOrder("old", "loggers");
+
+        open("expose?service=logs", "Target");
+        browser.fill("[name=to]", "515" + Browser.ENTER);
+        browser.sees("set “Port”, under “More options”, to 514");
+        browser.click("summary");
+        browser.fill("[name=port]", "514" + Browser.ENTER);
+        browser.sees("--port 514");
+        press("Apply", "logs.ziti, port 514");
     }
 
     @Test
@@ -623,6 +640,9 @@ final class AdministrationIT {
         assertThat(browser.console()).singleElement().asString().contains("status of 401");
         browser.fill("[name=currentPassword]", PASSWORD + Browser.ENTER);
         checks("Your password is changed");
+        assertThat(api.get("history?kind=login").toString())
+                .contains("password")
+                .doesNotContain("enrollment");
         assertThat(network.login("reader", "another-secret")
                         .get("current-identity")
                         .path("name")
@@ -703,7 +723,8 @@ final class AdministrationIT {
             assertThat(browser.run("return document.querySelector('#user').innerText")
                             .asText())
                     .isEqualTo("erin");
-            open("person?name=erin", "Status No device");
+            open("group?name=admins", "with a company login administer this network");
+            open("person?name=erin", "Status No device", "Rights Administrator");
             assertThat(browser.sees()).doesNotContain("Never", "Last contact –");
             press("Change groups", "come from the company login, and stay: admins, staff");
             open("settings", "erin Company login", "The members of admins");

@@ -34,6 +34,14 @@ public final class SsoAdministrators {
                 && GroupNames.renamed(entities, provider, group).isEmpty();
     }
 
+    /** Whether the provider's people administer the network if they are in the group with this key. */
+    public static boolean isGroup(Entities entities, SsoProvider provider, String key) {
+        String group = provider.adminGroup();
+        return group != null
+                && GroupNames.inSettings(entities, provider, group).equals(key)
+                && GroupNames.renamed(entities, provider, group).isEmpty();
+    }
+
     /** Empty until the first login. */
     public static Optional<Identity> identityOf(Entities entities, PersonId person) {
         return Devices.of(entities, person).stream()
