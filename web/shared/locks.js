@@ -7,6 +7,11 @@
  */
 const ended = new Set();
 let release = () => {};
+let resume = () => {};
+
+// A page that the browser keeps for its Back button would go on offering a session that its tab may drop meanwhile.
+addEventListener('pagehide', () => release());
+addEventListener('pageshow', ({ persisted }) => persisted && resume());
 
 /** @param {string} key in sessionStorage */
 export function drop(key) {
@@ -18,6 +23,7 @@ export function drop(key) {
 /** @type {(prefix: string, session: string) => void} */
 export function offer(prefix, session) {
   release();
+  resume = () => void (Object.values(sessionStorage).includes(session) && offer(prefix, session));
   const released = new Promise((resolve) => (release = () => resolve(null)));
   void navigator.locks.request(prefix + session, { mode: 'shared' }, () => released);
 }
