@@ -17,13 +17,16 @@ import io.zitipekko.actors.model.SampleProviders;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.WebWorld;
 import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.PostureCheck;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.ConfigId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.Configs;
+import io.zitipekko.actors.model.type.PostureChecks;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.type.web.WebApps;
 import io.zitipekko.actors.model.type.web.WebDomain;
 import io.zitipekko.actors.token.oidc.OidcClaims;
 import io.zitipekko.actors.token.oidc.OidcClaimsBuilder;
@@ -233,6 +236,69 @@ final class EntranceTest {
         assertThat(answer("OPTIONS /", FRIEND, preflight))
                 .contains("200 OK", "Allow-Origin: https://friend.example", "Allow-Methods: PUT");
         assertThat(answer("OPTIONS /", stranger, preflight, cookie(alice))).contains("403");
+    }
+
+    private void appWith(String options) {
+        world.app("wiki", "");
+        world.edit(
+                Configs.TYPE,
+                config -> Samples.config(
+                        "wiki",
+                        WebApps.CONFIG_TYPE,
+                        "{\"name\": \"wiki\", \"target\": \"http://a:80\", " + options + "}"));
+    }
+
+    @Test
+    void anotherSiteMayPostOnlyATabsFormAndOnlyToAListedPath() throws BadMessageException {
+        appWith("\"formPaths\": [\"/saml\", \"/index.php?sso\"]");
+        String cookie = cookie(alice);
+        String tab = FRIEND + "|" + PAGE + "|Sec-Fetch-Dest: document";
+
+        for (String line : List.of("POST /saml", "POST /saml?state=1", "POST /index.php?sso")) {
+            assertThat(answer(line, tab, cookie)).as(line).isEqualTo("admitted");
+        }
+        for (String line : List.of("POST /other", "POST /index.php?delete", "PUT /saml")) {
+            assertThat(answer(line, tab, cookie)).as(line).contains("403");
+        }
+        assertThat(answer("POST /saml", tab.replace("document", "iframe"), cookie))
+                .contains("403");
+        assertThat(answer("POST /saml", tab.replace(PAGE, SCRIPT), cookie)).contains("403");
+    }
+
+    @Test
+    void onlyWhoMayOpenTheAppIsLedToItsFirstPage() throws BadMessageException {
+        appWith("\"path\": \"/start\"");
+
+        assertThat(answer("GET /", PAGE, cookie(alice))).contains("Location: https://" + HOST + "/start\r");
+        assertThat(answer("GET /other", PAGE, cookie(alice))).isEqualTo("admitted");
+        assertThat(answer("POST /", cookie(alice))).isEqualTo("admitted");
+        assertThat(answer("GET /", PAGE)).doesNotContain("start");
+    }
+
+    @Test
+    void aRefusedRequestIsOfItsCookieOrElseOfTheProgramsDevice() throws BadMessageException {
+        IdentityId laptop = world.browser("bob");
+        entrance = onDevice(pass("wiki", laptop, true));
+
+        assertThat(entrance.caller(BrowserRequestTest.get(cookie(alice)))).contains(alice.device());
+        assertThat(entrance.caller(BrowserRequestTest.get("User-Agent: curl"))).contains(laptop);
+        assertThat(entrance.caller(BrowserRequestTest.get("Sec-Fetch-Site: none")))
+                .isEmpty();
+    }
+
+    @Test
+    void aNewPostureCheckEndsABrowsersConnectionAndLeavesAProgramsToTheRouter() throws BadMessageException {
+        world.app("wiki", "");
+        entrance = onDevice(pass("wiki", alice.device(), true));
+        Entrance.Admitted program = (Entrance.Admitted) decide("GET /", SCRIPT);
+        Entrance.Admitted browser = (Entrance.Admitted) decide("GET /", cookie(alice));
+
+        world.change(Samples.put(
+                PostureChecks.TYPE, Samples.postureCheck("office", new PostureCheck.Domains(List.of("example.com")))));
+        world.edit(ServicePolicies.TYPE, policy -> Samples.guarded(policy, "@office"));
+
+        assertThat(entrance.stillAdmits(browser, world.model.view())).isFalse();
+        assertThat(entrance.stillAdmits(program, world.model.view())).isTrue();
     }
 
     @Test

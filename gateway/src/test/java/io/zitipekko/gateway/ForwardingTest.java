@@ -133,6 +133,25 @@ class ForwardingTest {
                         "X-Forwarded-Host: wiki.example.com");
         assertThat(own.toBrowser("location", "http://wiki.lan:8080/a")).isEqualTo("https://wiki.example.com/a");
         assertThat(own.toBrowser("location", "http://wiki.lan:9000/a")).isEqualTo("http://wiki.lan:9000/a");
+        assertThat(own.toBrowser("location", "https://wiki.lan:443/a")).isEqualTo("https://wiki.example.com/a");
+    }
+
+    @Test
+    void aFixedHeaderReplacesEachSpellingThatTheBrowserSends() throws BadMessageException {
+        WebOptions options = new WebOptions("", "", true, List.of(), List.of("X-Api-Key"));
+        Forwarding fixed = new Forwarding(
+                new WebApp(WIKI.service(), "wiki", false, WIKI.target(), "", List.of(), options),
+                BrowserRequestTest.ORIGIN,
+                Map.of("x-api-key", "ours"));
+
+        assertThat(fixed.request(
+                                BrowserRequestTest.get("X-Api-Key: theirs|x_api_key: theirs|A: b"),
+                                InetAddress.getLoopbackAddress(),
+                                "jwt")
+                        .utf8String()
+                        .lines())
+                .filteredOn(line -> line.matches("(?i)(x.api.key|a):.*"))
+                .containsExactly("A: b", "X-Api-Key: ours");
     }
 
     @Test

@@ -122,5 +122,8 @@ class SshAccessTest {
         disable(older);
 
         assertThat(Instances.owner(draft.view(), id, "web-1.web.ziti")).contains(younger.id());
+        assertThat(Instances.owner(draft.view(), id, "web0"))
+                .as("another program names the identity")
+                .contains(other.id());
     }
 }

@@ -109,7 +109,7 @@ final class ClientCertificatesTest {
         assertThat(refusal(own)).contains("does not allow certificate login");
 
         commit(Samples.replace(Identities.TYPE, ALICE, ALICE.withDisabled(now, null)));
-        assertThat(refusal(own)).contains("is disabled");
+        assertThat(refusal(own)).endsWith("is disabled");
     }
 
     @Test

@@ -273,6 +273,25 @@ final class DeviceInvitationsTest {
     }
 
     @Test
+    void reportsNameAnAppThatLiftsVerificationByItsGrantAlone() {
+        join("phone", NOW, false);
+        change(Grants.create(Samples.grant("g1", ALICE.id(), "db")));
+        IdentityId phone = Devices.of(model.view(), ALICE.id()).get(0).id();
+        assertThat(new AutoVerification(model.view()).liftedBy(phone, PolicyType.DIAL))
+                .isEmpty();
+
+        allowAppGrants();
+        AutoVerification rule = new AutoVerification(model.view());
+        assertThat(rule.liftedBy(phone, PolicyType.DIAL)).containsExactly(DB.id());
+        assertThat(rule.liftersByGrant(DB, PolicyType.DIAL)).hasSize(1).isEqualTo(rule.lifters(DB, PolicyType.DIAL));
+
+        allow(PolicyType.DIAL, "#all");
+        rule = new AutoVerification(model.view());
+        assertThat(rule.liftersByGrant(DB, PolicyType.DIAL)).isEmpty();
+        assertThat(rule.lifters(DB, PolicyType.DIAL)).hasSize(1);
+    }
+
+    @Test
     void aGrantOnAnAppLiftsVerificationOnlyWhileItLasts() {
         Grant grant = Samples.grant("g1", ALICE.id(), "db");
         join("laptop", NOW, true);
