@@ -14,16 +14,20 @@ import io.zitipekko.transport.xgress.end.DirectEnd;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** The channel between two processes, which all their connections share. Thread-safe. */
 final class DirectPath implements ChannelHandler {
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(4);
+    /** The routers' round trip is the shortest of many, so a single late answer would make this path look slower. */
+    private static final int FIRST_PROBES = 5;
 
     private final Channel channel;
     private final Map<CircuitId, Follower> connections;
     private final Budget budget;
     private final CircuitTimer timer;
     private final AtomicBoolean probing = new AtomicBoolean();
+    private final AtomicInteger answers = new AtomicInteger();
     private volatile long roundTrip;
     private volatile String ending = "";
 
@@ -76,6 +80,9 @@ final class DirectPath implements ChannelHandler {
                         channel.close("it has stopped answering");
                     }
                     probing.set(false);
+                    if (failure == null && answers.incrementAndGet() < FIRST_PROBES) {
+                        probe();
+                    }
                 });
     }
 

@@ -248,6 +248,47 @@ final class DirectPathsTest {
         assertThat(client.lastReadAt - sent).isLessThan(550 * MILLI);
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {150, 306, 400, 1000})
+    void aPauseOfTheProcessIsNoSilenceOfThePath(long millis) {
+        desks.directDelay = 2 * MILLI;
+        End client = direct();
+        long routed = client.routedPayloads();
+        for (int i = 0; i < 3; i++) {
+            client.write();
+            desks.time.freeze(millis * MILLI);
+            desks.stream(2 * SECOND, client);
+        }
+
+        assertThat(client.count(PathNotice.FELL_BACK)).isZero();
+        assertThat(client.routedPayloads()).isEqualTo(routed);
+    }
+
+    @Test
+    void afterAPauseOfTheProcessALostPathGetsTheUsualPatience() {
+        End client = direct();
+        desks.path.silent = true;
+        client.write();
+        desks.time.freeze(500 * MILLI);
+
+        desks.time.advance(290 * MILLI);
+        assertThat(client.count(PathNotice.FELL_BACK)).isZero();
+        desks.time.advance(20 * MILLI);
+        assertThat(client.count(PathNotice.FELL_BACK)).isOne();
+    }
+
+    @Test
+    void oneLateAnswerDoesNotDecideThePathsRoundTrip() {
+        End client = desks.connect("alice");
+        while (desks.path == null) {
+            desks.stream(10 * MILLI, client);
+        }
+        desks.path.hesitation = 150 * MILLI;
+        desks.stream(3 * SECOND, client);
+
+        assertThat(report().path()).contains(new PathReport.Path(SimulatedChannel.ADDRESS, Duration.ofNanos(200_000)));
+    }
+
     @Test
     void aNewAddressDropsThePathAndSearchesAtOnce() throws Exception {
         desks.dialer.reached("router", SimulatedChannel.ADDRESS.getAddress());

@@ -32,6 +32,9 @@ final class SimulatedChannel implements Channel {
     /** Whether the network drops everything, without a word. */
     boolean silent;
 
+    /** How long the other end takes to answer the next request. */
+    long hesitation;
+
     private long heardAt;
 
     SimulatedChannel(SimulatedTime time, long delay) {
@@ -70,7 +73,9 @@ final class SimulatedChannel implements Channel {
     @Override
     public CompletionStage<Message> request(Lane lane, Message message, Duration timeout) {
         CompletableFuture<Message> answer = new CompletableFuture<>();
-        travel(() -> other.travel(() -> answer.complete(message)));
+        long late = hesitation;
+        hesitation = 0;
+        travel(() -> time.schedule(late, () -> other.travel(() -> answer.complete(message))));
         time.schedule(timeout.toNanos(), () -> answer.completeExceptionally(new TimeoutException()));
         return answer;
     }

@@ -120,7 +120,7 @@ class DirectPathsIT {
         circuit.assertEnds("both ends have finished");
 
         PathReport truth = DirectEcho.report(client, "dump");
-        assertThat(truth.directBytes()).isGreaterThan(sent);
+        assertThat(truth.directBytes()).as(truth.whyNot()).isGreaterThan(sent);
         long payload = sent;
         soon().untilAsserted(() -> {
             JsonNode record = JSON.readTree(cli.run("history", "--service", "dump", "--kind", "connection", "-j"))

@@ -77,6 +77,7 @@ final class DirectLease {
     private DirectEnd.@Nullable Way sendingOn;
     private boolean acksDirect;
     private long stalledAt = NEVER;
+    private long suspectedAt = NEVER;
     private long pause;
     private long pausedUntil = PAST;
     private boolean fellBackDue;
@@ -277,15 +278,27 @@ final class DirectLease {
         return routedTrip != NEVER && direct.roundTripNanos() > routedTrip + routedTrip / 4 + 10 * MILLI;
     }
 
+    /**
+     * After a pause of this process, such as a GC, the answer may wait unread in the socket. So the second half of the
+     * patience begins only when this end has noticed that the first is over. If it notices late, it did not listen
+     * during the first half either, and makes up for that.
+     */
     private void judgeSilence(long now) {
+        long late = now - stalledAt;
         stalledAt = NEVER;
         if (way == null || outbound.isEmpty()) {
             return;
         }
-        long more = patience(way) - way.quietNanos();
-        if (more > 0) {
+        long half = patience(way) / 2;
+        long heardAt = now - way.quietNanos();
+        if (now < heardAt + half) {
             // The path works, and this connection only waits for its turn.
-            stalledAt = now + more;
+            stalledAt = heardAt + half;
+            return;
+        }
+        if (suspectedAt == NEVER || heardAt >= suspectedAt) {
+            suspectedAt = now;
+            stalledAt = now + half + Math.min(half, late);
             return;
         }
         // A path that stalls again and again costs more than it gains, so each pause is longer.
@@ -375,7 +388,8 @@ final class DirectLease {
 
     void sent(SendBuffer.Entry entry, long now) {
         if (sendingOn != null && stalledAt == NEVER) {
-            stalledAt = now + patience(sendingOn);
+            stalledAt = now + patience(sendingOn) / 2;
+            suspectedAt = NEVER;
         }
         if (!entry.isRetransmission()) {
             count(entry.body.size(), sendingOn != null);

@@ -50,6 +50,11 @@ public final class SimulatedTime implements CircuitTimer {
         now = until;
     }
 
+    /** Time passes and no task runs, as during a GC pause. */
+    public void freeze(long nanos) {
+        now += nanos;
+    }
+
     void runAll() {
         for (int i = 0; step(); i++) {
             if (i > 5_000_000) {
