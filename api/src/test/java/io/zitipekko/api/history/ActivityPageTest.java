@@ -88,6 +88,11 @@ final class ActivityPageTest {
             CONNECTION | FAILED | the gateway cannot reach this app: service 'db' has no terminators | bob on laptop could not reach db: no machine hosts it
             LOGIN | REFUSED | password from 192.0.2.7: wrong password for identity c0mybcmju | bob on laptop could not log in with a password: wrong password
             LOGIN | REFUSED | password from 192.0.2.7: identity c0mybcmju is disabled | bob on laptop could not log in with a password: the account is disabled
+            LOGIN | REFUSED | certificate 3f9a0c1d77e2 from 192.0.2.7: identity 'Bob's old laptop' is disabled | bob on laptop could not log in with a certificate: the account is disabled
+            LOGIN | REFUSED | certificate 3f9a0c1d77e2 from 192.0.2.7: the auth policy of identity 'the Smiths' laptop' does not allow certificate login | bob on laptop could not log in with a certificate: the auth policy does not allow certificate login
+            CONNECTION | FAILED | rejected by application: service 'other' has no terminators | bob on laptop could not reach db: service 'other' has no terminators
+            CONNECTION | FAILED | rejected by application: no proof of identity given | bob on laptop could not reach db: no proof of identity given
+            CONNECTION | FAILED | no online terminators: service 'db' has no online terminators | bob on laptop could not reach db: its host is offline
             LOGIN | REFUSED | enrollment from 192.0.2.7: ENROLLMENT_EXPIRED | bob on laptop could not join: its token has expired
             LOGIN | REFUSED | enrollment from 192.0.2.7: ENROLLMENT_NO_VALID_CAS | bob on laptop could not join: its certificate is not accepted
             LOGIN | REFUSED | enrollment from 192.0.2.7: COULD_NOT_PROCESS_CSR | bob on laptop could not join: its request is not valid
