@@ -8,7 +8,7 @@ import { table } from './views.js';
 /** @typedef {import('../shared/table.js').Column<{name: string, who: Names, may: string, what: Names, checks: Names}>} Column */
 
 /** @type {Column} */
-const NAME = ['Policy', (row) => (/^edge-router-.+-system$/.test(row.name) ? muted('Comes with the router') : named(row.name))];
+const NAME = ['Policy', (row) => (row.name === '' ? muted('Comes with the router') : named(row.name))];
 
 /** @type {Column} */
 const WHO = ['Who', (row) => whom(row.who)];

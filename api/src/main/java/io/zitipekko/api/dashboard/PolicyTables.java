@@ -28,7 +28,11 @@ import java.util.stream.Stream;
 record PolicyTables(Snapshot network, AccessTables access) {
     private static final int MOST_NAMES = 10;
 
-    /** Says that {@code who} {@code may} do something with {@code what}. */
+    /**
+     * Says that {@code who} {@code may} do something with {@code what}.
+     *
+     * @param name empty for the policy that comes with a router, whose name is made of an id
+     */
     record PolicyRow(String name, Names who, String may, Names what, Names checks) {}
 
     private record Rule(String name, List<String> roles, Supplier<PolicyRow> row) {}
@@ -58,7 +62,7 @@ record PolicyTables(Snapshot network, AccessTables access) {
                                         policy.name(),
                                         policy.identityRoles(),
                                         () -> row(
-                                                policy.name(),
+                                                policy.meta().system() ? "" : policy.name(),
                                                 access.written(policy.identityRoles(), policy.semantic()),
                                                 "connect to",
                                                 routers(view.policies().selectedRouters(policy.id()))))),

@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.zitipekko.actors.controller.event.access.SdkEvent;
 import io.zitipekko.actors.model.entity.EdgeRouterBuilder;
+import io.zitipekko.actors.model.entity.EdgeRouterPolicy;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServicePolicy;
+import io.zitipekko.actors.model.id.EdgeRouterPolicyId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServicePolicyId;
+import io.zitipekko.actors.model.type.EdgeRouterPolicies;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.ServicePolicies;
@@ -256,6 +259,34 @@ final class ServicesAndPeopleTest {
         assertThat(policies.ofServices(Optional.of("staff"), ALL).rows())
                 .extracting(PolicyTables.PolicyRow::name)
                 .containsExactly("a");
+    }
+
+    @Test
+    void onlyARoutersOwnPolicyGoesWithoutItsName() {
+        network.add(
+                EdgeRouters.TYPE,
+                EdgeRouterBuilder.builder()
+                        .id(new RouterId("a"))
+                        .meta(ExampleNetwork.META)
+                        .name("a")
+                        .tunnelerEnabled(true)
+                        .build());
+        network.add(
+                EdgeRouterPolicies.TYPE,
+                new EdgeRouterPolicy(
+                        new EdgeRouterPolicyId("b"),
+                        ExampleNetwork.META,
+                        "edge-router-b-system",
+                        Semantic.ANY_OF,
+                        List.of("#all"),
+                        List.of("#all")));
+        Snapshot snapshot = network.snapshot();
+
+        assertThat(new PolicyTables(snapshot, new AccessTables(snapshot, NOW))
+                        .ofRouters(ALL)
+                        .rows())
+                .extracting(PolicyTables.PolicyRow::name)
+                .containsExactly("", "edge-router-b-system");
     }
 
     private static String why(AccessRow row) {
