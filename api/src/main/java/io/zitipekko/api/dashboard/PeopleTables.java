@@ -150,9 +150,7 @@ record PeopleTables(Snapshot network, Contacts contacts, Instant now) {
                 Objects.toString(person.displayName(), ""),
                 Objects.toString(person.email(), ""),
                 SsoProviders.of(network.view, person).map(SsoProvider::name).orElse(""),
-                SsoProviders.of(network.view, person)
-                        .filter(provider -> SsoAdministrators.includes(network.view, provider, person))
-                        .isPresent(),
+                new Settings(network.view, now).administers(person),
                 network.state(owner, now),
                 Names.of(person.groups().stream(), mostNames),
                 owner.identities().size(),
@@ -179,7 +177,7 @@ record PeopleTables(Snapshot network, Contacts contacts, Instant now) {
                                 .sorted(),
                         mostNames),
                 Names.of(roles(identity), mostNames),
-                identity.admin(),
+                identity.admin() && !identity.disabled(now),
                 identity.defaultAdmin(),
                 enrollment(identity),
                 network.state(Owner.of(identity), now),

@@ -29,8 +29,6 @@ import io.zitipekko.actors.model.type.people.GroupNames;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.PersonNames;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
-import io.zitipekko.actors.model.type.people.SsoAdministrators;
-import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.people.Subject;
 import io.zitipekko.actors.model.type.people.Suggestions;
 import io.zitipekko.actors.model.writer.Draft;
@@ -107,12 +105,14 @@ final class Previews {
                     case "invite" -> invite();
                     default -> throw ApiErrors.couldNotValidate("action", "is no change of the dashboard", action);
                 };
+        warnOfSideEffects(holder);
         return access.of(view, draft.view(), holder::in, request.now()).thenApply(out::setAll);
     }
 
     /** Like a plan, it lists grants apart, because one would hide that its service is gained or lost for good. */
     private CompletionStage<ObjectNode> lasting(AccessPreview access, Holder holder, Change change) {
         draft.add(change);
+        warnOfSideEffects(holder);
         AccessPreview.addLifted(out, view, draft.view());
         Draft ungranted = new Draft(view);
         ArrayNode kept = out.putObject("grants").putArray("items");
@@ -292,25 +292,20 @@ final class Previews {
         }
         out.set("before", Shapes.texts(before.localGroups()));
         Person after = PersonResource.inGroups(before, request.parameters("group"), view);
-        warnOfRights(before, after);
         return new Change.Put<>(People.TYPE, after, before);
     }
 
-    /** A local group also counts for a provider's admin group, and for its rule of who may join. */
-    private void warnOfRights(Person before, Person after) {
-        SsoProviders.of(view, before).ifPresent(provider -> {
-            boolean was = SsoAdministrators.includes(view, provider, before);
-            boolean is = SsoAdministrators.includes(view, provider, after);
-            if (is && !was) {
-                addWarning("'" + before.name() + "' becomes an administrator of this network.");
-            } else if (was && !is) {
-                addWarning(
-                        isCaller(before.id())
-                                ? ENDS_OWN_LOGIN
-                                : "'" + before.name() + "' stops being an administrator.");
-            }
-            if (SsoProviders.mayJoin(view, provider, before) && !SsoProviders.mayJoin(view, provider, after)) {
-                addWarning("'" + before.name() + "' is then in no group that may join by the company login.");
+    private void warnOfSideEffects(Holder holder) {
+        ModelView next = draft.view();
+        SideEffects effects = new SideEffects(view, next, request.now());
+        holder.in(next).ifPresent(changed -> {
+            effects.of(holder.in(view), changed).forEach(this::addWarning);
+            if (isCaller(holder.id())
+                    && holder.in(view)
+                            .filter(was -> effects.administers(view, was))
+                            .isPresent()
+                    && !effects.administers(next, changed)) {
+                addWarning(ENDS_OWN_LOGIN);
             }
         });
     }
@@ -350,7 +345,6 @@ final class Previews {
         Devices.create(person, new IdentityId(IMAGINED), "new-device", AuthPolicies.DEFAULT, null, request.now())
                 .forEach(draft::add);
         if (before != null) {
-            warnOfRights(before, person);
             String given =
                     before.localGroups().isEmpty() ? "none" : String.join(", ", new TreeSet<>(before.localGroups()));
             out.put(

@@ -8,6 +8,7 @@ import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
@@ -67,14 +68,7 @@ record Settings(ModelView view, Instant now) {
     /** Those who can log in now. */
     List<Administrator> administrators() {
         Stream<Administrator> people = view.all(People.TYPE).stream()
-                .filter(person -> !person.blocked()
-                        && SsoProviders.of(view, person)
-                                .filter(provider -> SsoAdministrators.includes(view, provider, person)
-                                        && SsoProviders.mayJoin(view, provider, person))
-                                .isPresent()
-                        && SsoAdministrators.identityOf(view, person.id())
-                                .filter(identity -> identity.disabled(now))
-                                .isEmpty())
+                .filter(this::administers)
                 .map(person -> new Administrator(person.id().value(), person.name(), "sso", false));
         Stream<Administrator> identities = view.all(Identities.TYPE).stream()
                 .filter(each -> each.admin() || each.permissions().contains("admin_readonly"))
@@ -84,6 +78,18 @@ record Settings(ModelView view, Instant now) {
         return Stream.concat(people, identities)
                 .sorted(Comparator.comparing(Administrator::name))
                 .toList();
+    }
+
+    /** Whether the person can log in as an administrator now. A local group counts like one of their provider's. */
+    boolean administers(Person person) {
+        return !person.blocked()
+                && SsoProviders.of(view, person)
+                        .filter(provider -> SsoAdministrators.includes(view, provider, person)
+                                && SsoProviders.mayJoin(view, provider, person))
+                        .isPresent()
+                && SsoAdministrators.identityOf(view, person.id())
+                        .filter(identity -> identity.disabled(now))
+                        .isEmpty();
     }
 
     private boolean hasPassword(Identity identity) {

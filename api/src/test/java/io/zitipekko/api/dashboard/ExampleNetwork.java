@@ -60,7 +60,7 @@ final class ExampleNetwork {
         commit(List.of(new Change.Put<>(type, entity, null)));
     }
 
-    private void commit(List<Change> changes) {
+    void commit(List<Change> changes) {
         model.propose(new Proposal(changes, Proposal.Author.CONTROLLER))
                 .toCompletableFuture()
                 .join();
