@@ -4,165 +4,38 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.sun.net.httpserver.HttpServer;
-import io.zitipekko.config.ControllerConfigReader;
-import io.zitipekko.local.LocalNetwork;
-import io.zitipekko.local.NetworkHome;
-import io.zitipekko.management.ManagementClient;
-import io.zitipekko.node.LocalSystem;
 import io.zitipekko.overlay.Commands;
-import io.zitipekko.overlay.TemporaryFolder;
-import io.zitipekko.provider.FakeProvider;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiOptions;
 import io.zitipekko.sdk.enroll.Enrollment;
 import io.zitipekko.sdk.host.BindOptions;
-import io.zitipekko.transport.address.FreePorts;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.Done;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.Timeout;
 
-/** An administrator runs a new network from Chromium, by keyboard and at a phone's width. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
+/** An administrator does the daily work of a new network, by keyboard. */
 @Tag("full")
-final class AdministrationIT {
-    private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String PASSWORD = "dashboard-secret";
+final class AdministrationIT extends AdministratorsBrowser {
     private static final String REASON = "=1+1 " + DashboardIT.HOSTILE;
 
     private static final String DOWN = "\uE015";
 
-    private Browser browser;
-    private TemporaryFolder folder;
-    private LocalNetwork network;
-    private ManagementClient api;
-    private ActorSystem<Void> system;
     private ZitiContext bob;
-    private HttpServer receiver;
-    private final List<String> received = new CopyOnWriteArrayList<>();
-
-    @BeforeAll
-    void start() throws IOException {
-        browser = Browser.start();
-        folder = TemporaryFolder.create("ziti-pekko-administration-");
-        NetworkHome home = new NetworkHome(folder.path().resolve("network"), FreePorts.neighbors(2), 1);
-        home.prepare();
-        receiver = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-        receiver.createContext("/", exchange -> {
-            received.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
-            exchange.sendResponseHeaders(received.size() == 1 ? 200 : 500, -1);
-            exchange.close();
-        });
-        receiver.start();
-        Files.writeString(
-                home.controllerFile(),
-                """
-
-                events:
-                  chat:
-                    subscriptions: [{type: alert}]
-                    handler: {type: webhook, format: slack, url: "http://127.0.0.1:%d/hidden", allowedIPs: [127.0.0.1/32]}
-                """
-                        .formatted(receiver.getAddress().getPort()),
-                StandardOpenOption.APPEND);
-        network = new LocalNetwork(home);
-        network.startNewController("admin", PASSWORD);
-        Path downloads = Files.createDirectories(ControllerConfigReader.readOnce(home.controllerFile())
-                .downloads()
-                .orElseThrow());
-        Files.writeString(downloads.resolve("ziti-pekko-client-0.5.0-macos-arm64.tar.gz"), "a client");
-        api = network.login("admin", PASSWORD);
-        network.enrollRouter(0);
-        network.startRouter(0);
-        system = ActorSystem.create(Behaviors.empty(), "administration", LocalSystem.config("ziti-application"));
-        browser.emulate(360, "Mozilla/5.0 (Linux; Android 14)");
-        browser.downloadTo(folder.path());
-        logIn("admin");
-    }
-
-    @AfterAll
-    void stop() {
-        if (browser != null) {
-            browser.close();
-        }
-        if (system != null) {
-            system.terminate();
-        }
-        if (network != null) {
-            network.close();
-            receiver.stop(0);
-            folder.close();
-        }
-    }
-
-    /** Chromium also logs each answer with an error status. */
-    @AfterEach
-    void theConsoleHasNoErrorOrViolation() {
-        assertThat(browser.console()).allMatch(line -> line.matches(".* status of 40[049] .*"));
-    }
-
-    private void logIn(String name) {
-        browser.open(network.home().apiUrl() + "/dashboard/");
-        browser.awaitText("Use an administrator");
-        browser.fill("[name=username]", name);
-        browser.fill("[name=password]", PASSWORD + Browser.ENTER);
-        browser.sees("Routers online");
-    }
-
-    private void open(String page, String... texts) {
-        browser.run("location.hash = '#/" + page + "'");
-        browser.sees(texts);
-    }
-
-    private void checks(String... texts) {
-        browser.sees(texts);
-        assertThat(browser.accessibilityViolations()).isEmpty();
-    }
-
-    private void press(String control, String... texts) {
-        browser.tabTo(control, Browser.ENTER);
-        browser.sees(texts);
-    }
-
-    /** The name of the field that has the focus, and the error that describes it. */
-    private String errorAtFocus(String part) {
-        checks(part);
-        return browser.run(
-                        "const at = document.querySelector(':focus[aria-invalid]'); return at.name + ': '"
-                                + " + document.getElementById(at.getAttribute('aria-describedby').split(' ')[0]).innerText.trim()")
-                .asText();
-    }
 
     private ZitiContext join(String name) throws IOException {
         String token = browser.run("return document.querySelector('.token').innerText")
@@ -447,6 +320,7 @@ final class AdministrationIT {
         checks();
         await().until(connection::isDone);
 
+        open("revoke?who=name:db1", "Then no machine may host db");
         open("revoke?who=name:Default Admin", "The default administrator cannot be revoked");
         byOther("{'file': {'expose': {'nas': {'on': 'db1', 'to': 445, 'allow': 'group:support'}}}}");
         open("service?name=nas", "Need not prove who they are: ");
@@ -535,6 +409,7 @@ final class AdministrationIT {
                 "Groups: support → audit",
                 "bob may no longer reach nas",
                 "bob may reach logs",
+                "'bob' may no longer ask for db",
                 "may reach logs unverified",
                 "ziti-pekko update person bob --group audit");
         checks("bob keeps a grant for logs");
@@ -648,122 +523,5 @@ final class AdministrationIT {
                         .path("name")
                         .asText())
                 .isEqualTo("reader");
-    }
-
-    @Test
-    @Order(9)
-    void theSettingsHaveTheCompanyAndItsWebhooks() {
-        browser.run(DashboardIT.FORGET);
-        logIn("admin");
-        open("settings", "Default Admin Password", "From the config file");
-        press("Change the company’s name", "Such as Example");
-        assertThat(browser.sees()).doesNotContain("will show no name");
-        browser.fill("[name=name]", "<b>Example</b>" + Browser.ENTER);
-        browser.sees("ziti-pekko api PUT company --raw-field 'name=<b>Example</b>'");
-        press("Save", "It is saved");
-        assertThat(browser.run("return document.querySelector('#company').innerText")
-                        .asText())
-                .isEqualTo("<b>Example</b>");
-
-        open("settings", "Send a test");
-        press("Send a test: chat", "has accepted the test");
-        assertThat(received).singleElement().asString().contains("webhook.test");
-        press("Send a test: chat", "failed: the receiver responded with status 500");
-
-        press("Add a webhook", "Events");
-        browser.fill("[name=name]", "audit");
-        browser.click("[value=json]");
-        browser.fill("[name=url]", "https://127.0.0.1:" + receiver.getAddress().getPort() + "/hidden" + Browser.ENTER);
-        browser.sees("it is private. Only a webhook in the controller’s config file");
-        browser.fill("[name=url]", "https://audit.invalid/hidden" + Browser.ENTER);
-        checks("--raw-field url=URL");
-        press("Add", "whsec_", "It is not shown again");
-        open("settings", "audit JSON · Requests and decisions");
-        checks();
-        assertThat(api.get("webhooks").toString()).doesNotContain("hidden", "invalid", "whsec_");
-        press("Remove: audit", "ziti-pekko api DELETE webhooks/audit");
-        press("Remove", "It is removed");
-        assertThat(api.get("webhooks").findValuesAsText("name")).containsExactly("chat");
-    }
-
-    @Test
-    @Order(10)
-    void aProviderIsAddedTriedChangedAndRemoved() {
-        try (FakeProvider provider = new FakeProvider()) {
-            provider.logins.redirectUri = network.home().apiUrl() + "/dashboard/";
-            provider.logins.clientSecret = "client-secret";
-            provider.logins.user = claims -> claims.subject("erin").claim("groups", List.of("admins"));
-            open("add-provider", provider.logins.redirectUri, "http://localhost:20314/auth/callback");
-            browser.fill("[name=issuer]", provider.issuer() + "/.well-known/openid-configuration");
-            browser.fill("[name=clientId]", "ziti");
-            browser.fill("[name=clientSecret]", "client-secret");
-            browser.fill("[name=joinGroups]", "staff");
-            browser.fill("[name=adminGroup]", "admins" + Browser.ENTER);
-            checks("--client-secret-file FILE --group staff --admin-group admins");
-            press("Add", "It is saved");
-            press("Open the provider, and try a login", "Redirect URIs", "Turn on");
-            press("Try a login", "may not join", "Groups: admins", "did not show the group staff");
-            checks("Turn on");
-
-            provider.logins.user = claims -> claims.subject("erin").claim("groups", List.of("staff", "admins"));
-            press("Try a login", "erin may join, and is an administrator");
-            assertThat(api.get("named-people?name=erin")).isEmpty();
-
-            press("Turn on", "ziti-pekko sso scim company --new-token");
-            press("Turn on", "scim_", "not shown again");
-            press("Back to the provider", "Replace the token");
-            assertThat(browser.sees()).doesNotContain("scim_");
-            press("Turn off", "ziti-pekko sso scim company --off");
-            press("Remove the token", "SCIM is off");
-
-            browser.run("localStorage.clear(); " + DashboardIT.FORGET);
-            browser.open(provider.logins.redirectUri);
-            browser.sees("Log in with company");
-            press("Log in with company", "Routers online");
-            assertThat(browser.run("return document.querySelector('#user').innerText")
-                            .asText())
-                    .isEqualTo("erin");
-            open("group?name=admins", "with a company login administer this network");
-            open("person?name=erin", "Status No device", "Rights Administrator");
-            assertThat(browser.sees()).doesNotContain("Never", "Last contact –");
-            press("Change groups", "come from the company login, and stay: admins, staff");
-            open("settings", "erin Company login", "The members of admins");
-            assertThat(browser.sees()).doesNotContain("Change your password");
-            press("Change the admin group of company", "Client ID");
-            browser.fill("[name=joinGroups]", "sales");
-            press("Preview", "No longer administrators: erin");
-            browser.fill("[name=joinGroups]", "staff");
-            browser.fill("[name=adminGroup]", "others" + Browser.ENTER);
-            checks(
-                    "This ends your own login",
-                    "No longer administrators: erin",
-                    "Administrators afterwards: Default Admin",
-                    "ziti-pekko sso update company --admin-group others");
-            open(
-                    "remove-provider?name=company",
-                    "1 person is deleted",
-                    "This ends your own login",
-                    "sso remove company --with-people");
-
-            browser.run(DashboardIT.FORGET);
-            logIn("admin");
-            open("edit-provider?name=company", "Client ID");
-            browser.fill("[name=adminGroup]", Browser.ENTER);
-            browser.sees("No longer administrators: erin");
-            press("Apply", "It is saved");
-            assertThat(api.get("sso-providers").at("/0/adminGroup").isNull()).isTrue();
-            assertThat(api.get("sso-providers").at("/0/hasClientSecret").asBoolean())
-                    .isTrue();
-            api.patch(
-                    "sso-providers",
-                    api.get("sso-providers").at("/0/id").asText(),
-                    JSON.createObjectNode().put("adminGroup", "bosses"));
-            open("edit-groups?name=erin", "All their devices");
-            browser.fill("[name=localGroups]", "group:bosses");
-            press("Preview", "'erin' becomes an administrator");
-            open("remove-provider?name=company", "1 person is deleted");
-            press("Remove", "It is removed");
-            assertThat(api.get("sso-providers")).isEmpty();
-        }
     }
 }

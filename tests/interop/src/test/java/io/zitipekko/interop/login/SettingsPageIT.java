@@ -1,0 +1,129 @@
+package io.zitipekko.interop.login;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.zitipekko.provider.FakeProvider;
+import java.util.List;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** An administrator sets up the company's name, webhooks and login, by keyboard. */
+@Tag("full")
+final class SettingsPageIT extends AdministratorsBrowser {
+    @Test
+    @Order(1)
+    void theSettingsHaveTheCompanyAndItsWebhooks() {
+        open("settings", "Default Admin Password", "From the config file");
+        press("Change the company’s name", "Such as Example");
+        assertThat(browser.sees()).doesNotContain("will show no name");
+        browser.fill("[name=name]", "<b>Example</b>" + Browser.ENTER);
+        browser.sees("ziti-pekko api PUT company --raw-field 'name=<b>Example</b>'");
+        press("Save", "It is saved");
+        assertThat(browser.run("return document.querySelector('#company').innerText")
+                        .asText())
+                .isEqualTo("<b>Example</b>");
+
+        open("settings", "Send a test");
+        press("Send a test: chat", "has accepted the test");
+        assertThat(received).singleElement().asString().contains("webhook.test");
+        press("Send a test: chat", "failed: the receiver responded with status 500");
+
+        press("Add a webhook", "Events");
+        browser.fill("[name=name]", "audit");
+        browser.click("[value=json]");
+        browser.fill("[name=url]", "https://127.0.0.1:" + receiver.getAddress().getPort() + "/hidden" + Browser.ENTER);
+        browser.sees("it is private. Only a webhook in the controller’s config file");
+        browser.fill("[name=url]", "https://audit.invalid/hidden" + Browser.ENTER);
+        checks("--raw-field url=URL");
+        press("Add", "whsec_", "It is not shown again");
+        open("settings", "audit JSON · Requests and decisions");
+        checks();
+        assertThat(api.get("webhooks").toString()).doesNotContain("hidden", "invalid", "whsec_");
+        press("Remove: audit", "ziti-pekko api DELETE webhooks/audit");
+        press("Remove", "It is removed");
+        assertThat(api.get("webhooks").findValuesAsText("name")).containsExactly("chat");
+    }
+
+    @Test
+    @Order(2)
+    void aProviderIsAddedTriedChangedAndRemoved() {
+        try (FakeProvider provider = new FakeProvider()) {
+            provider.logins.redirectUri = network.home().apiUrl() + "/dashboard/";
+            provider.logins.clientSecret = "client-secret";
+            provider.logins.user = claims -> claims.subject("erin").claim("groups", List.of("admins"));
+            open("add-provider", provider.logins.redirectUri, "http://localhost:20314/auth/callback");
+            browser.fill("[name=issuer]", provider.issuer() + "/.well-known/openid-configuration");
+            browser.fill("[name=clientId]", "ziti");
+            browser.fill("[name=clientSecret]", "client-secret");
+            browser.fill("[name=joinGroups]", "staff");
+            browser.fill("[name=adminGroup]", "admins" + Browser.ENTER);
+            checks("--client-secret-file FILE --group staff --admin-group admins");
+            press("Add", "It is saved");
+            press("Open the provider, and try a login", "Redirect URIs", "Turn on");
+            press("Try a login", "may not join", "Groups: admins", "did not show the group staff");
+            checks("Turn on");
+
+            provider.logins.user = claims -> claims.subject("erin").claim("groups", List.of("staff", "admins"));
+            press("Try a login", "erin may join, and is an administrator");
+            assertThat(api.get("named-people?name=erin")).isEmpty();
+
+            press("Turn on", "ziti-pekko sso scim company --new-token");
+            press("Turn on", "scim_", "not shown again");
+            press("Back to the provider", "Replace the token");
+            assertThat(browser.sees()).doesNotContain("scim_");
+            press("Turn off", "ziti-pekko sso scim company --off");
+            press("Remove the token", "SCIM is off");
+
+            browser.run("localStorage.clear(); " + DashboardIT.FORGET);
+            browser.open(provider.logins.redirectUri);
+            browser.sees("Log in with company");
+            press("Log in with company", "Routers online");
+            assertThat(browser.run("return document.querySelector('#user').innerText")
+                            .asText())
+                    .isEqualTo("erin");
+            open("group?name=admins", "with a company login administer this network");
+            open("person?name=erin", "Status No device", "Rights Administrator");
+            assertThat(browser.sees()).doesNotContain("Never", "Last contact –");
+            press("Change groups", "come from the company login, and stay: admins, staff");
+            open("revoke?who=person:erin", "'erin' stops being an administrator", "This ends your own login");
+            open("settings", "erin Company login", "The members of admins");
+            assertThat(browser.sees()).doesNotContain("Change your password");
+            press("Change the admin group of company", "Client ID");
+            browser.fill("[name=joinGroups]", "sales");
+            press("Preview", "No longer administrators: erin");
+            browser.fill("[name=joinGroups]", "staff");
+            browser.fill("[name=adminGroup]", "others" + Browser.ENTER);
+            checks(
+                    "This ends your own login",
+                    "No longer administrators: erin",
+                    "Administrators afterwards: Default Admin",
+                    "ziti-pekko sso update company --admin-group others");
+            open(
+                    "remove-provider?name=company",
+                    "1 person is deleted",
+                    "This ends your own login",
+                    "sso remove company --with-people");
+
+            browser.run(DashboardIT.FORGET);
+            logIn("admin");
+            open("edit-provider?name=company", "Client ID");
+            browser.fill("[name=adminGroup]", Browser.ENTER);
+            browser.sees("No longer administrators: erin");
+            press("Apply", "It is saved");
+            assertThat(api.get("sso-providers").at("/0/adminGroup").isNull()).isTrue();
+            assertThat(api.get("sso-providers").at("/0/hasClientSecret").asBoolean())
+                    .isTrue();
+            api.patch(
+                    "sso-providers",
+                    api.get("sso-providers").at("/0/id").asText(),
+                    JSON.createObjectNode().put("adminGroup", "bosses"));
+            open("edit-groups?name=erin", "All their devices");
+            browser.fill("[name=localGroups]", "group:bosses");
+            press("Preview", "'erin' becomes an administrator");
+            open("remove-provider?name=company", "1 person is deleted");
+            press("Remove", "It is removed");
+            assertThat(api.get("sso-providers")).isEmpty();
+        }
+    }
+}
