@@ -82,7 +82,7 @@ export function effects(report) {
   const unlisted = groups.reduce((left, group) => left - group.count, closing);
   // A grant that stays matters only beside a loss, which it may undo.
   const grants = report.grants?.items.filter((grant) => grant.ends || grant.shortenedTo || report.access.loses.pairs > 0);
-  const holders = new Map(grants?.map((grant) => [JSON.stringify([grant.holder, grant.service]), grant]));
+  const holders = new Map(grants?.map((grant) => [JSON.stringify([grant.holder, grant.service, grant.ends]), grant]));
   return [
     ...section('Warnings', warnings.map((text) => item('warn', text))),
     ...section('Access', [

@@ -45,7 +45,7 @@ export const revoke = (who, undo) => ({
       urgent: !undo,
       verb: undo ? 'Undo the revocation' : 'Revoke',
       make: () => manage('POST', path, report.identityId ? {} : { who: report.who })
-        .then((answer) => [...(undo ? [p('It is undone. Devices that were revoked by themselves stay so.')] : shown(answer)), p(link('Overview', ''))]),
+        .then((answer) => [...(undo ? [p('It is undone. Devices that were revoked by themselves stay so, and grants that the revocation has ended do not come back.')] : shown(answer)), p(link('Overview', ''))]),
     };
   })],
 });

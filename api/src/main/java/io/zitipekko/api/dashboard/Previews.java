@@ -48,6 +48,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,33 +106,50 @@ final class Previews {
                     case "invite" -> invite();
                     default -> throw ApiErrors.couldNotValidate("action", "is no change of the dashboard", action);
                 };
-        warnOfSideEffects(holder);
-        return access.of(view, draft.view(), holder::in, request.now()).thenApply(out::setAll);
+        ModelView next = draft.view();
+        warnOfSideEffects(holder, next);
+        listGrants(allGrants(holder).filter(grant -> ends(grant, next)), next);
+        return access.of(view, next, holder::in, request.now()).thenApply(out::setAll);
     }
 
     /** Like a plan, it lists grants apart, because one would hide that its service is gained or lost for good. */
     private CompletionStage<ObjectNode> lasting(AccessPreview access, Holder holder, Change change) {
         draft.add(change);
-        warnOfSideEffects(holder);
-        AccessPreview.addLifted(out, view, draft.view());
+        ModelView next = draft.view();
+        warnOfSideEffects(holder, next);
+        AccessPreview.addLifted(out, view, next);
         Draft ungranted = new Draft(view);
-        ArrayNode kept = out.putObject("grants").putArray("items");
-        for (Grant grant : view.findAll(
-                Grants.TYPE,
-                holder.person() == null ? Grants.BY_IDENTITY : Grants.BY_PERSON,
-                holder.id().value())) {
-            ungranted.add(new Change.Delete(Grants.TYPE, grant.id()));
-            kept.addObject()
-                    .put("holder", Grants.holderName(view, grant))
-                    .put("service", Grants.serviceName(view, grant));
-        }
+        listGrants(allGrants(holder), next);
+        allGrants(holder).forEach(grant -> ungranted.add(new Change.Delete(Grants.TYPE, grant.id())));
         ModelView before = ungranted.view();
         Draft after = new Draft(before);
         after.add(change);
-        return access.of(view, draft.view(), holder::in, request.now())
+        return access.of(view, next, holder::in, request.now())
                 .thenCombine(
                         access.of(before, after.view(), holder::in, request.now()),
                         (present, permanent) -> out.<ObjectNode>setAll(present).set("access", permanent.get("access")));
+    }
+
+    private Stream<Grant> allGrants(Holder holder) {
+        return view
+                .findAll(
+                        Grants.TYPE,
+                        holder.person() == null ? Grants.BY_IDENTITY : Grants.BY_PERSON,
+                        holder.id().value())
+                .stream();
+    }
+
+    /** A requested grant ends for good when its holder may no longer ask. */
+    private static boolean ends(Grant grant, ModelView next) {
+        return next.get(Grants.TYPE, grant.id()).isEmpty();
+    }
+
+    private void listGrants(Stream<Grant> grants, ModelView next) {
+        ArrayNode items = out.putObject("grants").putArray("items");
+        grants.forEach(grant -> items.addObject()
+                .put("holder", Grants.holderName(view, grant))
+                .put("service", Grants.serviceName(view, grant))
+                .put("ends", ends(grant, next)));
     }
 
     private String text(String name) {
@@ -295,8 +313,7 @@ final class Previews {
         return new Change.Put<>(People.TYPE, after, before);
     }
 
-    private void warnOfSideEffects(Holder holder) {
-        ModelView next = draft.view();
+    private void warnOfSideEffects(Holder holder, ModelView next) {
         SideEffects effects = new SideEffects(view, next, request.now());
         holder.in(next).ifPresent(changed -> {
             effects.of(holder.in(view), changed).forEach(this::addWarning);

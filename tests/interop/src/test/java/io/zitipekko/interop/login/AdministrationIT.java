@@ -224,6 +224,11 @@ final class AdministrationIT extends AdministratorsBrowser {
                             .asText());
         }
         assertThat(api.get("grants").findValuesAsText("grantedBy")).containsExactly("Default Admin");
+
+        open("revoke?who=person:bob", "bob loses the grant for db");
+        open("edit-groups?name=bob", "All their devices", "support");
+        press("Remove support");
+        press("Preview", "bob loses the grant for db");
     }
 
     @Test
