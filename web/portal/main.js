@@ -1,5 +1,5 @@
 // Logs the person in, shows the page that the address names, and polls for it.
-import { address, button, el, update } from '../shared/dom.js';
+import { address, button, count, el, update } from '../shared/dom.js';
 import { MANAGEMENT, call, describe, hasStatus } from '../shared/http.js';
 import * as sso from '../shared/sso.js';
 import { add, forgetInvitation } from './add.js';
@@ -7,12 +7,12 @@ import { adoptQuery, app } from './app.js';
 import { device, devices } from './devices.js';
 import { approvals, request } from './requests.js';
 import { ask, services } from './services.js';
-import { PERSON, forget, hasSession, open, send, share } from './session.js';
+import { PERSON, forget, hasSession, load, open, send, share } from './session.js';
 import { machines } from './ssh.js';
 
 const POLL_MILLIS = 5000;
 
-const [main, nav, approver, account, user, logout, notice, brand] = ['main', 'nav', '#approvals', '#account', '#user', '#logout', '#notice', '#company']
+const [main, nav, approver, account, user, logout, notice, brand, waiting] = ['main', 'nav', '#approvals', '#account', '#user', '#logout', '#notice', '#company', '#waiting']
   .map((selector) => /** @type {HTMLElement} */ (document.querySelector(selector)));
 
 /** @type {import('../shared/table.js').Part[]} */
@@ -120,11 +120,16 @@ async function reported(work) {
   }
 }
 
+async function countWaiting() {
+  const { total } = await load('requests', { limit: '1' });
+  update(waiting, ...(total > 0 ? [count(total), el('span', { class: 'spoken' }, ' waiting')] : []));
+}
+
 function poll() {
   // A web app also opens in a tab in the background.
   if ((document.hidden && !location.hash.startsWith('#/app?')) || !hasSession() || location.hash === '#/logout') return;
   if (parts.length === 0) show();
-  else void reported(() => Promise.all(parts.map((part) => part.refresh?.())));
+  else void reported(() => Promise.all([...parts.map((part) => part.refresh?.()), approver.hidden || countWaiting()]));
 }
 
 function show() {

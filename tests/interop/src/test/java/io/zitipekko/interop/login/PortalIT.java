@@ -296,7 +296,7 @@ final class PortalIT {
         browser.open(dashboard);
         browser.sees("Open the portal");
         logIn(browser.run("return document.querySelector('main a').href").asText(), "lena", "<b>leads");
-        browser.sees("Your services", "Approvals");
+        assertThat(browser.sees("Your services", "waiting")).containsPattern("Approvals ?\\d+ waiting");
         browser.click("#approvals");
 
         assertThat(fine("bob db " + SHOWN + " for 2h incident " + SHOWN)).doesNotContain("unrelated");
