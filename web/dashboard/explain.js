@@ -26,7 +26,7 @@ const RESULTS = /** @type {const} */ ({ ok: ['good', 'OK'], unknown: ['warn', 'U
 /** @type {(identity?: string, service?: string) => import('../shared/table.js').Part} */
 export const question = (identity = '', service = '') => {
   const who = picker('identity', ['person', 'group', 'machine', 'device'], { required: true, value: identity, placeholder: 'Choose a person, group or machine' });
-  const what = picker('service', ['service'], { value: service, placeholder: 'Empty to check only the login' });
+  const what = picker('service', ['service'], { value: service, placeholder: 'None: only the login' });
   const element = el('form', { class: 'card bar question explain' },
     field('Who', who.element), field('Service', what.element), el('button', { type: 'submit' }, 'Explain'));
   element.addEventListener('submit', (event) => {

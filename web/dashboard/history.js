@@ -176,7 +176,7 @@ export function historyOf(of, whole) {
     if (asked !== cursors) return;
     next = page.next;
     show(page.rows);
-    update(nothing, next ? 'Only later parts of older connections.' : 'Nothing matches.');
+    update(nothing, next ? 'Only later parts of older connections.' : `Nothing matches.${of.device ? ' The connections that a machine has hosted are on the pages of its services.' : ''}`);
     update(coverage, ...page.controllers.flatMap((each) => notes(each, page.controllers.length === 1)).map((note) => el('div', {}, ...note)));
     nothing.hidden = page.rows.length > 0;
     newer.hidden = older.hidden = !next && asked.length === 0;

@@ -56,7 +56,7 @@ function styles(cell) {
       selector: `.${name}`, style: { 'background-color': color(name), 'line-color': color(name) },
     })),
     { selector: 'node.bad, node.warn', style: { shape: 'diamond', width: size * (cell ? 1.8 : 1.3), height: size * (cell ? 1.8 : 1.3) } },
-    { selector: 'node.controller', style: { 'shape': 'round-rectangle', 'width': 24, 'height': 24, 'text-valign': 'top', 'text-margin-y': -6 } },
+    { selector: 'node.controller', style: { 'shape': 'round-rectangle', 'width': 24, 'height': 24, 'text-valign': 'top', 'text-margin-y': -2, 'text-wrap': 'wrap' } },
     { selector: 'edge.bad', style: { 'line-style': 'dashed', 'line-opacity': 1, 'width': 1.2 } },
     { selector: 'edge.control', style: { 'line-style': 'dotted', 'events': 'no' } },
     { selector: 'edge.labeled', style: { 'source-label': 'data(label)', 'source-text-offset': labelOffset } },
@@ -80,7 +80,7 @@ function elements({ controllers, routers, links }, chosen, width) {
   const labeled = (/** @type {Link} */ each) => !grid && (links.length * WIDTH_PER_LABEL <= width || each.source === chosen || each.dest === chosen);
   return [
     ...controllers.map((each) => ({
-      data: { id: `c:${each.name}`, label: short(each.name) + (each.leader && controllers.length > 1 ? ' (leader)' : '') },
+      data: { id: `c:${each.name}`, label: short(each.name) + (each.leader && controllers.length > 1 ? '\n(leader)' : '') },
       classes: `controller ${each.problem === 'is unreachable' ? 'bad' : each.problem ? 'warn' : 'accent'}`,
     })),
     ...routers.map((each) => ({

@@ -142,7 +142,7 @@ export function overview() {
     update(router, ...(counts.routers > 0 ? [] : [el('div', { class: 'card bar' },
       lines(state('bad', 'This network has no router, so nothing can connect.'), 'Add one with: ziti-pekko invite NAME --router'))]));
     update(tiles,
-      tile('Services hosted', 'services', counts.servicesHosted, counts.services),
+      tile('Services without warnings', 'services', counts.servicesHosted, counts.services),
       tile('People online', 'people', counts.peopleOnline, counts.people),
       tile('Routers online', 'network', counts.routersOnline, counts.routers),
       tile('Open connections', 'circuits', counts.circuits));

@@ -1,5 +1,5 @@
 // Which page an address names.
-import { label, link, muted, time } from '../shared/dom.js';
+import { el, label, link, muted, time } from '../shared/dom.js';
 import { grants } from './access.js';
 import { to } from './cells.js';
 import { connections } from './connections.js';
@@ -40,7 +40,7 @@ function refusals() {
     ['Reason', (row) => label(row.reason)],
     ['Why', ({ identity, service }) => link('Explain', 'explain', { identity, service }), 'end'],
   ];
-  return table({ title: 'Recent refusals', source: 'refusals', hint: 'Search by name or reason', empty: 'This controller has seen no refusal since it started.', columns });
+  return table({ title: 'Recent refusals at this controller', source: 'refusals', hint: 'Search by name or reason', empty: 'This controller has seen no refusal since it started.', columns });
 }
 
 /**
@@ -75,7 +75,7 @@ export function page(name, parameters) {
     case 'end': return end(who, service);
     case 'approve': case 'deny': return decide(name, id);
     case 'revoke': case 'restore': return revoke(who, name === 'restore');
-    case 'refusals': return { title: 'Refusals', tab: name, parts: [question(), refusals()] };
+    case 'refusals': return { title: 'Refusals', tab: name, parts: [question(), refusals(), { element: el('p', {}, link('The refusals at all controllers, with those of company logins', 'activity', { result: 'refused,failed' })) }] };
     case 'explain': return { title: 'Explain', tab: 'refusals', parts: [question(identity, service), ...(identity ? [answer(identity, service)] : [])] };
     case 'network': return { title: 'Routers and controllers', tab: 'network', parts: network() };
     case 'links': return { title: router || 'Links', kind: router && 'Router', tab: 'network', parts: links(router) };

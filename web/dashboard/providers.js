@@ -6,7 +6,7 @@ import { copyable } from '../shared/install.js';
 import { begin, finish, providers } from '../shared/sso.js';
 import { terms } from '../shared/table.js';
 import { data, manage, session } from './api.js';
-import { card, check, inside, origin } from './cards.js';
+import { card, check, inside } from './cards.js';
 import { Mistake, actions, change, command, entries, field, input, list, p } from './form.js';
 import { item, own } from './preview.js';
 import { findProvider, scim } from './scim.js';
@@ -30,8 +30,17 @@ export function rule({ domains, joinGroups }) {
   return parts.length > 0 ? `People ${parts.join(' and ')}` : 'Anyone who can log in there';
 }
 
-/** The second is that of `up`. A login returns to the address at which it began. */
-const redirectUris = async () => el('div', {}, ...[...new Set([`${await origin()}/dashboard/`, `${location.origin}/dashboard/`]), 'http://localhost:20314/auth/callback'].map((uri) => {
+/** A login returns to the address at which it began. Without a public name, that may be any controller's. */
+async function loginPages() {
+  const { url } = await manage('GET', 'public-url');
+  /** @type {{apiAddresses: Record<string, {url: string}[]>}[]} */
+  const controllers = url ? [] : await manage('GET', 'controllers?limit=500');
+  const origins = url ? [url] : controllers.flatMap((each) => each.apiAddresses['edge-client'] ?? []).map((each) => new URL(each.url).origin);
+  return [...new Set([...origins, location.origin])].map((each) => `${each}/dashboard/`);
+}
+
+/** The last is that of `up`. */
+const redirectUris = async () => el('div', {}, ...[...await loginPages(), 'http://localhost:20314/auth/callback'].map((uri) => {
   const row = el('div', { class: 'uri' }, ...copyable(uri, 'Copy'));
   row.querySelector('button')?.setAttribute('aria-label', `Copy ${uri}`);
   return row;

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -97,6 +98,8 @@ final class ActivityPageTest {
             LOGIN | REFUSED | enrollment from 192.0.2.7: ENROLLMENT_NO_VALID_CAS | bob on laptop could not join: its certificate is not accepted
             LOGIN | REFUSED | enrollment from 192.0.2.7: COULD_NOT_PROCESS_CSR | bob on laptop could not join: its request is not valid
             LOGIN | REFUSED | SSO from 192.0.2.7: the login has expired | bob on laptop could not log in by SSO: the login has expired
+            LOGIN | REFUSED | SSO from 192.0.2.7: 'bob' is revoked: ask an administrator | bob on laptop could not log in by SSO: the account is revoked
+            LOGIN | REFUSED | certificate 3f9a0c1d77e2 from 192.0.2.7: person 'bob' is revoked | bob on laptop could not log in with a certificate: the account is revoked
             LOGIN | OK | browser session 3f9a0c1d used from 192.0.2.7 | bob opened db in a browser
             LOGIN | OK | logout of the portal from 192.0.2.7 | bob logged out of the portal
             REQUEST | OK | requested (request 62z73hww, for 1h30m): incident {} | bob asked for db for 1 h 30 min: “incident {}”
@@ -220,6 +223,23 @@ final class ActivityPageTest {
                         "alice removed the device laptop of bob",
                         "alice added the device laptop of bob with role kiosks",
                         "alice invited the device laptop of bob");
+    }
+
+    @Test
+    void theRecordsOfOneDeviceNameNoStoredField() {
+        Map.of(
+                        "updated device 'l' of 'l': suspendedAt; suspendedAt: none -> 2026-12-24T12:00:00Z", "1",
+                        "updated identity 'l': disabledAt; disabledAt: none -> 2026-12-24T12:00:00Z", "1",
+                        "updated identity 'l': roleAttributes; roleAttributes added: 'group:eng', 'group:ops'", "3",
+                        "updated identity 'l': roleAttributes; roleAttributes removed: 'group:eng', 'kiosks'", "4")
+                .forEach((detail, id) ->
+                        add(change(detail).otherPerson(BOB).otherDevice(LAPTOP).action(action(id, ""))));
+
+        assertThat(sentences())
+                .containsExactlyInAnyOrder(
+                        "alice revoked bob on laptop",
+                        "alice added bob to group eng and group ops",
+                        "alice removed group:eng and kiosks from the roles of bob on laptop");
     }
 
     @Test

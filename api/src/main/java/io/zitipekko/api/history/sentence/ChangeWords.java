@@ -280,8 +280,16 @@ final class ChangeWords {
             String[] ends = value.split(" -> ", 2);
             boolean isOfParts = field.equals("configs")
                     && action.stream().anyMatch(part -> part.service().equals(edit.name()));
-            if (value.isEmpty() || field.equals("groups") || isOfParts) {
+            // The record of a device's identity tells of its suspension.
+            if (value.isEmpty() || field.matches("groups|suspendedAt") || isOfParts) {
                 return;
+            } else if (field.equals("roleAttributes")
+                    && !record.otherPerson().equals(Named.NONE)
+                    && Stream.of(value.split(", (?=')")).allMatch(role -> role.startsWith("'group:"))) {
+                say(
+                        key.endsWith("added") ? "added {} to {}" : "removed {} from {}",
+                        parties.on(record.otherPerson(), Named.NONE),
+                        Parties.members(value, role -> Parties.group(role.replaceFirst("^group:", ""))));
             } else if (field.equals("identityRoles") && isPart() && edit.type().equals("service policy")) {
                 let(
                         key.endsWith("added"),

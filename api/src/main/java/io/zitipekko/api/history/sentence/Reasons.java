@@ -28,6 +28,8 @@ public final class Reasons {
             "",
             "^" + IDENTITY + " (is|has|belongs) ",
             "the account $1 ",
+            "^(person )?'.*' is (revoked|deactivated)(: ask an administrator)?$",
+            "the account is $2",
             "^INVALID_ENROLLMENT_TOKEN$",
             "its token is unknown, used or not valid",
             "^ENROLLMENT_EXPIRED$",

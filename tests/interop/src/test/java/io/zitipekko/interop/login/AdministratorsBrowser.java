@@ -107,7 +107,11 @@ abstract class AdministratorsBrowser {
     }
 
     void logIn(String name) {
-        browser.open(network.home().apiUrl() + "/dashboard/");
+        logIn(network.home().apiUrl(), name);
+    }
+
+    void logIn(String url, String name) {
+        browser.open(url + "/dashboard/");
         browser.awaitText("Use an administrator");
         browser.fill("[name=username]", name);
         browser.fill("[name=password]", PASSWORD + Browser.ENTER);

@@ -207,7 +207,7 @@ final class DashboardIT {
     void leadsFromAServiceToItsPeopleWithAllNamesAsText() {
         logIn("admin", PASSWORD);
         sees(
-                "Services hosted 1 of 2 People online 0 of 1 Routers online 2 of 2",
+                "Services without warnings 1 of 2 People online 0 of 1 Routers online 2 of 2",
                 "unhosted Service No machine hosts it",
                 "db " + SHOWN + " db.ziti:5432 Accepts connections db1 #staff group <b>ops</b>");
 

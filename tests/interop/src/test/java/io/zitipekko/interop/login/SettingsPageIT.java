@@ -126,4 +126,15 @@ final class SettingsPageIT extends AdministratorsBrowser {
             assertThat(api.get("sso-providers")).isEmpty();
         }
     }
+
+    @Test
+    @Order(3)
+    void withoutAPublicNameTheRedirectUrisAreThoseOfTheControllers() {
+        String advertised = network.home().apiUrl();
+        String other = advertised.replace("localhost", "127.0.0.1");
+        assertThat(other).isNotEqualTo(advertised);
+        logIn(other, "admin");
+
+        open("add-provider", advertised + "/dashboard/", other + "/dashboard/");
+    }
 }

@@ -23,6 +23,7 @@ import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.ssh.SshService;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -204,9 +205,16 @@ public record Health(
                 ? Optional.empty()
                 : hosts.stream()
                         .filter(id -> isEnrolled(view, id))
-                        .map(id -> Names.quoted(Names.identity(view, id)) + " is offline")
+                        .map(id -> Names.quoted(Names.identity(view, id))
+                                + (isDisabledForGood(view, id) ? " is disabled" : " is offline"))
                         .sorted()
                         .reduce((first, second) -> first + ", " + second);
+    }
+
+    private static boolean isDisabledForGood(ModelView view, IdentityId id) {
+        return view.get(Identities.TYPE, id)
+                .filter(host -> host.disabled(Instant.MAX))
+                .isPresent();
     }
 
     /** Whether it has a certificate or password. A router's identity has neither. */

@@ -4,11 +4,16 @@ import static io.zitipekko.actors.model.Samples.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
+import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Semantic;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import java.lang.reflect.Proxy;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +21,7 @@ final class HealthTest {
     private final InMemoryModel model = InMemoryModel.create();
 
     @Test
-    void aServiceWithoutAHostNamesItsEnrolledMachinesThatAreOffline() {
+    void aServiceWithoutAHostNamesItsEnrolledMachinesThatAreOfflineOrDisabled() {
         model.propose(Samples.proposal(
                         put(Samples.identity("db1")),
                         put(Samples.certificate("k1", "db1")),
@@ -33,6 +38,12 @@ final class HealthTest {
 
         assertThat(problem(false)).isEqualTo("has no host: 'db1' is offline");
         assertThat(problem(true)).isEqualTo("has no host");
+
+        Identity db1 = model.view().get(Identities.TYPE, new IdentityId("db1")).orElseThrow();
+        model.propose(Samples.proposal(new Change.Put<>(Identities.TYPE, db1.withDisabled(Instant.EPOCH, null), db1)))
+                .toCompletableFuture()
+                .join();
+        assertThat(problem(false)).isEqualTo("has no host: 'db1' is disabled");
     }
 
     private String problem(boolean online) {
