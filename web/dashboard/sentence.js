@@ -45,7 +45,7 @@ function details({ sentence, host, records }) {
 export function item(action) {
   const [first] = action.records;
   const tone = first.result === 'ok' ? (first.kind === 'connection' ? 'good' : first.kind === 'login' ? 'idle' : 'controller') : first.result === 'refused' ? 'bad' : 'warn';
-  const times = first.count > 1 ? [' ', el('span', { class: 'tag' }, `${count(first.count)} times`)] : [];
+  const times = first.count > 1 ? [' ', el('span', { class: 'tag' }, `(${count(first.count)} times)`)] : [];
   return el('li', {}, time(first.at),
     el('div', { class: `state ${tone}` }, el('p', {}, ...action.sentence.map(shown), ...times)),
     el('details', {}, el('summary', {}, 'Details'), el('dl', { class: 'facts' }, ...details(action))));
