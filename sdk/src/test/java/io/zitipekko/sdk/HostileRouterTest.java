@@ -404,6 +404,31 @@ class HostileRouterTest {
     }
 
     @Test
+    void aHostAppliesANewRequirementAndStaysBound() {
+        // It lacks routers, so it soon reads its service again.
+        host(identity("server"), BindOptions.DEFAULTS);
+        ZitiContext alice = identity("alice");
+        FakeRouter.Tampering honest = router.tampering;
+        router.tampering = new FakeRouter.Tampering() {
+            @Override
+            public byte[] hostKey(byte[] toDialer) {
+                return router.hostKeys.get("echo");
+            }
+        };
+        assertThat(echo(alice, DialOptions.DEFAULTS)).isEqualTo(SECRET);
+
+        controller.requiresVerification = true;
+
+        // The dialer still knows the old service, so only the host can refuse.
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThatThrownBy(() -> echo(alice, DialOptions.DEFAULTS))
+                        .isInstanceOf(CompletionException.class));
+        router.tampering = honest;
+        assertThat(echo(alice, VERIFIED)).isEqualTo(SECRET);
+        assertThat(router.binds).hasValue(1);
+    }
+
+    @Test
     void aRequirementEncryptsAServiceWithoutEncryption() {
         controller.services.put("echo", false);
         host(identity("server"), BindOptions.DEFAULTS);

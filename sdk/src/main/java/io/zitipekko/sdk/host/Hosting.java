@@ -81,6 +81,9 @@ final class Hosting implements LiveBinding {
     /** Whether a bind without a service session was refused for a reason that a session may cure. */
     private volatile boolean needsSession;
 
+    /** The service as a controller has last described it. */
+    private volatile @Nullable ServiceDetail latest;
+
     // Guarded by this.
     private final List<RouterBinding> bound = new ArrayList<>();
     /** Outdated listeners, which serve until there is another one. */
@@ -155,6 +158,7 @@ final class Hosting implements LiveBinding {
         }
         catalog.knownService(service)
                 .thenCompose(detail -> {
+                    latest = detail;
                     if (!detail.mayBind()) {
                         throw new ZitiException(
                                 ZitiException.Kind.NO_PERMISSION,
@@ -362,7 +366,7 @@ final class Hosting implements LiveBinding {
                         channel -> posture.tell(channel, session.apiSession()).thenApply(told -> channel))
                 .thenCompose(channel -> sessionFor(channel, detail, session).thenCompose(shown -> {
                     RouterBinding listener =
-                            channel.register(id -> new RouterBinding(channel, id, detail, shown, onDial));
+                            channel.register(id -> new RouterBinding(channel, id, detail, () -> latest, shown, onDial));
                     return listener.bind(asked, listenerId, keys).thenApply(nothing -> listener);
                 }))
                 .whenComplete((listener, failure) -> {

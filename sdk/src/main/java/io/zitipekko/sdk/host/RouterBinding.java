@@ -16,6 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** One listener at one router, from its Bind to its end (protocol/02 section 9). A new bind creates a new object. */
 final class RouterBinding implements MessageSink {
@@ -25,6 +27,7 @@ final class RouterBinding implements MessageSink {
     private final EdgeChannel channel;
     private final ConnId id;
     private final ServiceDetail service;
+    private final Supplier<@Nullable ServiceDetail> latest;
     private final ServiceSession session;
     private final Consumer<DialRequest> onDial;
     private final CompletableFuture<Void> confirmed = new CompletableFuture<>();
@@ -36,11 +39,13 @@ final class RouterBinding implements MessageSink {
             EdgeChannel channel,
             ConnId id,
             ServiceDetail service,
+            Supplier<@Nullable ServiceDetail> latest,
             ServiceSession session,
             Consumer<DialRequest> onDial) {
         this.channel = channel;
         this.id = id;
         this.service = service;
+        this.latest = latest;
         this.session = session;
         this.onDial = onDial;
     }
@@ -110,13 +115,16 @@ final class RouterBinding implements MessageSink {
 
     /**
      * Whether this listener serves the service as it is described. Another one may have taken its name, and its
-     * encryption or verification may have been switched on or off.
+     * encryption may have been switched on or off.
      */
     boolean serves(ServiceDetail described) {
-        return service.id().equals(described.id())
-                && service.encryptionRequired() == described.encryptionRequired()
-                && service.requiresVerification() == described.requiresVerification()
-                && service.autoVerified() == described.autoVerified();
+        return service.id().equals(described.id()) && service.encryptionRequired() == described.encryptionRequired();
+    }
+
+    /** A Bind says nothing of verification, so a change of that needs no new one, during which dials would fail. */
+    private ServiceDetail present() {
+        ServiceDetail described = latest.get();
+        return described != null && serves(described) ? described : service;
     }
 
     String router() {
@@ -126,7 +134,7 @@ final class RouterBinding implements MessageSink {
     @Override
     public void onMessage(Message message) {
         switch (message.contentType()) {
-            case EdgeContentType.DIAL -> onDial.accept(new DialRequest(service, channel, message));
+            case EdgeContentType.DIAL -> onDial.accept(new DialRequest(present(), channel, message));
             case EdgeContentType.BIND_SUCCESS -> confirmed.complete(null);
             case EdgeContentType.DRAINING -> outdated.complete(null);
             case EdgeContentType.STATE_CLOSED -> end(Refusals.of(what(), message));
