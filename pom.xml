@@ -118,8 +118,9 @@
     <!-- Seconds that a test waits for a condition. -->
     <test.patience>25</test.patience>
     <test.jvms>1</test.jvms>
-    <!-- Code that runs for seconds costs least with the first compiler alone, and with bytecode that is not verified again. The packages' checks verify it. -->
-    <test.jvm.options>-Xms1g -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:-PrintWarnings -Xlog:pagesize=off -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djna.nosys=true</test.jvm.options>
+    <!-- Code that runs for seconds costs least with the first compiler alone, and with bytecode that is not verified again. The packages' checks verify it.
+         Without MetaspaceSize, loading classes causes full GCs, which pause whole networks. -->
+    <test.jvm.options>-Xms1g -Xmx1g -XX:MetaspaceSize=256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:-PrintWarnings -Xlog:pagesize=off -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djna.nosys=true</test.jvm.options>
     <test.excluded>nightly,full</test.excluded>
     <!-- True unless -Pfull is given. A module whose ITs all belong to that profile sets skipITs to it. -->
     <full.skipped>true</full.skipped>

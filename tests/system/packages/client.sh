@@ -11,7 +11,7 @@ mkdir 'other place'
 tar -C 'other place' -xzf "$archive"
 tree=$(echo "$work/other place"/*)
 ln -s "$tree/bin/ziti-pekko" client
-export HOME=$work XDG_RUNTIME_DIR=$work ZITI_PEKKO_JAVA_OPTS=-XX:TieredStopAtLevel=1 ZITI_CONFIG_DIR=$work/logins
+export HOME=$work TMPDIR=$work ZITI_PEKKO_JAVA_OPTS=-XX:TieredStopAtLevel=1 ZITI_CONFIG_DIR=$work/logins
 client() { "$work/client" "$@"; }
 refuses() { # WHAT ARGUMENT...
   if client "${@:2}" >refusal 2>&1 </dev/null; then fail "the client runs $*"; fi

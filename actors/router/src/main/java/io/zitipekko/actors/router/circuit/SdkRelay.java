@@ -417,8 +417,9 @@ public final class SdkRelay implements LocalEnd, SdkEnd {
     /** The SDK has lost its permission, so it does not receive earlier messages either. */
     @Override
     public void revoke(String text) {
-        tell(PathNotice.ACCESS_LOST);
+        // The SDK answers its notice with a close, and after that nothing would reach the other end.
         tellOtherEnd(PathNotice.ACCESS_LOST);
+        tell(PathNotice.ACCESS_LOST);
         drop();
     }
 

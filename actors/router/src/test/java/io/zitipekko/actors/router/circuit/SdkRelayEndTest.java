@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +40,7 @@ class SdkRelayEndTest {
     private final List<Message> sent = new ArrayList<>();
     private final List<Runnable> waitingForRoom = new ArrayList<>();
     private boolean room;
+    private Consumer<Message> onSent = message -> {};
     private final Forwarder forwarder =
             new Forwarder(new RouterId("r1"), Faults.NONE, (delay, task) -> scheduled.add(task), System::nanoTime);
     private final SharedMemory memory = SharedMemory.of(1 << 20);
@@ -82,8 +84,7 @@ class SdkRelayEndTest {
                 .isEqualTo(EdgeContentType.STATE_CLOSED));
     }
 
-    @Test
-    void aStoppingRouterDoesNotSayThatTheSdksProcessHasEnded() {
+    private void resumableCircuit() {
         XgressAddress far = new XgressAddress("far");
         SdkRelay other = relay(memory);
         forwarder.attachEgress(far, other);
@@ -92,13 +93,36 @@ class SdkRelayEndTest {
                 CIRCUIT, new ControllerId("c"), List.of(new Forward(relay.address(), far, Forward.Kind.END)), Map.of());
         relay.markResumable();
         room = true;
+    }
+
+    @Test
+    void bothEndsLearnOfLostAccessAlthoughTheRevokedSdkClosesAtOnce() {
+        resumableCircuit();
+        Message toRevokedSdk = PathNotice.ACCESS_LOST.toMessage(CIRCUIT, true);
+        Message toOtherEnd = PathNotice.ACCESS_LOST.toMessage(CIRCUIT, false);
+        onSent = message -> {
+            if (flags(message) == flags(toRevokedSdk)) {
+                relay.fromSdk(Message.of(EdgeContentType.XG_CLOSE, Headers.EMPTY, CIRCUIT.value()));
+            }
+        };
+
+        relay.revoke("dial access lost");
+
+        assertThat(sent).map(SdkRelayEndTest::flags).containsExactlyInAnyOrder(flags(toRevokedSdk), flags(toOtherEnd));
+    }
+
+    private static int flags(Message notice) {
+        return Acknowledgement.from(notice).flags();
+    }
+
+    @Test
+    void aStoppingRouterDoesNotSayThatTheSdksProcessHasEnded() {
+        resumableCircuit();
 
         forwarder.onRouterStopping();
         relay.onHungUp();
 
-        assertThat(sent)
-                .map(message -> PathNotice.in(Acknowledgement.from(message).flags()))
-                .containsExactly(PathNotice.LEFT);
+        assertThat(sent).map(message -> PathNotice.in(flags(message))).containsExactly(PathNotice.LEFT);
     }
 
     @Test
@@ -192,7 +216,13 @@ class SdkRelayEndTest {
                 Channel.class.getClassLoader(),
                 new Class<?>[] {Channel.class},
                 (proxy, method, arguments) -> switch (method.getName()) {
-                    case "offer" -> room && sent.add((Message) arguments[1]);
+                    case "offer" -> {
+                        if (room) {
+                            sent.add((Message) arguments[1]);
+                            onSent.accept((Message) arguments[1]);
+                        }
+                        yield room;
+                    }
                     case "whenWritable" -> {
                         waitingForRoom.add((Runnable) arguments[1]);
                         yield null;

@@ -144,12 +144,8 @@ class HighAvailabilityIT {
         ControllerCluster cluster = controllers.startFirst("n1").cluster();
         controllers.add("n2", "n1", false);
         String address = controllers.address("n2");
-        controllers.stop("n2");
-        Awaitility.await()
-                .until(() -> cluster.members().stream()
-                                .filter(ClusterMember::connected)
-                                .count()
-                        == 1);
+        // The leader has just heard from it, and still lists it as connected.
+        controllers.kill("n2");
 
         assertThatThrownBy(() -> await(cluster.add("n2", address, true).toCompletableFuture()))
                 .hasMessageContaining("has no data or is unreachable");

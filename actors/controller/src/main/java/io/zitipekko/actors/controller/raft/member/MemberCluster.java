@@ -167,6 +167,11 @@ public final class MemberCluster implements ControllerCluster, MemberStates, Aut
     }
 
     @Override
+    public boolean heardAfter(String nodeId, long nanoTime) {
+        return other(nodeId).heardAfter(nanoTime);
+    }
+
+    @Override
     public long index(String nodeId) {
         OtherController other = others.get(nodeId);
         return nodeId.equals(self)

@@ -57,6 +57,9 @@ final class Membership {
     /** Time in which a member that runs is heard. */
     private static final Duration REPORTS = Duration.ofSeconds(10);
 
+    /** Time in which the last messages of a member that has ended may still arrive. */
+    private static final Duration IN_FLIGHT = Duration.ofSeconds(1);
+
     /** How long a change is sent again after it has lost its leader. */
     private static final Duration REPEAT_FOR = Duration.ofSeconds(20);
 
@@ -465,8 +468,10 @@ final class Membership {
 
     /** Completes when a member shows that it runs with its log. */
     private CompletionStage<Void> reports(String nodeId) {
+        // A member that has just died counts as reachable for some seconds.
+        long fresh = System.nanoTime() + IN_FLIGHT.toNanos();
         return until(
-                () -> nodeId.equals(cluster.self()) || cluster.reachable(nodeId),
+                () -> nodeId.equals(cluster.self()) || cluster.heardAfter(nodeId, fresh),
                 () -> new ModelException(
                         ModelException.Kind.INVALID,
                         "controller '" + nodeId

@@ -34,7 +34,7 @@ final class OtherController {
     private long incoming;
     private long received;
     private boolean missed;
-    private long lastHeard;
+    private volatile long lastHeard;
     private volatile boolean ended;
     private volatile LogChecksums.Mark applied = UNKNOWN;
     private volatile boolean differs;
@@ -52,6 +52,10 @@ final class OtherController {
 
     boolean reachable() {
         return reachable;
+    }
+
+    boolean heardAfter(long nanoTime) {
+        return reachable && lastHeard - nanoTime > 0;
     }
 
     /** Newest change of the model that the controller has applied; its index is -1 when unknown. */

@@ -184,6 +184,11 @@ class MembershipTest {
         }
 
         @Override
+        public boolean heardAfter(String nodeId, long nanoTime) {
+            return reachable(nodeId);
+        }
+
+        @Override
         public long index(String nodeId) {
             return 1;
         }
