@@ -17,7 +17,7 @@ fits_packages() { # JDK: a finished long-term release (17, 21, 25, …) for this
   [[ $feature =~ ^[0-9]+$ ]] && ((feature >= 17 && feature % 4 == 1)) || return 1
   [ "$(jdk_fact "$1" OS_ARCH | sed s/amd64/x86_64/)" = "$(uname -m)" ] || return 1
   # The launcher has options that only HotSpot knows.
-  ! grep -qiE '^(JAVA_RUNTIME_VERSION=.*-(ea|beta)|LIBC="musl|JVM_VARIANT="openj9)' "$1/release" && makes_runtimes "$1"
+  ! LC_ALL=C grep -qiE '^(JAVA_RUNTIME_VERSION=.*-(ea|beta)|LIBC="musl|JVM_VARIANT="openj9)' "$1/release" && makes_runtimes "$1"
 }
 
 newest_jdk() { # FOLDER...: prints nothing if none fits
@@ -45,8 +45,8 @@ choose_jdk() { # JDK-THAT-BUILDS
 # Prints the name of the variable that has the JDK for Windows or macOS.
 jdk_variable() { # PLATFORM
   local platform=${1/windows-x64/windows}
-  platform=${platform^^}
-  printf 'ZITI_PEKKO_%s_JDK' "${platform/-/_}"
+  # In Turkish, the capital of i has a dot.
+  printf 'ZITI_PEKKO_%s_JDK' "$(LC_ALL=C tr '[:lower:]-' '[:upper:]_' <<<"$platform")"
 }
 
 jdk_advice() { # PLATFORM

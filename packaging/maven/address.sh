@@ -4,7 +4,7 @@
 # Prints nothing for a remote on this machine, which would tell others nothing.
 project_address() { # SOURCE-TREE
   if [ -n "${ZITI_PEKKO_URL:-}" ]; then
-    [[ $ZITI_PEKKO_URL =~ ^https?://[A-Za-z0-9.:-]+(/[A-Za-z0-9._~/-]*)?$ ]] || die "the project's URL is not a plain URL (expected: https://HOST/PATH, without a user)"
+    [[ $ZITI_PEKKO_URL =~ ^https?://[[:alnum:].:-]+(/[[:alnum:]._~/-]*)?$ ]] || die "the project's URL is not a plain URL (expected: https://HOST/PATH, without a user)"
     printf %s "$ZITI_PEKKO_URL"
   else
     { git -C "$1" remote get-url origin 2>/dev/null || true; } | sed -E 's#(\.git)?/?$##' | sed -nE \

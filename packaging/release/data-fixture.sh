@@ -147,7 +147,7 @@ curl -sS --fail -o /dev/null --cacert public.pem --connect-to ::127.0.0.1 "$(jq 
 "$ziti" revoke person:erin@example.net >/dev/null
 "$ziti" delete person erin@example.net >/dev/null
 # Stores: people devices own-ends
-"$ziti" invite --person carol --group engineering 2>&1 | grep -oE 'ey[A-Za-z0-9_.-]{100,}' | head -n 1 >carol.jwt
+"$ziti" invite --person carol --group engineering 2>&1 | grep -oE 'ey[[:alnum:]_.-]{100,}' | head -n 1 >carol.jwt
 "$ziti" up carol.jwt --home "$work/carol" --enroll-only >carol.enroll 2>&1
 # Stores: ssh-keys
 add "people/$(manage GET 'named-people?name=carol' | jq -er '.data[0].id')/ssh-keys" \

@@ -54,6 +54,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.Security;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -146,6 +147,8 @@ public final class Main {
     }
 
     public static void main(String[] args) {
+        // Libraries would write numbers and messages in the system's language, also into files and onto the wire.
+        Locale.setDefault(Locale.ENGLISH);
         OptionalInt quick = QuickCommands.run(args);
         if (quick.isEmpty()) {
             NativeFolder.choose();

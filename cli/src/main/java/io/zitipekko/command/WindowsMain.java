@@ -3,6 +3,7 @@ package io.zitipekko.command;
 import com.sun.jna.Function;
 import com.sun.jna.Pointer;
 import com.sun.jna.ptr.IntByReference;
+import io.zitipekko.transport.text.Cause;
 import java.util.List;
 
 /**
@@ -21,7 +22,7 @@ public final class WindowsMain {
             showUtf8();
         } catch (LinkageError e) {
             // Some companies' rules allow no library from the folder for temporary files.
-            Invocation.err().println("ziti-pekko: warning: letters beyond ASCII may be wrong: " + e.getMessage());
+            Invocation.err().println("ziti-pekko: warning: letters beyond ASCII may be wrong: " + Cause.text(e));
             typed = args;
         }
         Main.main(typed);

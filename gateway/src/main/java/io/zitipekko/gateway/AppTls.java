@@ -53,7 +53,7 @@ final class AppTls {
 
     /** A server does not say what it has missed in a ClientHello. */
     private static <T> T explain(Throwable failure) {
-        String reason = String.valueOf(Cause.of(failure).getMessage());
+        String reason = Cause.text(failure);
         throw NOTHING_IN_COMMON.matcher(reason).find()
                 ? new TlsException(
                         reason + ": the app may offer only RSA key exchange or TLS before 1.2, which the gateway"

@@ -42,6 +42,7 @@ import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.pkcs11.Pkcs11Exception;
 import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.retry.LogOnce;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.SslContexts;
 import io.zitipekko.transport.verified.HostingEnd;
@@ -540,7 +541,7 @@ public final class ZitiContext {
                 Throwable cause = ZitiException.unwrapped(failure);
                 throw cause instanceof LoginException refused
                         ? refused
-                        : new ZitiException("login failed: " + cause.getMessage(), cause);
+                        : new ZitiException("login failed: " + Cause.text(cause), cause);
             }
             return this;
         });

@@ -1,6 +1,7 @@
 package io.zitipekko.spring;
 
 import io.zitipekko.sdk.socket.ZitiSockets;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.nio.channels.AsynchronousServerSocketChannel;
@@ -48,7 +49,7 @@ final class ServiceEndpoint extends Nio2Endpoint {
             opened.bind(null);
         } catch (IOException e) {
             // Spring's own message only names a port.
-            LOG.error("The web server cannot host the service: {}", e.getMessage());
+            LOG.error("The web server cannot host the service: {}", Cause.text(e));
             throw e;
         }
         LOG.info("The web server hosts service '{}' and opens no port", service);

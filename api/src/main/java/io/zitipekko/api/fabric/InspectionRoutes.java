@@ -19,6 +19,7 @@ import io.zitipekko.api.http.caller.Access;
 import io.zitipekko.api.management.entity.Fields;
 import io.zitipekko.api.management.entity.ManagementContext;
 import io.zitipekko.transport.control.StackDump;
+import io.zitipekko.transport.text.Cause;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -117,7 +118,7 @@ final class InspectionRoutes {
                 .inspect(router, names, TIMEOUT)
                 .handle((inspection, failure) -> failure == null
                         ? inspection
-                        : new Inspection(false, List.of(router + ": " + failure.getMessage()), Map.of()))
+                        : new Inspection(false, List.of(router + ": " + Cause.text(failure)), Map.of()))
                 .thenApply(inspection -> new Answer(router.value(), within(room, router, inspection)))
                 .toCompletableFuture();
     }

@@ -22,6 +22,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ser.std.StdScalarSerializer;
 import io.zitipekko.api.http.answer.ApiError;
 import io.zitipekko.api.http.answer.ApiErrors;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -128,7 +129,7 @@ public final class Json {
         } catch (JsonProcessingException e) {
             throw ApiErrors.couldNotParseBody(String.valueOf(e.getOriginalMessage()));
         } catch (IOException e) {
-            throw ApiErrors.couldNotParseBody(String.valueOf(e.getMessage()));
+            throw ApiErrors.couldNotParseBody(Cause.text(e));
         }
     }
 

@@ -292,7 +292,7 @@ public final class RequestPipeline {
             return ApiErrors.tooManyRequests();
         }
         if (cause instanceof TooSlowException) {
-            return ApiErrors.timeout().because("UNHANDLED", String.valueOf(cause.getMessage()));
+            return ApiErrors.timeout().because("UNHANDLED", Cause.text(cause));
         }
         if (cause instanceof TimeoutException) {
             LOG.warn(

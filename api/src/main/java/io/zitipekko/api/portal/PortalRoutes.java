@@ -117,7 +117,7 @@ public final class PortalRoutes {
     /** Only the owner of a valid ID token learns why. */
     private static Throwable refusal(Throwable cause) {
         if (cause instanceof SsoRefusal) {
-            return ApiError.of("SSO_REFUSED", 401, String.valueOf(cause.getMessage()));
+            return ApiError.of("SSO_REFUSED", 401, Cause.text(cause));
         }
         return cause instanceof InvalidTokenException ? ApiErrors.unauthorized() : cause;
     }

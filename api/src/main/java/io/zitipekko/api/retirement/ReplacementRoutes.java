@@ -14,6 +14,7 @@ import io.zitipekko.api.http.answer.ApiErrors;
 import io.zitipekko.api.http.answer.ApiResponse;
 import io.zitipekko.api.http.caller.Access;
 import io.zitipekko.api.management.ManagementApi;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -89,7 +90,7 @@ public final class ReplacementRoutes {
                         return ApiResponse.ok(Json.object());
                     } catch (IOException e) {
                         throw ApiErrors.couldNotValidate(
-                                "certificate", "the CA has not revoked it: " + e.getMessage(), null);
+                                "certificate", "the CA has not revoked it: " + Cause.text(e), null);
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
                         throw ApiErrors.timeout();

@@ -114,7 +114,7 @@ final class RollingOperation {
             act(batch);
             save();
             say.accept(String.format(
-                    "%s: %d of %d routers done",
+                    "%s: %s of %s routers done",
                     kind.text,
                     members.stream()
                             .filter(member -> done.contains(member.id()))

@@ -2,6 +2,7 @@ package io.zitipekko.command.local;
 
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.transport.system.OperatingSystem;
+import io.zitipekko.transport.system.SystemText;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -73,7 +74,8 @@ public record UpFolder(Path path) {
             return Optional.empty();
         } catch (IOException e) {
             String reason = e instanceof FileSystemException named ? named.getReason() : null;
-            return Optional.of("cannot write to " + path + ": " + (reason == null ? Explanation.of(e) : reason));
+            return Optional.of("cannot write to " + path + ": "
+                    + (reason == null ? Explanation.of(e) : SystemText.inEnglish(reason)));
         }
     }
 

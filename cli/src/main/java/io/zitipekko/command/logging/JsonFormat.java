@@ -1,8 +1,6 @@
 package io.zitipekko.command.logging;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.spi.IThrowableProxy;
-import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -42,9 +40,8 @@ final class JsonFormat {
                 json.writeStringField(field.getKey(), field.getValue());
             }
             json.writeStringField("func", entry.logger());
-            IThrowableProxy exception = entry.exception();
-            if (exception != null) {
-                String stack = ThrowableProxyUtil.asString(exception).stripTrailing();
+            if (entry.exception() != null) {
+                String stack = entry.stackTrace().stripTrailing();
                 json.writeStringField(
                         "error", LogEntry.cut(stack.lines().findFirst().orElse(""), MAX_TEXT / 4));
                 json.writeStringField("stack", LogEntry.cut(stack, MAX_TEXT));

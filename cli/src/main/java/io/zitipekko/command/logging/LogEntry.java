@@ -3,8 +3,10 @@ package io.zitipekko.command.logging;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import io.zitipekko.node.logging.LogNames;
 import io.zitipekko.transport.logging.LogField;
+import io.zitipekko.transport.system.SystemText;
 import io.zitipekko.transport.text.Explanation;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -48,6 +50,10 @@ record LogEntry(
             }
         }
         String message = String.valueOf(event.getFormattedMessage());
+        // Our own lines are English already, and may quote a user's text, which must stay as it is.
+        if (!event.getLoggerName().startsWith("io.zitipekko.")) {
+            message = SystemText.inEnglish(message);
+        }
         return new LogEntry(
                 event.getInstant(),
                 event.getLevel(),
@@ -57,6 +63,11 @@ record LogEntry(
                         : message,
                 fields,
                 event.getThrowableProxy());
+    }
+
+    /** Empty without an exception. */
+    String stackTrace() {
+        return exception == null ? "" : SystemText.inEnglish(ThrowableProxyUtil.asString(exception));
     }
 
     private static @Nullable String value(List<KeyValuePair> pairs, String key) {

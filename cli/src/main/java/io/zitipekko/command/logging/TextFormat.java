@@ -2,7 +2,6 @@ package io.zitipekko.command.logging;
 
 import ch.qos.logback.classic.pattern.Abbreviator;
 import ch.qos.logback.classic.pattern.TargetLengthBasedClassNameAbbreviator;
-import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import io.zitipekko.transport.logging.LogField;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -23,9 +22,7 @@ final class TextFormat {
     private TextFormat() {}
 
     static List<String> lines(LogEntry entry, boolean withTime) {
-        String text = entry.exception() == null
-                ? entry.message()
-                : entry.message() + "\n" + ThrowableProxyUtil.asString(entry.exception());
+        String text = entry.exception() == null ? entry.message() : entry.message() + "\n" + entry.stackTrace();
         String[] parts = text.stripTrailing().split("\r?\n", -1);
         String level = entry.level().toString();
         List<String> lines = new ArrayList<>();

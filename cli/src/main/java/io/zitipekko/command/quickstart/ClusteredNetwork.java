@@ -11,6 +11,7 @@ import io.zitipekko.node.agent.AgentSocket;
 import io.zitipekko.node.cluster.MemberCall;
 import io.zitipekko.node.controller.ControllerInit;
 import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.text.Cause;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -187,7 +188,7 @@ final class ClusteredNetwork implements AutoCloseable, NetworkNodes {
                     obstacle.set("");
                     return condition.getAsBoolean();
                 } catch (NodeException | ManagementException notYet) {
-                    obstacle.set(": " + notYet.getMessage());
+                    obstacle.set(": " + Cause.text(notYet));
                     return false;
                 }
             });

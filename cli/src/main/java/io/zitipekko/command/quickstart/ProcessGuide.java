@@ -44,6 +44,6 @@ final class ProcessGuide {
     }
 
     private static void line(ClusteredNetwork network, PrintStream out, String name, String role) {
-        out.printf("  %-10s process %-8d %s%n", name, network.processes().pid(name), role);
+        out.printf("  %-10s process %-8s %s%n", name, network.processes().pid(name), role);
     }
 }

@@ -23,7 +23,10 @@ public final class SystemProgram {
         // After 'su', the PATH lacks the folder of useradd.
         List<String> words = new ArrayList<>(List.of("env", "PATH=" + System.getenv("PATH") + ":/usr/sbin:/sbin"));
         words.addAll(command);
-        return new ProcessBuilder(words).directory(Path.of("/").toFile()).redirectErrorStream(true);
+        ProcessBuilder builder = new ProcessBuilder(words);
+        // Our errors quote its complaint. Unlike LC_ALL, this keeps the character set.
+        builder.environment().put("LANGUAGE", "C");
+        return builder.directory(Path.of("/").toFile()).redirectErrorStream(true);
     }
 
     /** The process ends with this one. Ctrl-C would not reach the session of a {@link ServiceUser}. */

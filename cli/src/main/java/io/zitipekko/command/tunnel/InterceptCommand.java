@@ -8,6 +8,7 @@ import io.zitipekko.actors.tunneler.tproxy.Preflight;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.command.run.ServiceManager;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
 import java.io.IOException;
@@ -109,6 +110,6 @@ final class InterceptCommand implements Callable<Integer> {
                     // The sandbox needs these too.
                     default -> ". Or use '" + program + " tunnel socks', which works on any system";
                 };
-        return new CommandFailure(reason.getMessage() + instead, reason);
+        return new CommandFailure(Cause.text(reason) + instead, reason);
     }
 }

@@ -17,6 +17,7 @@ import io.zitipekko.command.tunnel.StoredLimits;
 import io.zitipekko.command.tunnel.UpTunneler;
 import io.zitipekko.sdk.enroll.NetworkUrl;
 import io.zitipekko.transport.pkcs11.Pkcs11Url;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.tls.engine.NativeTls;
 import java.io.Closeable;
 import java.io.IOException;
@@ -205,7 +206,7 @@ public final class UpCommand implements Callable<Integer> {
         try {
             write.run();
         } catch (UncheckedIOException e) {
-            warn(loss + ": " + e.getMessage());
+            warn(loss + ": " + Cause.text(e));
         }
     }
 

@@ -35,6 +35,7 @@ import io.zitipekko.transport.identity.SpiffeId;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.identity.trust.UntrustedPeerException;
 import io.zitipekko.transport.pki.CertificateAuthority;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
 import io.zitipekko.version.ProductVersion;
@@ -309,7 +310,7 @@ public final class ControllerConfigReader {
                 }
             } catch (ConfigException | IllegalArgumentException e) {
                 LoggerFactory.getLogger(ControllerConfigReader.class)
-                        .warn("the controller keeps its old signing CA: {}", e.getMessage());
+                        .warn("the controller keeps its old signing CA: {}", Cause.text(e));
             }
         });
         return new ControllerSettings.Trust(present::get, List.copyOf(bundle), serverAuthorities(web, identity));

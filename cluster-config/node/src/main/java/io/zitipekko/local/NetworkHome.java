@@ -343,7 +343,7 @@ public record NetworkHome(Path folder, int portBase, int routers, int advertised
                   listeners:
                     - binding: transport
                       bind: tls:%s
-                      advertise: tls:localhost:%d
+                      advertise: tls:localhost:%s
                 listeners:
                   - binding: edge
                     address: tls:%s

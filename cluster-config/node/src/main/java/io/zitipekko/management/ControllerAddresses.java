@@ -1,6 +1,8 @@
 package io.zitipekko.management;
 
 import io.zitipekko.actors.model.ModelException;
+import io.zitipekko.transport.system.SystemError;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ConnectException;
@@ -20,8 +22,6 @@ import java.util.stream.Stream;
 final class ControllerAddresses {
     /** Requests that may arrive twice, because the second one changes nothing more. */
     private static final Set<String> REPEATABLE = Set.of("GET", "PUT", "PATCH");
-    /** macOS has the second message for a machine of its own network that is off. */
-    private static final Set<String> UNREACHABLE = Set.of("Network is unreachable", "Host is down");
 
     private final List<String> all;
     private final Consumer<String> moved;
@@ -88,7 +88,9 @@ final class ControllerAddresses {
                 || cause instanceof BindException
                 || cause instanceof NoRouteToHostException
                 || cause instanceof UnknownHostException
-                || cause instanceof SocketException && UNREACHABLE.contains(String.valueOf(cause.getMessage()))
-                || cause instanceof SocketTimeoutException && "Connect timed out".equals(cause.getMessage());
+                || cause instanceof SocketException
+                        && (SystemError.NETWORK_UNREACHABLE.isReportedBy(cause)
+                                || SystemError.HOST_DOWN.isReportedBy(cause))
+                || cause instanceof SocketTimeoutException && "Connect timed out".equals(Cause.text(cause));
     }
 }

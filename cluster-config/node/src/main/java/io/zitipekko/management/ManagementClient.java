@@ -12,6 +12,7 @@ import io.zitipekko.sdk.json.JsonText;
 import io.zitipekko.sdk.login.ControllerSite;
 import io.zitipekko.transport.address.ControllerUrl;
 import io.zitipekko.transport.pki.CertsOnlyPkcs7;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
 import io.zitipekko.transport.tls.PeerTrust;
@@ -337,7 +338,7 @@ public final class ManagementClient {
                     controllers.use(url);
                     return url;
                 } catch (ExecutionException | TimeoutException e) {
-                    LOG.debug("{} cannot be reached: {}", url, e.getMessage());
+                    LOG.debug("{} cannot be reached: {}", url, Cause.text(e));
                 } catch (InterruptedException e) {
                     throw interrupted(e);
                 }

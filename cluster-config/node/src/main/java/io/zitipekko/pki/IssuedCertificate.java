@@ -7,6 +7,7 @@ import io.zitipekko.transport.identity.SpiffeId;
 import io.zitipekko.transport.pkcs11.Pkcs11Exception;
 import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.KeyPairs;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -132,7 +133,7 @@ public final class IssuedCertificate {
                             + ", or create a new certificate with 'pki create'"));
             PkiFolder.write(own, Files.readString(other), "rw-------");
         } catch (IOException e) {
-            throw new UncheckedIOException("the keys in " + own.getParent() + " cannot be read: " + e.getMessage(), e);
+            throw new UncheckedIOException("the keys in " + own.getParent() + " cannot be read: " + Cause.text(e), e);
         }
     }
 

@@ -11,6 +11,7 @@ import io.zitipekko.transport.pki.CertificateAuthority;
 import io.zitipekko.transport.pki.CertificateSubject;
 import io.zitipekko.transport.pki.Csr;
 import io.zitipekko.transport.pki.KeyPairs;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
 import io.zitipekko.transport.text.SavedText;
@@ -307,7 +308,7 @@ public final class PkiFolder {
                     ? Optional.of(Pem.certificates(Files.readString(file)).get(0))
                     : Optional.empty();
         } catch (IOException | InvalidIdentityException e) {
-            throw new PkiException(file + " exists and cannot be read, so it is not replaced: " + e.getMessage());
+            throw new PkiException(file + " exists and cannot be read, so it is not replaced: " + Cause.text(e));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.zitipekko.sdk.device;
 
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -62,7 +63,7 @@ final class Machine {
             ver.destroy();
             return answer;
         } catch (IOException e) {
-            LOG.debug("the version of Windows cannot be read: {}", e.getMessage());
+            LOG.debug("the version of Windows cannot be read: {}", Cause.text(e));
             return System.getProperty("os.version", "");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -88,7 +89,7 @@ final class Machine {
                 }
             } catch (SocketException e) {
                 // Interfaces of containers come and go. The others still count.
-                LOG.debug("network interface {} cannot be read: {}", network.getName(), e.getMessage());
+                LOG.debug("network interface {} cannot be read: {}", network.getName(), Cause.text(e));
             }
         }
         return List.copyOf(addresses);
@@ -98,7 +99,7 @@ final class Machine {
         try {
             return NetworkInterface.networkInterfaces().toList();
         } catch (SocketException e) {
-            LOG.debug("the network interfaces cannot be read: {}", e.getMessage());
+            LOG.debug("the network interfaces cannot be read: {}", Cause.text(e));
             return List.of();
         }
     }

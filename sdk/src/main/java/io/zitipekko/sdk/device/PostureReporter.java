@@ -13,6 +13,7 @@ import io.zitipekko.sdk.session.ControllerClient;
 import io.zitipekko.sdk.session.SessionRefresher;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.edge.EdgeErrorCode;
+import io.zitipekko.transport.text.Cause;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -236,7 +237,7 @@ public final class PostureReporter implements Posture {
                 .exceptionally(failure -> {
                     LOG.debug(
                             "could not send this machine's posture data: {}",
-                            ZitiException.unwrapped(failure).getMessage());
+                            Cause.text(ZitiException.unwrapped(failure)));
                     return null;
                 });
     }

@@ -1,6 +1,7 @@
 package io.zitipekko.sdk.device;
 
 import io.zitipekko.sdk.device.MachineState.ProcessState;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -113,7 +114,7 @@ final class RunningPrograms {
                     && running.path().equals(before.running().path());
             return new Found(running, version, before != null && known ? before.hash() : sha512(file));
         } catch (IOException | InvalidPathException e) {
-            LOG.debug("{} cannot be read: {}", running.path(), e.getMessage());
+            LOG.debug("{} cannot be read: {}", running.path(), Cause.text(e));
             return new Found(running, null, "");
         }
     }

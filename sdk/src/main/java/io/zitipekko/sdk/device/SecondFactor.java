@@ -8,6 +8,7 @@ import io.zitipekko.sdk.login.TimedCodes;
 import io.zitipekko.sdk.posture.PostureQuery;
 import io.zitipekko.sdk.session.ControllerClient;
 import io.zitipekko.sdk.session.SessionRefresher;
+import io.zitipekko.transport.text.Cause;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -107,7 +108,7 @@ final class SecondFactor {
             } else {
                 Throwable cause = ZitiException.unwrapped(failure);
                 notBefore = clock.instant().plus(PAUSE);
-                LOG.warn("services with an MFA posture check will be refused: {}", cause.getMessage());
+                LOG.warn("services with an MFA posture check will be refused: {}", Cause.text(cause));
                 fresh.completeExceptionally(cause);
             }
         });

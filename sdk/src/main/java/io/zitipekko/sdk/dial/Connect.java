@@ -20,6 +20,7 @@ import io.zitipekko.transport.edge.RetryHint;
 import io.zitipekko.transport.resume.DialedResumes;
 import io.zitipekko.transport.resume.ResumeTerms;
 import io.zitipekko.transport.secret.SessionKeys;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.trace.Span;
 import io.zitipekko.transport.trace.TraceHeader;
 import io.zitipekko.transport.trace.Tracer;
@@ -108,7 +109,7 @@ record Connect(
                 .handle((reply, failure) -> {
                     span.end(
                             failure != null
-                                    ? String.valueOf(failure.getMessage())
+                                    ? Cause.text(failure)
                                     : reply.contentType() == EdgeContentType.STATE_CONNECTED ? null : reply.bodyText());
                     if (failure != null) {
                         connection.close("dial canceled");
@@ -147,10 +148,10 @@ record Connect(
         // without a message when it does not know the API session (protocol/02 section 4.3).
         return way.channel().isClosed()
                 ? ZitiException.refused(
-                        what() + " failed, the router closed the connection: " + cause.getMessage(),
+                        what() + " failed, the router closed the connection: " + Cause.text(cause),
                         null,
                         RetryHint.START_OVER)
-                : new ZitiException(what() + " failed: " + cause.getMessage(), cause);
+                : new ZitiException(what() + " failed: " + Cause.text(cause), cause);
     }
 
     private CompletionStage<Dialed> established(

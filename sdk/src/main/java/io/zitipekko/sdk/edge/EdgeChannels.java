@@ -13,6 +13,7 @@ import io.zitipekko.transport.dial.OwnRouters;
 import io.zitipekko.transport.direct.DirectPaths;
 import io.zitipekko.transport.direct.PathSearch;
 import io.zitipekko.transport.direct.search.SocketSearch;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.trace.Tracer;
 import io.zitipekko.transport.xgress.end.CircuitTimer;
 import java.time.Duration;
@@ -279,7 +280,7 @@ public final class EdgeChannels {
     }
 
     private static @Nullable EdgeChannel unreachable(Throwable failure) {
-        LOG.debug("{}", ZitiException.unwrapped(failure).getMessage());
+        LOG.debug("{}", Cause.text(ZitiException.unwrapped(failure)));
         return null;
     }
 
@@ -419,7 +420,7 @@ public final class EdgeChannels {
 
     private void update(EdgeChannel channel, ApiSession session) {
         channel.use(session.routerToken(), options.probeTimeout()).exceptionally(failure -> {
-            LOG.debug("{}", ZitiException.unwrapped(failure).getMessage());
+            LOG.debug("{}", Cause.text(ZitiException.unwrapped(failure)));
             return null;
         });
     }

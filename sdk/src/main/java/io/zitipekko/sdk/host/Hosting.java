@@ -16,6 +16,7 @@ import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.secret.KeyExchange;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -376,9 +377,7 @@ final class Hosting implements LiveBinding {
                         if (others.isEmpty()) {
                             refused(detail, session, cause);
                         } else {
-                            LogLine.debug(LOG)
-                                    .serviceName(service)
-                                    .log("{}; trying another router", cause.getMessage());
+                            LogLine.debug(LOG).serviceName(service).log("{}; trying another router", Cause.text(cause));
                             others.forEach(other -> bind(detail, session, other));
                         }
                     } else {

@@ -13,6 +13,7 @@ import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.refusal.RefusalLimiter;
 import io.zitipekko.transport.resume.ResumeRequest;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.verified.HostingEnd;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -230,7 +231,7 @@ public final class IncomingConnections
     }
 
     private void refuse(OpenDial dial, Throwable failure) {
-        String reason = PlainText.of(String.valueOf(failure.getMessage()));
+        String reason = PlainText.of(Cause.text(failure));
         refusals.tell(service, reason, more -> LogLine.warn(LOG)
                 .serviceName(service)
                 .log("{}: a dial was refused: {}{}", service, reason, more));

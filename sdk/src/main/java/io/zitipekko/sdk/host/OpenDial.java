@@ -18,6 +18,7 @@ import io.zitipekko.transport.resume.Parties;
 import io.zitipekko.transport.resume.ResumeRequest;
 import io.zitipekko.transport.secret.SecretStreamException;
 import io.zitipekko.transport.secret.SessionKeys;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.trace.Span;
 import io.zitipekko.transport.trace.TraceHeader;
@@ -175,7 +176,7 @@ final class OpenDial {
             return open;
         } catch (IllegalArgumentException | SecretStreamException e) {
             String reason =
-                    e instanceof SecretStreamException ? "public key refused: " + e.getMessage() : Explanation.of(e);
+                    e instanceof SecretStreamException ? "public key refused: " + Cause.text(e) : Explanation.of(e);
             tellRefusal(reason);
             throw new ZitiException("a dial of service '" + dial.service() + "' was refused: " + reason, e);
         }

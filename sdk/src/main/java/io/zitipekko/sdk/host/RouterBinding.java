@@ -11,6 +11,7 @@ import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.edge.EdgeContentType;
 import io.zitipekko.transport.edge.EdgeHeader;
+import io.zitipekko.transport.text.Cause;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -76,8 +77,7 @@ final class RouterBinding implements MessageSink {
         options.instance().ifPresent(instance -> headers.string(EdgeHeader.TERMINATOR_IDENTITY, instance));
         channel.bind(message(EdgeContentType.BIND, headers), BIND_TIMEOUT).whenComplete((reply, failure) -> {
             if (failure != null) {
-                end(new ZitiException(
-                        what() + " failed: " + ZitiException.unwrapped(failure).getMessage(), failure));
+                end(new ZitiException(what() + " failed: " + Cause.text(ZitiException.unwrapped(failure)), failure));
             } else if (reply.contentType() == EdgeContentType.STATE_CLOSED) {
                 end(Refusals.of(what(), reply));
             } else if (reply.contentType() != EdgeContentType.STATE_CONNECTED) {

@@ -2,8 +2,8 @@ package io.zitipekko.sdk.http;
 
 import io.zitipekko.sdk.Internal;
 import io.zitipekko.transport.dial.HttpProxy;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.ConnectionFailure;
-import io.zitipekko.transport.text.Explanation;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -328,7 +328,7 @@ public final class HttpsCalls {
      */
     private IOException explained(IOException failure) {
         // OkHttp's watchdog and the socket have the same time-out, and either can be first.
-        if ("timeout".equals(failure.getMessage()) || "read timed out".equalsIgnoreCase(failure.getMessage())) {
+        if ("timeout".equals(Cause.text(failure)) || "read timed out".equalsIgnoreCase(Cause.text(failure))) {
             return late();
         }
         List<String> tried = Stream.concat(Stream.of(failure), Stream.of(failure.getSuppressed()))
@@ -342,12 +342,11 @@ public final class HttpsCalls {
         if (failure instanceof SSLHandshakeException && ConnectionFailure.of(failure) == ConnectionFailure.CLOSED) {
             return "the server closed the connection during the TLS handshake";
         }
-        if (failure.getCause() instanceof EOFException
-                || String.valueOf(failure.getMessage()).startsWith("unexpected end of stream")) {
+        if (failure.getCause() instanceof EOFException || Cause.text(failure).startsWith("unexpected end of stream")) {
             return "the server closed the connection before the response was complete";
         }
-        String text = failure.getMessage() == null ? Explanation.of(failure) : failure.getMessage();
-        String why = failure.getCause() == null ? null : failure.getCause().getMessage();
+        String text = Cause.text(failure);
+        String why = failure.getCause() == null ? null : Cause.text(failure.getCause());
         String all = why == null || text.contains(why) ? text : text + ": " + why;
         return all.substring(0, 1).toLowerCase(Locale.ROOT) + all.substring(1);
     }

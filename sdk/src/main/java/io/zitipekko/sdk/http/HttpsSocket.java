@@ -1,6 +1,7 @@
 package io.zitipekko.sdk.http;
 
 import io.zitipekko.sdk.Internal;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -85,7 +86,7 @@ public final class HttpsSocket implements AutoCloseable {
         @Override
         public void onFailure(WebSocket socket, Throwable failure, @Nullable Response response) {
             if (opened.isDone()) {
-                receiver.ended("the connection was lost: " + failure.getMessage());
+                receiver.ended("the connection was lost: " + Cause.text(failure));
             } else {
                 failed.accept(
                         response != null

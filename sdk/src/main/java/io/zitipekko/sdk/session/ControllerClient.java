@@ -15,6 +15,7 @@ import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.sdk.login.SecondTokens;
 import io.zitipekko.transport.address.ControllerUrl;
 import io.zitipekko.transport.identity.KnownRetirements;
+import io.zitipekko.transport.text.Cause;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
@@ -199,7 +200,7 @@ public final class ControllerClient {
     public CompletionStage<List<URI>> presentControllers(String token) {
         return list("/controllers", token).handle((known, failure) -> {
             if (failure != null) {
-                LOG.debug("could not list the network's other controllers: {}", failure.getMessage());
+                LOG.debug("could not list the network's other controllers: {}", Cause.text(failure));
                 return List.of();
             }
             List<URI> listed = known.stream()

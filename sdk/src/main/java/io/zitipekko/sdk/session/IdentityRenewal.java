@@ -18,6 +18,7 @@ import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.Csr;
 import io.zitipekko.transport.pki.KeyPairs;
 import io.zitipekko.transport.retry.LogOnce;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.security.KeyPair;
@@ -141,7 +142,7 @@ public final class IdentityRenewal {
         warning.log(
                 LOG::warn,
                 "the certificate of " + identity.token() + " expires at " + end() + ", and renewal failed: "
-                        + failure.getMessage());
+                        + Cause.text(failure));
     }
 
     /**
@@ -177,7 +178,7 @@ public final class IdentityRenewal {
                 .exceptionally(failure -> {
                     LOG.debug(
                             "could not yet confirm that the stored certificate is valid: {}",
-                            ZitiException.unwrapped(failure).getMessage());
+                            Cause.text(ZitiException.unwrapped(failure)));
                     return false;
                 });
     }
@@ -254,7 +255,7 @@ public final class IdentityRenewal {
                     }
                     LOG.debug(
                             "could not ask a controller whether the certificate must be renewed: {}",
-                            ZitiException.unwrapped(failure).getMessage());
+                            Cause.text(ZitiException.unwrapped(failure)));
                     return CompletableFuture.completedStage(Optional.empty());
                 })
                 .thenCompose(wanted -> wanted.isEmpty()

@@ -4,6 +4,7 @@ import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.login.LoggedIn;
 import io.zitipekko.sdk.login.Login;
 import io.zitipekko.transport.logging.LogLine;
+import io.zitipekko.transport.text.Cause;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
@@ -31,7 +32,7 @@ final class Logout {
                                 .log(
                                         "could not delete API session {}: {}",
                                         login.sessionId(),
-                                        ZitiException.unwrapped(failure).getMessage());
+                                        Cause.text(ZitiException.unwrapped(failure)));
                     }
                 });
     }

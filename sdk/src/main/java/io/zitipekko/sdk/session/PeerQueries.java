@@ -6,6 +6,7 @@ import io.zitipekko.sdk.Internal;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.auth.ApiException;
 import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.verified.LocalEnd;
 import io.zitipekko.transport.verified.PeerQuery;
 import io.zitipekko.transport.verified.VerifiedPeer;
@@ -53,7 +54,7 @@ public final class PeerQueries {
                         throw new ZitiException(
                                 unknown
                                         ? "the controller is too old or is OpenZiti's, or this identity has lost the service"
-                                        : String.valueOf(cause.getMessage()),
+                                        : Cause.text(cause),
                                 cause);
                     }
                     return data.path("allowed").asBoolean(false)

@@ -6,6 +6,7 @@ import io.zitipekko.sdk.auth.ApiSession;
 import io.zitipekko.sdk.login.LoggedIn;
 import io.zitipekko.sdk.login.Login;
 import io.zitipekko.transport.retry.Backoff;
+import io.zitipekko.transport.text.Cause;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -94,7 +95,7 @@ final class ReplacedSession {
                 LOG.debug(
                         "API session {} will expire with its certificate: {}",
                         session.id(),
-                        ZitiException.unwrapped(failure).getMessage());
+                        Cause.text(ZitiException.unwrapped(failure)));
                 ended = true;
             } else {
                 renewAfter(backoff.next());

@@ -11,6 +11,7 @@ import io.zitipekko.sdk.auth.ApiSession;
 import io.zitipekko.sdk.auth.EdgeRouterDetail;
 import io.zitipekko.sdk.auth.ServiceDetail;
 import io.zitipekko.sdk.edge.Turns;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.SimilarNames;
 import io.zitipekko.transport.verified.Verification;
 import java.net.URLEncoder;
@@ -298,7 +299,7 @@ public final class ServiceCatalog {
                         throw new ZitiException(
                                 isWithoutRouter(cause) ? ZitiException.Kind.NO_ROUTER : ZitiException.Kind.OTHER,
                                 "no " + type.wire() + " session for service '" + service.name() + "': "
-                                        + (isWithoutRouter(cause) ? NO_ROUTER : cause.getMessage()),
+                                        + (isWithoutRouter(cause) ? NO_ROUTER : Cause.text(cause)),
                                 cause);
                     }
                     return ServiceSession.of(type, data, used[0]);

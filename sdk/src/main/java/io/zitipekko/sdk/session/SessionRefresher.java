@@ -16,6 +16,7 @@ import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.retry.LogOnce;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import java.time.Clock;
 import java.time.Duration;
@@ -298,7 +299,7 @@ public final class SessionRefresher {
         session().exceptionally(refused -> {
             LOG.warn(
                     "login with the renewed certificate failed, retrying: {}",
-                    ZitiException.unwrapped(refused).getMessage());
+                    Cause.text(ZitiException.unwrapped(refused)));
             schedule(backoff.next(), this::logInAgain);
             return null;
         });
@@ -429,7 +430,7 @@ public final class SessionRefresher {
         return logIn().exceptionally(failure -> {
             LOG.warn(
                     "the controllers support OIDC, but OIDC login failed, so the legacy session stays in use: {}",
-                    ZitiException.unwrapped(failure).getMessage());
+                    Cause.text(ZitiException.unwrapped(failure)));
             return stored;
         });
     }

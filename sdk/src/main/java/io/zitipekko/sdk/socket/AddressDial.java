@@ -10,6 +10,7 @@ import io.zitipekko.sdk.auth.ServiceDetail;
 import io.zitipekko.sdk.dial.DialOptions;
 import io.zitipekko.sdk.json.JsonText;
 import io.zitipekko.transport.address.AddressPattern;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -45,7 +46,7 @@ final class AddressDial {
 
     private static ConnectException unknown(Throwable failure) {
         Throwable cause = ZitiException.unwrapped(failure);
-        ConnectException unknown = new ConnectException("cannot list the services: " + cause.getMessage());
+        ConnectException unknown = new ConnectException("cannot list the services: " + Cause.text(cause));
         unknown.initCause(cause);
         return unknown;
     }

@@ -3,6 +3,7 @@ package io.zitipekko.sdk.socket;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.host.IncomingConnection;
 import io.zitipekko.sdk.host.ServiceBinding;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.SocketException;
@@ -110,7 +111,7 @@ final class Arrivals {
             }
             close();
             Throwable cause = ZitiException.unwrapped(e);
-            BindException refused = new BindException(String.valueOf(cause.getMessage()));
+            BindException refused = new BindException(Cause.text(cause));
             refused.initCause(cause);
             throw refused;
         } catch (InterruptedException e) {
@@ -166,7 +167,7 @@ final class Arrivals {
     }
 
     private static SocketException noLongerHosted(Throwable cause) {
-        SocketException ended = new SocketException(String.valueOf(cause.getMessage()));
+        SocketException ended = new SocketException(Cause.text(cause));
         ended.initCause(cause);
         return ended;
     }

@@ -1,5 +1,6 @@
 package io.zitipekko.sdk.socket;
 
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
@@ -346,7 +347,7 @@ final class BlockingEnd {
     }
 
     private static SocketException broken(String text, @Nullable Throwable cause) {
-        SocketException exception = new SocketException(cause == null ? text : text + ": " + cause.getMessage());
+        SocketException exception = new SocketException(cause == null ? text : text + ": " + Cause.text(cause));
         exception.initCause(cause);
         return exception;
     }

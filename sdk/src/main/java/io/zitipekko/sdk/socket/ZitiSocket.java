@@ -1,5 +1,6 @@
 package io.zitipekko.sdk.socket;
 
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -114,7 +115,7 @@ class ZitiSocket extends Socket {
         while (last != null && !(last instanceof TimeoutException)) {
             last = last.getCause();
         }
-        String text = cause == null ? "the dial failed" : String.valueOf(cause.getMessage());
+        String text = cause == null ? "the dial failed" : Cause.text(cause);
         IOException failure = last == null ? new ConnectException(text) : new SocketTimeoutException(text);
         failure.initCause(cause);
         return failure;

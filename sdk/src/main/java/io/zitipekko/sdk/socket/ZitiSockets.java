@@ -13,6 +13,7 @@ import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.sdk.host.ServiceBinding;
 import io.zitipekko.sdk.http.ServiceHttpClient;
 import io.zitipekko.transport.dial.HttpProxy;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -156,7 +157,7 @@ public final class ZitiSockets implements AutoCloseable {
         } catch (ExecutionException e) {
             throw ZitiException.unwrapped(e) instanceof RuntimeException cause
                     ? cause
-                    : new ZitiException("login failed: " + e.getMessage(), e);
+                    : new ZitiException("login failed: " + Cause.text(e), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ZitiException("interrupted during login", e);
@@ -323,7 +324,7 @@ public final class ZitiSockets implements AutoCloseable {
         } catch (UnknownHostException e) {
             throw e;
         } catch (IOException e) {
-            UnknownHostException failure = new UnknownHostException(host + ": " + e.getMessage());
+            UnknownHostException failure = new UnknownHostException(host + ": " + Cause.text(e));
             failure.initCause(e);
             throw failure;
         }

@@ -9,6 +9,7 @@ import io.zitipekko.sdk.session.SessionRefresher;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.edge.EdgeContentType;
 import io.zitipekko.transport.retry.Backoff;
+import io.zitipekko.transport.text.Cause;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -128,9 +129,7 @@ final class ChangeSignals {
                 hints.accept(changed ? Hint.ALL : Hint.IDENTITY);
             }
             if (failure != null) {
-                LOG.debug(
-                        "could not poll for service changes: {}",
-                        ZitiException.unwrapped(failure).getMessage());
+                LOG.debug("could not poll for service changes: {}", Cause.text(ZitiException.unwrapped(failure)));
             }
             if (keeper.refusal().isEmpty()) {
                 findRouter(review);
@@ -155,9 +154,7 @@ final class ChangeSignals {
                         connecting = false;
                     }
                     if (failure != null) {
-                        LOG.debug(
-                                "no router pushes service changes: {}",
-                                ZitiException.unwrapped(failure).getMessage());
+                        LOG.debug("no router pushes service changes: {}", Cause.text(ZitiException.unwrapped(failure)));
                     }
                 });
     }

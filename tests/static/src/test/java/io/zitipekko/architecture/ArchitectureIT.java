@@ -6,6 +6,8 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noConstructors
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
+import com.sun.jna.LastErrorException;
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaConstructorCall;
@@ -20,8 +22,15 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.zitipekko.transport.identity.trust.LeafVerifier;
 import io.zitipekko.transport.identity.trust.PeerIdentity;
+import io.zitipekko.transport.system.SystemError;
+import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.text.ConnectionFailure;
+import io.zitipekko.transport.text.Explanation;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.http.HttpClient;
 import java.util.Arrays;
+import java.util.Set;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -185,6 +194,28 @@ final class ArchitectureIT {
             .doNotHaveSimpleName("CertificatePath")
             .should()
             .callMethod(Arrays.class, "equals", byte[].class, byte[].class);
+
+    /** These exceptions may hold the system's error in its language. {@code Cause.text} gives it in English. */
+    @ArchTest
+    static final ArchRule theSystemsTextsAreReadInOnePlace = noClasses()
+            .that()
+            .doNotBelongToAnyOf(SystemError.class, Cause.class, Explanation.class, ConnectionFailure.class)
+            .should()
+            .accessTargetWhere(DescribedPredicate.describe(
+                    "the message of an exception that may come from the system",
+                    access -> Set.of("getMessage", "getLocalizedMessage").contains(access.getName())
+                            && !access.getOrigin().getName().equals("getMessage")
+                            && mayComeFromTheSystem(access.getTargetOwner())));
+
+    private static boolean mayComeFromTheSystem(JavaClass type) {
+        return Stream.of(
+                                IOException.class,
+                                UncheckedIOException.class,
+                                LastErrorException.class,
+                                UnsatisfiedLinkError.class)
+                        .anyMatch(type::isAssignableFrom)
+                || type.getName().startsWith("java") && type.isAssignableTo(IOException.class);
+    }
 
     /** The log and the training runs belong to the process. */
     @ArchTest

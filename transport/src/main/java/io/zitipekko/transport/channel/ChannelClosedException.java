@@ -1,6 +1,6 @@
 package io.zitipekko.transport.channel;
 
-import java.util.stream.Stream;
+import io.zitipekko.transport.system.SystemError;
 
 /** The channel closed before it could finish the requested operation. */
 public final class ChannelClosedException extends RuntimeException {
@@ -8,9 +8,9 @@ public final class ChannelClosedException extends RuntimeException {
 
     /** Whether a channel's reason for closing says that the peer's machine has closed or reset the connection. */
     public static boolean isByPeer(String reason) {
-        // The JDK tells a reset from other failures only by its text.
-        return Stream.of("peer closed the connection", "Connection reset", "Broken pipe")
-                .anyMatch(reason::contains);
+        return reason.contains("peer closed the connection")
+                || SystemError.CONNECTION_RESET.isNamedIn(reason)
+                || SystemError.BROKEN_PIPE.isNamedIn(reason);
     }
 
     public ChannelClosedException(String reason) {

@@ -6,7 +6,6 @@ import io.zitipekko.transport.eventloop.Watch;
 import io.zitipekko.transport.linux.OwnSockets;
 import io.zitipekko.transport.tcp.TcpSocket;
 import io.zitipekko.transport.text.Cause;
-import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -192,11 +191,11 @@ final class ConnectRace {
 
     private static String nameFailure(Throwable reason) {
         if (reason instanceof TcpDialer.Forbidden) {
-            return String.valueOf(reason.getMessage());
+            return Cause.text(reason);
         }
         return reason instanceof UnknownHostException
                 ? "no address is known for this name"
-                : "DNS lookup failed (" + reason.getMessage() + ")";
+                : "DNS lookup failed (" + Cause.text(reason) + ")";
     }
 
     private String reasons() {
@@ -224,10 +223,7 @@ final class ConnectRace {
 
     /** The operating system's reason in the middle of a sentence, e.g. "connection refused". */
     private static String text(Throwable reason) {
-        String message = reason.getMessage();
-        if (message == null || message.isEmpty()) {
-            return Explanation.of(reason);
-        }
+        String message = Cause.text(reason);
         return message.substring(0, 1).toLowerCase(Locale.ROOT) + message.substring(1);
     }
 

@@ -8,6 +8,7 @@ import static io.zitipekko.transport.linux.LibC.IPV6;
 import com.sun.jna.LastErrorException;
 import io.zitipekko.transport.linux.LibC;
 import io.zitipekko.transport.linux.SocketMessage;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -53,7 +54,7 @@ final class LinuxUdp {
                             "UDP ports may reply from a different address than the one that was"
                                     + " contacted, because native code cannot be loaded. Bind each port to a"
                                     + " single address: {}",
-                            e.getMessage());
+                            Cause.text(e));
             return false;
         }
     }
@@ -69,7 +70,7 @@ final class LinuxUdp {
             if (socket != null) {
                 socket.close();
             }
-            throw new BindException(e.getMessage());
+            throw new BindException(Cause.text(e));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.zitipekko.transport.dial;
 
 import io.zitipekko.transport.address.AddressPattern;
+import io.zitipekko.transport.text.Cause;
 import java.net.ConnectException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -28,7 +29,7 @@ public record LocalInterface(String name) {
                     .orElseThrow(() -> new ConnectException("interface '" + name + "' of this machine has no "
                             + (remote instanceof Inet4Address ? "IPv4" : "IPv6") + " address"));
         } catch (SocketException e) {
-            throw e instanceof ConnectException known ? known : new ConnectException(e.getMessage());
+            throw e instanceof ConnectException known ? known : new ConnectException(Cause.text(e));
         }
     }
 

@@ -2,6 +2,7 @@ package io.zitipekko.transport.dial;
 
 import io.zitipekko.transport.eventloop.DirectBuffers;
 import io.zitipekko.transport.eventloop.Watch;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
@@ -46,7 +47,7 @@ final class UdpReceiver {
             channel.setOption(StandardSocketOptions.SO_RCVBUF, Datagram.RECEIVE_BUFFER);
         } catch (SocketException e) {
             // Linux lowers the size to its limit. Other systems refuse it.
-            LOG.debug("a UDP socket keeps the default receive buffer: {}", e.toString());
+            LOG.debug("a UDP socket keeps the default receive buffer: {}", Cause.text(e));
         }
         watch.tell(ready -> {
             if ((ready & SelectionKey.OP_WRITE) != 0) {

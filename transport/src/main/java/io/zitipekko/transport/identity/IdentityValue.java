@@ -1,6 +1,7 @@
 package io.zitipekko.transport.identity;
 
 import io.zitipekko.transport.pkcs11.Pkcs11Url;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
 import java.io.IOException;
@@ -83,7 +84,7 @@ final class IdentityValue {
             }
             return Optional.of(Path.of(text));
         } catch (IllegalArgumentException | java.nio.file.FileSystemNotFoundException e) {
-            throw new InvalidIdentityException("identity " + field + ": not a usable path: " + e.getMessage(), e);
+            throw new InvalidIdentityException("identity " + field + ": not a usable path: " + Cause.text(e), e);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.zitipekko.transport.identity;
 
 import io.zitipekko.transport.retry.LogOnce;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -159,7 +160,7 @@ public final class ReloadingIdentity implements Supplier<Identity>, AutoCloseabl
                     LOG::error,
                     "identity " + current.token()
                             + " keeps its old certificates and keys, because the changed files are not usable: "
-                            + e.getMessage());
+                            + Cause.text(e));
         }
     }
 

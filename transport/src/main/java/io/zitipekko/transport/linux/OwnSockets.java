@@ -1,6 +1,7 @@
 package io.zitipekko.transport.linux;
 
 import com.sun.jna.LastErrorException;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -45,7 +46,7 @@ public final class OwnSockets {
                 LibC.option(socket, LibC.IP, LibC.IP_TRANSPARENT, 1);
             }
         } catch (LastErrorException e) {
-            throw new IOException("the socket cannot be exempted from interception: " + e.getMessage(), e);
+            throw new IOException("the socket cannot be exempted from interception: " + Cause.text(e), e);
         }
     }
 }

@@ -9,6 +9,7 @@ import static io.zitipekko.transport.linux.LibC.SOL_SOCKET;
 import com.sun.jna.LastErrorException;
 import com.sun.jna.Memory;
 import com.sun.jna.Pointer;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.Inet6Address;
@@ -73,7 +74,7 @@ public final class SocketMessage implements AutoCloseable {
             if (e.getErrorCode() == EAGAIN || e.getErrorCode() == EINTR) {
                 return null;
             }
-            throw new IOException(e.getMessage(), e);
+            throw new IOException(Cause.text(e), e);
         }
     }
 
@@ -130,7 +131,7 @@ public final class SocketMessage implements AutoCloseable {
             LibC.sendmsg(socket, memory, MSG_DONTWAIT);
         } catch (LastErrorException e) {
             if (e.getErrorCode() != EAGAIN) {
-                throw new IOException(e.getMessage(), e);
+                throw new IOException(Cause.text(e), e);
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.zitipekko.transport.pkcs11;
 
 import io.zitipekko.transport.pkcs11.Cryptoki.TokenInfo;
+import io.zitipekko.transport.text.Cause;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,7 @@ final class Driver {
             });
         } catch (LinkageError e) {
             // JNA's further lines list each place where it has looked.
-            String reason = String.valueOf(e.getMessage()).lines().limit(2).collect(Collectors.joining(" "));
+            String reason = Cause.text(e).lines().limit(2).collect(Collectors.joining(" "));
             throw new Pkcs11Exception("the driver cannot be loaded (" + reason
                     + "): install the token's PKCS #11 library, and give its absolute path");
         }

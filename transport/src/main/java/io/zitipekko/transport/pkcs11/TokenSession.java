@@ -2,6 +2,7 @@ package io.zitipekko.transport.pkcs11;
 
 import io.zitipekko.transport.pkcs11.Cryptoki.TokenInfo;
 import io.zitipekko.transport.pkcs11.Cryptoki.Typed;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -150,7 +151,7 @@ final class TokenSession {
                                 new BigInteger(1, cryptoki.attribute(handle, key, CKA_PUBLIC_EXPONENT))));
             }
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            throw new Pkcs11Exception("the public key in " + token + " cannot be read: " + e.getMessage());
+            throw new Pkcs11Exception("the public key in " + token + " cannot be read: " + Cause.text(e));
         }
         throw new Pkcs11Exception("the key in " + token + " has an unsupported type (expected: EC or RSA)");
     }

@@ -1,6 +1,7 @@
 package io.zitipekko.transport.pkcs11;
 
 import io.zitipekko.transport.pkcs11.Cryptoki.Typed;
+import io.zitipekko.transport.text.Cause;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -146,7 +147,7 @@ final class TokenSignature extends SignatureSpi {
         try {
             return scheme.sign(Objects.requireNonNull(key), whole, pss);
         } catch (GeneralSecurityException | IOException e) {
-            throw new SignatureException(e.getMessage(), e);
+            throw new SignatureException(Cause.text(e), e);
         }
     }
 

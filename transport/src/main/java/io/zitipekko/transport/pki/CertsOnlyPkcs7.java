@@ -1,6 +1,7 @@
 package io.zitipekko.transport.pki;
 
 import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateEncodingException;
@@ -95,7 +96,7 @@ public final class CertsOnlyPkcs7 {
             }
             return found;
         } catch (IOException | RuntimeException e) {
-            throw new IllegalArgumentException("not a certs-only PKCS#7: " + e.getMessage(), e);
+            throw new IllegalArgumentException("not a certs-only PKCS#7: " + Cause.text(e), e);
         }
     }
 

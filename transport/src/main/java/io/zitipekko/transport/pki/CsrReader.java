@@ -1,6 +1,7 @@
 package io.zitipekko.transport.pki;
 
 import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -45,7 +46,7 @@ final class CsrReader {
                 | PKCSException
                 | RuntimeException e) {
             // Bouncy Castle throws many kinds of runtime exceptions for malformed requests.
-            throw new InvalidCsrException("the CSR cannot be read: " + e.getMessage(), e);
+            throw new InvalidCsrException("the CSR cannot be read: " + Cause.text(e), e);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.zitipekko.transport.provider;
 
 import com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider;
+import io.zitipekko.transport.text.Cause;
 import java.security.Provider;
 import java.security.Security;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +54,7 @@ public final class NativeCryptography {
         if (unusable != null) {
             LOG.info(
                     "using the JDK's cryptography, because the native library cannot be loaded: {}",
-                    unusable.getMessage());
+                    Cause.text(unusable));
             return false;
         }
         Provider provider = Corretto.provider();

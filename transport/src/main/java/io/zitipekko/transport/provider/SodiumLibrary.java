@@ -3,6 +3,7 @@ package io.zitipekko.transport.provider;
 import com.goterl.lazysodium.utils.LibraryLoader;
 import com.sun.jna.Native;
 import com.sun.jna.NativeLibrary;
+import io.zitipekko.transport.text.Cause;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,7 +65,7 @@ public final class SodiumLibrary {
         try {
             Files.createFile(Path.of(file + ".x"));
         } catch (IOException e) {
-            LOG.debug("{} will be left behind when this process exits: {}", file, e.toString());
+            LOG.debug("{} will be left behind when this process exits: {}", file, Cause.text(e));
         }
     }
 

@@ -81,7 +81,7 @@ public final class DialedResumes {
     }
 
     private static boolean says(Throwable failure, String text) {
-        return String.valueOf(Cause.of(failure).getMessage()).contains(text);
+        return Cause.text(failure).contains(text);
     }
 
     /** One dial for one connection. */

@@ -3,6 +3,7 @@ package io.zitipekko.transport.secret;
 import com.goterl.lazysodium.Sodium;
 import com.sun.jna.Pointer;
 import io.zitipekko.transport.provider.SodiumLibrary;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +51,7 @@ final class Libsodium {
         } catch (IOException | LinkageError e) {
             return "libsodium cannot be loaded, so end-to-end encryption is unavailable. Install it (Alpine:"
                     + " apk add libsodium; Debian: apt install libsodium23; Windows on ARM: use a JDK for x64), or"
-                    + " make the temp folder writable and executable (no 'noexec'): " + e.getMessage();
+                    + " make the temp folder writable and executable (no 'noexec'): " + Cause.text(e);
         }
     }
 

@@ -3,6 +3,7 @@ package io.zitipekko.transport.secret;
 import com.sun.jna.Memory;
 import com.sun.jna.Pointer;
 import io.zitipekko.transport.provider.NativeCryptography;
+import io.zitipekko.transport.text.Cause;
 import java.lang.ref.Cleaner;
 import java.nio.ByteOrder;
 import java.security.MessageDigest;
@@ -168,7 +169,7 @@ final class OpensslMessages {
             }
             return agrees;
         } catch (LinkageError | SecretStreamException e) {
-            LOG.debug("using libsodium for all encryption, because OpenSSL 3 is not available: {}", e.toString());
+            LOG.debug("using libsodium for all encryption, because OpenSSL 3 is not available: {}", Cause.text(e));
             return false;
         }
     }

@@ -5,6 +5,7 @@ import com.typesafe.config.Config;
 import io.zitipekko.transport.linux.Descriptors;
 import io.zitipekko.transport.linux.LibC;
 import io.zitipekko.transport.linux.TcpInfo;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.CompletableFuture;
@@ -113,7 +114,7 @@ public final class SendTuning {
             }
             return true;
         } catch (IOException | LastErrorException e) {
-            LOG.debug("a socket keeps the system's defaults: {}", e.toString());
+            LOG.debug("a socket keeps the system's defaults: {}", Cause.text(e));
             return false;
         }
     }

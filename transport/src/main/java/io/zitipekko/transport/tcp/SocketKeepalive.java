@@ -3,6 +3,7 @@ package io.zitipekko.transport.tcp;
 import com.sun.jna.LastErrorException;
 import io.zitipekko.transport.linux.Descriptors;
 import io.zitipekko.transport.linux.TcpInfo;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.util.Optional;
@@ -42,7 +43,7 @@ final class SocketKeepalive implements Keepalive {
                 var unused = SendTuning.Linking.DONE;
             }
         } catch (IOException e) {
-            LOG.debug("a socket keeps its keepalive: {}", e.toString());
+            LOG.debug("a socket keeps its keepalive: {}", Cause.text(e));
         }
     }
 
@@ -59,7 +60,7 @@ final class SocketKeepalive implements Keepalive {
             // Another socket may have got the descriptor of a closed one.
             return channel.isOpen() ? Optional.of(contact) : Optional.empty();
         } catch (IOException | LastErrorException e) {
-            LOG.debug("a socket does not tell its last contact: {}", e.toString());
+            LOG.debug("a socket does not tell its last contact: {}", Cause.text(e));
             return Optional.empty();
         }
     }

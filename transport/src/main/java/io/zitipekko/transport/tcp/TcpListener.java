@@ -3,6 +3,8 @@ package io.zitipekko.transport.tcp;
 import io.zitipekko.transport.eventloop.Selectors;
 import io.zitipekko.transport.eventloop.Watch;
 import io.zitipekko.transport.retry.LogOnce;
+import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -78,7 +80,7 @@ public final class TcpListener {
             return new TcpListener(system.classicSystem(), channel.bind(at, backlog));
         } catch (IOException | UnsupportedAddressTypeException e) {
             channel.close();
-            throw e instanceof IOException failure ? failure : new IOException("this machine has no IPv6", e);
+            throw e instanceof IOException failure ? failure : new IOException(Explanation.of(e), e);
         }
     }
 
@@ -155,7 +157,7 @@ public final class TcpListener {
                     completeStage();
                 } catch (IOException e) {
                     if (failures.isDue()) {
-                        LOG.warn("{} cannot accept a connection, and retries: {}", address, e.getMessage());
+                        LOG.warn("{} cannot accept a connection, and retries: {}", address, Cause.text(e));
                     }
                     scheduleOnce(this, PAUSE);
                 }

@@ -5,6 +5,7 @@ import io.zitipekko.transport.eventloop.DirectBuffers;
 import io.zitipekko.transport.eventloop.Selectors;
 import io.zitipekko.transport.eventloop.Watch;
 import io.zitipekko.transport.memory.SpareArrays;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -50,7 +51,7 @@ public final class TcpSocket {
             tune();
         } catch (SocketException e) {
             // macOS refuses options once the peer has reset the connection. The first read reports that.
-            LOG.debug("the connection to {} has no options: {}", remote, e.toString());
+            LOG.debug("the connection to {} has no options: {}", remote, Cause.text(e));
         }
     }
 
@@ -141,7 +142,7 @@ public final class TcpSocket {
                 channel.setOption(StandardSocketOptions.SO_LINGER, linger);
             }
         } catch (IOException e) {
-            LOG.debug("the connection to {} has no options: {}", remote, e.toString());
+            LOG.debug("the connection to {} has no options: {}", remote, Cause.text(e));
         }
         watch.close();
     }

@@ -1,5 +1,6 @@
 package io.zitipekko.transport.text;
 
+import io.zitipekko.transport.system.SystemText;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
@@ -15,5 +16,14 @@ public final class Cause {
             cause = cause.getCause();
         }
         return cause;
+    }
+
+    /**
+     * The message of that exception, in English. {@link Throwable#getMessage} may hold the operating system's words in
+     * another language. For the cause together with a remedy, see {@link Explanation}.
+     */
+    public static String text(Throwable failure) {
+        String message = of(failure).getMessage();
+        return message == null || message.isBlank() ? Explanation.of(failure) : SystemText.inEnglish(message);
     }
 }

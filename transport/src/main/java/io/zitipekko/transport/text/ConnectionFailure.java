@@ -1,5 +1,6 @@
 package io.zitipekko.transport.text;
 
+import io.zitipekko.transport.system.SystemError;
 import java.io.EOFException;
 import java.net.SocketTimeoutException;
 import java.net.http.HttpTimeoutException;
@@ -40,16 +41,15 @@ public enum ConnectionFailure {
     }
 
     static ConnectionFailure ofOne(Throwable failure) {
-        String message = String.valueOf(failure.getMessage());
         if (failure instanceof CertificateException || failure instanceof SSLPeerUnverifiedException) {
             return CERTIFICATE_REFUSED;
         }
         if (failure instanceof ClosedChannelException
                 || failure instanceof EOFException
-                || message.contains("onnection reset")
-                || message.startsWith("Broken pipe")
+                || SystemError.CONNECTION_RESET.isReportedBy(failure)
+                || SystemError.BROKEN_PIPE.isReportedBy(failure)
                 // The JDK's exception does not always have a cause.
-                || message.equals("Remote host terminated the handshake")) {
+                || "Remote host terminated the handshake".equals(failure.getMessage())) {
             return CLOSED;
         }
         return failure instanceof SocketTimeoutException || failure instanceof HttpTimeoutException ? TIMED_OUT : OTHER;

@@ -1,5 +1,7 @@
 package io.zitipekko.transport.text;
 
+import io.zitipekko.transport.system.SystemError;
+import io.zitipekko.transport.system.SystemText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -8,6 +10,7 @@ import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
 import java.nio.channels.UnresolvedAddressException;
+import java.nio.channels.UnsupportedAddressTypeException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -23,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -101,6 +105,7 @@ public final class Explanation {
     private static boolean isOfTheJdk(Throwable t) {
         return t instanceof IOException
                 || t instanceof UnresolvedAddressException
+                || t instanceof UnsupportedAddressTypeException
                 || t instanceof CertificateException
                 || t instanceof CertPathBuilderException;
     }
@@ -133,7 +138,7 @@ public final class Explanation {
             return e.getFile() + " is not a folder";
         }
         if (t instanceof FileSystemException e && e.getReason() != null) {
-            return (e.getFile() == null ? "" : e.getFile() + ": ") + lowerFirst(e.getReason());
+            return (e.getFile() == null ? "" : e.getFile() + ": ") + lowerFirst(SystemText.inEnglish(e.getReason()));
         }
         return t instanceof CharacterCodingException ? "it is not UTF-8 text: save it as UTF-8" : null;
     }
@@ -160,37 +165,41 @@ public final class Explanation {
     }
 
     private static @Nullable String network(Throwable t) {
-        String message = String.valueOf(t.getMessage());
         if (t instanceof UnknownHostException || t instanceof UnresolvedAddressException) {
             return "unknown host: check its spelling, and the DNS server";
         }
         if (ConnectionFailure.ofOne(t) == ConnectionFailure.TIMED_OUT
-                || t instanceof ConnectException && message.contains("timed out")) {
+                || t instanceof ConnectException && SystemError.TIMED_OUT.isReportedBy(t)) {
             return "it did not respond in time: check the address, the firewall, and whether the server is overloaded";
         }
         if (t instanceof NoRouteToHostException
-                || message.equals("Network is unreachable")
-                || message.equals("Host is down")) {
+                || SystemError.NETWORK_UNREACHABLE.isReportedBy(t)
+                || SystemError.HOST_DOWN.isReportedBy(t)) {
             return "no route to host: check the address and this machine's network";
+        }
+        if (t instanceof UnsupportedAddressTypeException) {
+            return "this machine has no IPv6: use an IPv4 address";
         }
         if (t instanceof ConnectException) {
             return "nothing is listening there: is it running, and is the port right?";
         }
         if (t instanceof BindException) {
-            return bind(message);
+            return bind(t);
         }
         return null;
     }
 
-    private static String bind(String message) {
-        String lower = message.toLowerCase(Locale.ROOT);
-        if (lower.contains("permission denied")) {
+    private static @Nullable String bind(Throwable t) {
+        if (SystemError.PERMISSION_DENIED.isReportedBy(t)) {
             return "this user may not listen on ports below 1024: choose a higher port, or grant the capability"
                     + " (e.g. AmbientCapabilities=CAP_NET_BIND_SERVICE in a systemd unit)";
         }
-        return lower.contains("cannot assign") || lower.contains("can't assign")
-                ? "this machine has no such address: use one of its own, or 0.0.0.0 for all"
-                : "the port is already in use: stop the other process, or choose another port";
+        if (SystemError.ADDRESS_NOT_AVAILABLE.isReportedBy(t)) {
+            return "this machine has no such address: use one of its own, or 0.0.0.0 for all";
+        }
+        return SystemError.ADDRESS_IN_USE.isReportedBy(t)
+                ? "the port is already in use: stop the other process, or choose another port"
+                : null;
     }
 
     /** Checked last, because other failures also end with a closed connection. */
@@ -203,7 +212,10 @@ public final class Explanation {
         // Messages of the JDK's own checks ("Cannot invoke …", "Index 3 out of bounds …") describe the program, not the
         // problem.
         if (message != null && !message.isBlank() && !isMistake(t)) {
-            return message;
+            return SystemText.inEnglish(message);
+        }
+        if (t instanceof TimeoutException) {
+            return "timed out";
         }
         traceIfWanted(t);
         return UNEXPECTED;
@@ -214,7 +226,7 @@ public final class Explanation {
         if (System.getenv("ZITI_PEKKO_DEBUG") != null && !causes(failure).contains(LAST_TRACED.getAndSet(failure))) {
             StringWriter trace = new StringWriter();
             failure.printStackTrace(new PrintWriter(trace));
-            System.err.print(withoutPins(trace.toString()));
+            System.err.print(withoutPins(SystemText.inEnglish(trace.toString())));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.zitipekko.transport.tls;
 
 import io.zitipekko.transport.refusal.RefusalLimiter;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.tls.engine.ForwardingEngine;
 import io.zitipekko.transport.tls.engine.NativeTls;
 import java.nio.ByteBuffer;
@@ -47,7 +48,7 @@ final class HybridOnlyServer extends ForwardingEngine {
     }
 
     private SSLException logged(SSLException failure) {
-        String reason = String.valueOf(failure.getMessage());
+        String reason = Cause.text(failure);
         if (reason.contains(NativeTls.HYBRID_GROUP)) {
             REFUSALS.tell(port, reason, more -> LOG.warn("refused a connection to port {}: {}{}", port, reason, more));
         }

@@ -4,6 +4,7 @@ import io.zitipekko.transport.identity.ControllerCheck;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.tls.engine.EngineSocket;
 import java.io.IOException;
 import java.net.Socket;
@@ -83,7 +84,7 @@ public final class SslContexts {
             try {
                 engine = SslEngines.nativeClient(client.own, client.trust, host, port);
             } catch (IllegalStateException | IllegalArgumentException e) {
-                throw new SSLException(e.getMessage(), e);
+                throw new SSLException(Cause.text(e), e);
             }
             if (engine.isPresent()) {
                 return new EngineSocket(connected, engine.get());

@@ -2,18 +2,22 @@ package io.zitipekko.transport.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.zitipekko.transport.address.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.ConnectException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.StandardProtocolFamily;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.channels.ClosedChannelException;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.MalformedInputException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -51,10 +55,7 @@ class ExplanationTest {
 
     @Test
     void distinguishesAnUnknownHostFromAClosedPort() throws IOException {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = FreePorts.neighbors(1);
         HttpClient http = HttpClient.newHttpClient();
         HttpRequest nothingThere =
                 HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port)).build();
@@ -76,6 +77,14 @@ class ExplanationTest {
                     .contains("the port is already in use");
         }
         assertThat(Explanation.of(new BindException("Permission denied"))).contains("below 1024");
+    }
+
+    @Test
+    void namesAMissingIpv6() throws IOException {
+        try (SocketChannel withoutIpv6 = SocketChannel.open(StandardProtocolFamily.INET)) {
+            assertThat(explained(() -> withoutIpv6.connect(new InetSocketAddress("::1", 1))))
+                    .startsWith("this machine has no IPv6");
+        }
     }
 
     @Test

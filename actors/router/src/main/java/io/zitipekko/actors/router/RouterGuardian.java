@@ -57,6 +57,7 @@ import io.zitipekko.transport.identity.ControllerCheck;
 import io.zitipekko.transport.identity.trust.PeerIdentity;
 import io.zitipekko.transport.memory.SharedMemory;
 import io.zitipekko.transport.metrics.TlsCounts;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.listener.ClientAuth;
 import io.zitipekko.transport.tls.listener.SharedTlsListener;
@@ -588,7 +589,7 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
     private Behavior<Command> onStopped() {
         listeners.forEach(l -> l.close().whenComplete((done, failure) -> {
             if (failure != null) {
-                getContext().getSystem().log().warn("a listener did not close cleanly: {}", failure.getMessage());
+                getContext().getSystem().log().warn("a listener did not close cleanly: {}", Cause.text(failure));
             }
         }));
         edge.ifPresent(EdgeSide::close);

@@ -18,7 +18,6 @@ import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.management.proto.ValidateResponse;
 import io.zitipekko.transport.management.proto.ValidateRoutersRequest;
 import io.zitipekko.transport.text.Cause;
-import io.zitipekko.transport.text.Explanation;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -139,6 +138,6 @@ final class RouterValidation<R extends MessageLite> implements ManagementRequest
 
     static String reason(Throwable failure) {
         Throwable cause = Cause.of(failure);
-        return cause.getMessage() == null ? Explanation.of(cause) : cause.getMessage();
+        return Cause.text(cause);
     }
 }

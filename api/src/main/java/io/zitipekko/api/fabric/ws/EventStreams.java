@@ -14,6 +14,7 @@ import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.channel.message.Results;
 import io.zitipekko.transport.management.ManagementContentType;
+import io.zitipekko.transport.text.Cause;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +43,7 @@ public final class EventStreams implements ManagementRequest {
         try {
             wanted = EventRequest.read(request.bodyBytes());
         } catch (IllegalArgumentException | ApiError e) {
-            return Source.single(Replies.to(request, Results.failure(String.valueOf(e.getMessage()))));
+            return Source.single(Replies.to(request, Results.failure(Cause.text(e))));
         }
         EventSelection selection = new EventSelection(controllerId, wanted.subscriptions());
         Source<Line, NotUsed> lines = wanted.countsEvery()

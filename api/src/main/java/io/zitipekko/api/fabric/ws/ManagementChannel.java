@@ -5,6 +5,7 @@ import io.zitipekko.transport.channel.frame.FrameDecoder;
 import io.zitipekko.transport.channel.frame.FrameLimits;
 import io.zitipekko.transport.channel.frame.FramingException;
 import io.zitipekko.transport.channel.frame.MessageFraming;
+import io.zitipekko.transport.text.Cause;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +77,7 @@ final class ManagementChannel {
     }
 
     private static Throwable logged(Throwable failure) {
-        LOG.info("closing a management channel because its client sent {}", failure.getMessage());
+        LOG.info("closing a management channel because its client sent {}", Cause.text(failure));
         return failure;
     }
 

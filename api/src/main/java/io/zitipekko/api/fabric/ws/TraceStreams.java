@@ -8,6 +8,7 @@ import io.zitipekko.transport.management.ManagementContentType;
 import io.zitipekko.transport.management.proto.ChannelMessage;
 import io.zitipekko.transport.management.proto.StreamTracesRequest;
 import io.zitipekko.transport.management.proto.TogglePipeTracesRequest;
+import io.zitipekko.transport.text.Cause;
 import java.util.Map;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
@@ -37,7 +38,7 @@ public final class TraceStreams {
         try {
             return Results.success(taps.toggle(TogglePipeTracesRequest.parseFrom(request.bodyBytes())));
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
-            return Results.failure(String.valueOf(e.getMessage()));
+            return Results.failure(Cause.text(e));
         }
     }
 

@@ -173,9 +173,7 @@ public final class NetworkRoutes {
                                         "CONFLICT",
                                         409,
                                         "The network has changed since the plan, so no change was made: try again")
-                                .because(
-                                        "UNHANDLED",
-                                        String.valueOf(Cause.of(failure).getMessage()));
+                                .because("UNHANDLED", Cause.text(failure));
                     }
                     throw new CompletionException(Cause.of(failure));
                 })

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.api.http.answer.ApiErrors;
 import io.zitipekko.api.management.entity.Fields;
+import io.zitipekko.transport.text.Cause;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -91,7 +92,7 @@ record PlanRequest(
                 new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(base64)))) {
             json = in.readNBytes(MAX_BYTES + 1);
         } catch (IOException | IllegalArgumentException e) {
-            throw ApiErrors.couldNotParseBody(COMPRESSED + " is not gzip in Base64: " + e.getMessage());
+            throw ApiErrors.couldNotParseBody(COMPRESSED + " is not gzip in Base64: " + Cause.text(e));
         }
         if (json.length > MAX_BYTES) {
             throw ApiErrors.couldNotParseBody("the file has more than " + MAX_BYTES + " bytes as JSON: split it");

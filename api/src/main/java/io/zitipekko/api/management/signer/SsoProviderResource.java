@@ -228,8 +228,7 @@ public final class SsoProviderResource extends EntityResource<SsoProvider> {
                 .discover(provider.issuer())
                 .exceptionallyCompose(failure -> CompletableFuture.failedStage(
                         Cause.of(failure) instanceof IOException reason
-                                ? ApiErrors.couldNotValidate(
-                                        "issuer", String.valueOf(reason.getMessage()), provider.issuer())
+                                ? ApiErrors.couldNotValidate("issuer", Cause.text(reason), provider.issuer())
                                 : failure));
     }
 
@@ -331,7 +330,7 @@ public final class SsoProviderResource extends EntityResource<SsoProvider> {
                 .exceptionally(failure -> {
                     Throwable cause = Cause.of(failure);
                     throw cause instanceof SsoRefusal || cause instanceof InvalidTokenException
-                            ? ApiError.of("SSO_REFUSED", 400, String.valueOf(cause.getMessage()))
+                            ? ApiError.of("SSO_REFUSED", 400, Cause.text(cause))
                             : new CompletionException(cause);
                 });
     }

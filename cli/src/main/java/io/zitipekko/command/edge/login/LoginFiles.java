@@ -4,6 +4,7 @@ import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.transport.identity.KnownRetirements;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
 import java.io.IOException;
@@ -44,7 +45,7 @@ final class LoginFiles {
         try {
             known.keepIn(Path.of(login + ".retired"), Runnable::run);
         } catch (IOException e) {
-            throw new CommandFailure(String.valueOf(e.getMessage()), e);
+            throw new CommandFailure(Cause.text(e), e);
         }
         return known;
     }

@@ -16,6 +16,7 @@ import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.sdk.login.SecondTokens;
 import io.zitipekko.transport.address.ControllerUrl;
 import io.zitipekko.transport.identity.ControllerCheck;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
 import java.io.Console;
@@ -113,7 +114,7 @@ public final class LoginFlags {
                 if (!isUnreachable(e)) {
                     throw e;
                 }
-                Invocation.err().println(TerminalText.line("warning: " + e.getMessage()));
+                Invocation.err().println(TerminalText.line("warning: " + Cause.text(e)));
             }
         }
         return logIn(
@@ -140,7 +141,7 @@ public final class LoginFlags {
         } catch (ManagementException | CommandFailure e) {
             throw base.getPort() < 0 && isUnreachable(e)
                     ? new CommandFailure(
-                            e.getMessage() + " No port was given, so 443 was tried; controllers usually listen on 1280",
+                            Cause.text(e) + " No port was given, so 443 was tried; controllers usually listen on 1280",
                             e)
                     : e;
         }

@@ -21,6 +21,7 @@ import io.zitipekko.transport.identity.ControllerCheck;
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.Retirements;
 import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
 import io.zitipekko.transport.text.SavedText;
@@ -282,7 +283,7 @@ public record SavedLogin(
                         .save();
             }
         } catch (IOException | ManagementException | CommandFailure e) {
-            LOG.debug("cannot update the list of controllers: {}", e.getMessage());
+            LOG.debug("cannot update the list of controllers: {}", Cause.text(e));
         }
     }
 
@@ -362,7 +363,7 @@ public record SavedLogin(
                 }
             } catch (CommandFailure | InvalidIdentityException e) {
                 // Logging in is how the user replaces a broken file.
-                LOG.debug("skipped the login '{}': {}", name, e.getMessage());
+                LOG.debug("skipped the login '{}': {}", name, Cause.text(e));
             }
         }
         return false;
@@ -556,7 +557,7 @@ public record SavedLogin(
                 LoginFiles.retirements(file).learn(Retirements.parse(list.asText()));
             }
         } catch (ManagementException | IllegalArgumentException e) {
-            LOG.debug("cannot update the retired keys: {}", e.getMessage());
+            LOG.debug("cannot update the retired keys: {}", Cause.text(e));
         }
     }
 

@@ -4,6 +4,7 @@ import io.zitipekko.actors.router.RouterSettings.Tunnel;
 import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
 import io.zitipekko.actors.tunneler.port.ServicePort;
 import io.zitipekko.config.ConfigException;
+import io.zitipekko.transport.text.Cause;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +39,7 @@ public final class TunnelSection {
                         Optional.of(InterceptionSettings.parse(options::texts, Optional.of(addressFile), udpIdle));
             } catch (IllegalArgumentException | ConfigException e) {
                 // Release 0.1.0 started with any value.
-                warnings.add(options.at("mode") + ": this router only hosts, because of " + e.getMessage());
+                warnings.add(options.at("mode") + ": this router only hosts, because of " + Cause.text(e));
             }
         } else if (mode.startsWith("tproxy:")) {
             warnings.add(options.at("mode") + ": this router only hosts, because it runs no diverter: use mode: tproxy"

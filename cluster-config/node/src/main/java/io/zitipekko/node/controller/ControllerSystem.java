@@ -31,6 +31,7 @@ import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.ReloadingIdentity;
 import io.zitipekko.transport.identity.ServerChain;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
@@ -132,7 +133,7 @@ final class ControllerSystem {
             // The cluster port opens before the model does.
             file.settings().retirements().keepIn(file.dataDir().resolve("retired-keys"), ForkJoinPool.commonPool());
         } catch (IOException e) {
-            return CompletableFuture.failedFuture(new NodeException(String.valueOf(e.getMessage()), e));
+            return CompletableFuture.failedFuture(new NodeException(Cause.text(e), e));
         }
         MemberEndpoint door =
                 new MemberEndpoint(file.settings().identity(), file.settings().trustDomain(), former);

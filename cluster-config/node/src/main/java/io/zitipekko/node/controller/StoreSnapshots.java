@@ -2,6 +2,7 @@ package io.zitipekko.node.controller;
 
 import io.zitipekko.api.http.answer.ApiError;
 import io.zitipekko.node.NodeException;
+import io.zitipekko.transport.text.Cause;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -69,7 +70,7 @@ final class StoreSnapshots {
         try {
             StoreCopy.copy(data, Path.of(place));
         } catch (NodeException | InvalidPathException e) {
-            throw ApiError.of("COULD_NOT_VALIDATE", 400, "path: " + e.getMessage());
+            throw ApiError.of("COULD_NOT_VALIDATE", 400, "path: " + Cause.text(e));
         }
         last = now;
         return place;

@@ -96,7 +96,7 @@ public final class ModelImport {
                             + ": specify the file, ctrl-ha.db or ctrl.db",
                     e);
         } catch (IOException e) {
-            throw new NodeException(String.valueOf(e.getMessage()), e);
+            throw new NodeException(Cause.text(e), e);
         }
     }
 

@@ -29,6 +29,7 @@ import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.Terminators;
 import io.zitipekko.actors.model.writer.InMemoryModel;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -244,7 +245,7 @@ final class OpenZitiStore {
                     try {
                         reader.read(id, entity);
                     } catch (IllegalArgumentException | ClassCastException | UncheckedIOException e) {
-                        unreadable.add(label(kind, id, entity) + ": " + e.getMessage());
+                        unreadable.add(label(kind, id, entity) + ": " + Cause.text(e));
                     }
                 }));
     }

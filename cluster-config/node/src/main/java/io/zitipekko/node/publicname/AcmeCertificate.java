@@ -10,6 +10,7 @@ import io.zitipekko.transport.identity.pem.WholeFile;
 import io.zitipekko.transport.pki.KeyPairs;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.retry.Backoff;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
 import java.io.IOException;
@@ -231,7 +232,7 @@ final class AcmeCertificate implements PublicCertificate {
             if (e instanceof Issuer.RateLimited limited) {
                 retry = later(retry, earlier(limited.until, now.plus(LONGEST_RATE_LIMIT)));
             }
-            String reason = e instanceof IOException && e.getMessage() != null ? e.getMessage() : Explanation.of(e);
+            String reason = e instanceof IOException ? Cause.text(e) : Explanation.of(e);
             fail(reason, retry);
             try {
                 saveBackoff(reason, retry);

@@ -11,6 +11,7 @@ import io.zitipekko.transport.identity.pem.WholeFile;
 import io.zitipekko.transport.pki.KeyPairs;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.retry.Backoff;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -172,7 +173,7 @@ final class KeyStock {
                 failed = Optional.of((certificate
                                 ? "a replaced certificate is not revoked"
                                 : "a replaced ACME account is not deactivated")
-                        + " yet: " + PlainText.of(String.valueOf(e.getMessage())) + " (retrying; to give up, delete "
+                        + " yet: " + PlainText.of(Cause.text(e)) + " (retrying; to give up, delete "
                         + file + ")");
             }
         }

@@ -16,6 +16,7 @@ import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.dial.HttpProxy;
 import io.zitipekko.transport.dial.OwnRouters;
 import io.zitipekko.transport.identity.ReloadingIdentity;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.engine.NativeTls;
 import io.zitipekko.version.ProductVersion;
@@ -74,7 +75,7 @@ public final class RouterNode {
                     .retirements()
                     .keepIn(Path.of(settings.controllers().endpointsFile() + ".retired"), ForkJoinPool.commonPool());
         } catch (IOException e) {
-            return CompletableFuture.failedFuture(new NodeException(String.valueOf(e.getMessage()), e));
+            return CompletableFuture.failedFuture(new NodeException(Cause.text(e), e));
         }
         CertificateFiles certificates = settings.identity() instanceof ReloadingIdentity files
                 ? RouterCertificateFiles.open(files)

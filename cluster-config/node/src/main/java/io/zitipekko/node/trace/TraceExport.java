@@ -6,6 +6,7 @@ import io.opentelemetry.sdk.autoconfigure.AutoConfiguredOpenTelemetrySdk;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
 import io.opentelemetry.sdk.resources.Resource;
 import io.opentelemetry.sdk.resources.ResourceBuilder;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.trace.Tracer;
 import java.util.Locale;
 import java.util.Objects;
@@ -67,8 +68,8 @@ final class TraceExport implements AutoCloseable {
 
     /** The SDK's messages quote the value, and headers and URLs may have passwords. */
     private static String withoutSecrets(ConfigurationException failure) {
-        String message = failure.getMessage()
-                + (failure.getCause() == null ? "" : ": " + failure.getCause().getMessage());
+        String message =
+                failure.getMessage() + (failure.getCause() == null ? "" : ": " + Cause.text(failure.getCause()));
         String words = message.toLowerCase(Locale.ROOT);
         if (words.contains("header")) {
             return "OTEL_EXPORTER_OTLP_HEADERS or OTEL_EXPORTER_OTLP_TRACES_HEADERS is not valid (expected: name=value,name=value)";

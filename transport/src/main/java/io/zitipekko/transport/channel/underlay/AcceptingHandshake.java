@@ -23,6 +23,7 @@ import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.memory.SharedMemory;
 import io.zitipekko.transport.refusal.AddressQuota;
 import io.zitipekko.transport.refusal.RefusalLog;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.TlsPeer;
 import java.security.SecureRandom;
@@ -296,7 +297,7 @@ public final class AcceptingHandshake implements HelloHandshake {
             reservation.release();
             reservation = null;
         }
-        settled(Optional.of(String.valueOf(cause.getMessage())));
+        settled(Optional.of(Cause.text(cause)));
     }
 
     private Outcome refuse(String reason) {

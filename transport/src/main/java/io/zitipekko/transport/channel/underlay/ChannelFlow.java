@@ -13,6 +13,7 @@ import io.zitipekko.transport.channel.group.Underlay;
 import io.zitipekko.transport.channel.group.UnderlayGroup;
 import io.zitipekko.transport.channel.hello.HandshakeException;
 import io.zitipekko.transport.channel.hello.UnderlayInfo;
+import io.zitipekko.transport.text.Cause;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -163,7 +164,7 @@ public final class ChannelFlow extends GraphStage<FlowShape<ByteString, ByteStri
 
                 @Override
                 public void onUpstreamFailure(Throwable failure) {
-                    endReason = "the connection failed: " + failure.getMessage();
+                    endReason = "the connection failed: " + Cause.text(failure);
                     failStage(failure);
                 }
 
@@ -246,7 +247,7 @@ public final class ChannelFlow extends GraphStage<FlowShape<ByteString, ByteStri
                         ? new HandshakeException("the hello was given no outcome")
                         : settled.failure();
                 handshake.failed(failure);
-                endAfterFlush("the hello failed: " + failure.getMessage());
+                endAfterFlush("the hello failed: " + Cause.text(failure));
             } else if (settled.outcome() instanceof HelloHandshake.Outcome.Refuse refuse) {
                 log.debug("underlay refused: {}", refuse.reason());
                 append(refuse.write());

@@ -1,6 +1,7 @@
 package io.zitipekko.transport.direct.search;
 
 import io.zitipekko.transport.eventloop.Watch;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -58,7 +59,7 @@ final class AddressProof {
             port.bind(socket, own);
             socket.connect(peer);
         } catch (IOException e) {
-            LOG.debug("{} cannot be tried: {}", peer, e.toString());
+            LOG.debug("{} cannot be tried: {}", peer, Cause.text(e));
             port.drop(watch);
             return;
         }
@@ -85,7 +86,7 @@ final class AddressProof {
                         .put(secrets.tag(text))
                         .flip());
             } catch (IOException e) {
-                LOG.debug("a challenge was not sent: {}", e.toString());
+                LOG.debug("a challenge was not sent: {}", Cause.text(e));
             }
         }
     }
@@ -96,7 +97,7 @@ final class AddressProof {
             socket.read(in);
         } catch (IOException e) {
             // The other end may open its socket later.
-            LOG.debug("a challenge was refused: {}", e.toString());
+            LOG.debug("a challenge was refused: {}", Cause.text(e));
         }
         port.when(watch, SelectionKey.OP_READ, this::receive);
         byte[] text = Arrays.copyOf(in.array(), TEXT_BYTES);

@@ -2,6 +2,7 @@ package io.zitipekko.transport.direct.search;
 
 import io.zitipekko.transport.eventloop.Watch;
 import io.zitipekko.transport.tcp.TcpSocket;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -80,7 +81,7 @@ final class Rendezvous {
         Watch watch = port.watch(socket);
         // After a refusal, the other end's SYN may be waiting at a firewall that our next one passes.
         Consumer<IOException> again = failure -> {
-            LOG.debug("no connection to {} yet: {}", peer, failure.toString());
+            LOG.debug("no connection to {} yet: {}", peer, Cause.text(failure));
             port.drop(watch);
             port.after(AFTER_REFUSAL, () -> open(own, peer));
         };
@@ -131,7 +132,7 @@ final class Rendezvous {
                 onChosen.accept(chosen);
             }
         } catch (IOException e) {
-            LOG.debug("a connection ended before its token: {}", e.toString());
+            LOG.debug("a connection ended before its token: {}", Cause.text(e));
             port.drop(watch);
         }
     }

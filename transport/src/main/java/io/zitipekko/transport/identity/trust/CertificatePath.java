@@ -1,6 +1,7 @@
 package io.zitipekko.transport.identity.trust;
 
 import io.zitipekko.transport.identity.TrustAnchors;
+import io.zitipekko.transport.text.Cause;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPath;
 import java.security.cert.CertPathValidator;
@@ -274,7 +275,7 @@ public final class CertificatePath {
             reason = at + e.getMessage();
             return false;
         } catch (GeneralSecurityException | IllegalArgumentException e) {
-            reason = "the path cannot be checked: " + e.getMessage();
+            reason = "the path cannot be checked: " + Cause.text(e);
             return false;
         }
     }

@@ -1,6 +1,7 @@
 package io.zitipekko.transport.tls.engine;
 
 import io.zitipekko.transport.provider.NativeCryptography;
+import io.zitipekko.transport.text.Cause;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -50,7 +51,7 @@ public final class NativeTls {
                 return new Library(NativeEngines.load(), "");
             } catch (LinkageError | RuntimeException e) {
                 String fault = "the native TLS library cannot be loaded: "
-                        + (e.getCause() == null ? e : e.getCause()).getMessage();
+                        + Cause.text(e.getCause() == null ? e : e.getCause());
                 LoggerFactory.getLogger(NativeTls.class)
                         .info("using the JDK's TLS, without post-quantum key exchange, because {}", fault);
                 return new Library(null, fault);

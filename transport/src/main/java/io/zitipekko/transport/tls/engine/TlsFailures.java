@@ -1,5 +1,6 @@
 package io.zitipekko.transport.tls.engine;
 
+import io.zitipekko.transport.text.Cause;
 import java.security.cert.CertificateException;
 import java.util.Locale;
 import java.util.Set;
@@ -29,7 +30,7 @@ record TlsFailures(boolean onlyHybrid) {
         Throwable cause = TokenFailures.take()
                 .<Throwable>map(ofToken -> ofToken)
                 .orElse(failure.getCause() instanceof CertificateException refusal ? refusal : failure);
-        String text = String.valueOf(cause.getMessage());
+        String text = Cause.text(cause);
         Matcher matcher = REASON.matcher(text);
         boolean ofHandshake = !proved;
         if (cause == failure && matcher.find()) {

@@ -3,6 +3,7 @@ package io.zitipekko.transport.tls.listener;
 import io.zitipekko.transport.identity.trust.LeafVerifier;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import io.zitipekko.transport.identity.trust.UntrustedPeerException;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.tls.PeerTrust;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -33,7 +34,7 @@ public final class ClientAdmission extends PeerTrust {
         try {
             admitted = admit.test(presented);
         } catch (RuntimeException e) {
-            throw new CertificateException("client certificate could not be checked: " + e.getMessage(), e);
+            throw new CertificateException("client certificate could not be checked: " + Cause.text(e), e);
         }
         if (!admitted) {
             throw new CertificateException("client certificate '" + chain[0].getSubjectX500Principal() + "' refused");

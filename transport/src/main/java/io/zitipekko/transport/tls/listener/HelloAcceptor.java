@@ -3,6 +3,7 @@ package io.zitipekko.transport.tls.listener;
 import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.refusal.RefusalLog;
 import io.zitipekko.transport.retry.LogOnce;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.tls.stage.ClientHello;
 import io.zitipekko.transport.tls.stage.RefusedClientHelloException;
 import java.io.IOException;
@@ -95,7 +96,7 @@ final class HelloAcceptor {
             }
             List.copyOf(waiting).forEach(connection -> connection.leave(false));
         } catch (IOException e) {
-            LOG.debug("the shared port did not close cleanly: {}", e.toString());
+            LOG.debug("the shared port did not close cleanly: {}", Cause.text(e));
         }
     }
 
@@ -153,7 +154,7 @@ final class HelloAcceptor {
 
     private void pause(Exception failure) {
         if (failures.isDue()) {
-            LOG.warn("{} cannot accept a connection, and retries: {}", thread.getName(), failure.toString());
+            LOG.warn("{} cannot accept a connection, and retries: {}", thread.getName(), Cause.text(failure));
         }
         LockSupport.parkNanos(PAUSE_NANOS);
     }
@@ -206,11 +207,11 @@ final class HelloAcceptor {
                 }
                 leave(next.take(channel, remote, received, hello));
             } catch (ProtocolException e) {
-                REFUSALS.refused(remote, "PROXY protocol header", String.valueOf(e.getMessage()));
+                REFUSALS.refused(remote, "PROXY protocol header", Cause.text(e));
                 leave(false);
             } catch (IOException | RuntimeException e) {
                 // A reset by the peer, or a node that has just stopped.
-                LOG.debug("dropped a connection from {}: {}", AddressText.of(remote), e.toString());
+                LOG.debug("dropped a connection from {}: {}", AddressText.of(remote), Cause.text(e));
                 leave(false);
             }
         }
@@ -242,7 +243,7 @@ final class HelloAcceptor {
                 try {
                     channel.close();
                 } catch (IOException e) {
-                    LOG.debug("a connection from {} did not close cleanly: {}", AddressText.of(remote), e.toString());
+                    LOG.debug("a connection from {} did not close cleanly: {}", AddressText.of(remote), Cause.text(e));
                 }
             }
         }

@@ -1,6 +1,7 @@
 package io.zitipekko.transport.tls.stage;
 
 import io.zitipekko.transport.memory.SpareArrays;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -106,7 +107,7 @@ final class TlsLogic extends TimerGraphStageLogic {
             try {
                 begin(stage.engine.get());
             } catch (SSLException | RuntimeException e) {
-                abort(new TlsException("TLS cannot be started: " + e.getMessage(), e));
+                abort(new TlsException("TLS cannot be started: " + Cause.text(e), e));
                 return;
             }
         }
@@ -170,7 +171,7 @@ final class TlsLogic extends TimerGraphStageLogic {
             fail(new TlsException("TLS handshake refused: " + e.getMessage(), e));
         } catch (SSLException | RuntimeException e) {
             plainAlert = TlsAlert.INTERNAL_ERROR.record();
-            fail(new TlsException("TLS handshake could not be answered: " + e.getMessage(), e));
+            fail(new TlsException("TLS handshake could not be answered: " + Cause.text(e), e));
         }
     }
 
@@ -442,7 +443,7 @@ final class TlsLogic extends TimerGraphStageLogic {
 
     private TlsException describe(Throwable failure) {
         String what = phase == Phase.OPEN ? "TLS connection failed: " : "TLS handshake failed: ";
-        return new TlsException(what + failure.getMessage(), failure);
+        return new TlsException(what + Cause.text(failure), failure);
     }
 
     /** Ends the plain side at once, then sends the peer an alert. */

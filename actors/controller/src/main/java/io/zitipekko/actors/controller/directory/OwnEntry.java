@@ -282,12 +282,7 @@ public final class OwnEntry extends AbstractBehavior<OwnEntry.Command> {
         if (written.failure() != null) {
             newLeader |= announced && cluster.leads();
             if (warning.isDue()) {
-                getContext()
-                        .getLog()
-                        .warn(
-                                "{}; retrying: {}",
-                                purpose.lacking,
-                                Cause.of(written.failure()).getMessage());
+                getContext().getLog().warn("{}; retrying: {}", purpose.lacking, Cause.text(written.failure()));
             }
             timers.startSingleTimer(new Compare(), TRY_AGAIN);
             return this;

@@ -151,7 +151,7 @@ public final class DeviceEnrollments {
             Throwable cause = Cause.of(failure);
             return CompletableFuture.failedStage(
                     cause instanceof SsoRefusal || cause instanceof InvalidTokenException
-                            ? new EnrollmentException(Code.INVALID_ENROLLMENT_TOKEN, String.valueOf(cause.getMessage()))
+                            ? new EnrollmentException(Code.INVALID_ENROLLMENT_TOKEN, Cause.text(cause))
                             : cause);
         });
     }

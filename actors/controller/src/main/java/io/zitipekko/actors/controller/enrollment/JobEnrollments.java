@@ -207,7 +207,7 @@ public final class JobEnrollments {
             return replayed(rule);
         }
         if (ModelException.is(failure, Kind.OVERLOADED)) {
-            return new EnrollmentException(Code.SERVER_TOO_MANY_REQUESTS, String.valueOf(failure.getMessage()));
+            return new EnrollmentException(Code.SERVER_TOO_MANY_REQUESTS, Cause.text(failure));
         }
         return ModelException.is(failure, Kind.REFERENCE_NOT_FOUND) ? noRule(rule.name()) : failure;
     }

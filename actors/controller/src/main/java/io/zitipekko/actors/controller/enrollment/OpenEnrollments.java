@@ -56,7 +56,7 @@ public final class OpenEnrollments {
                     LOG.warn(
                             "could not re-sign enrollment tokens with the controller's new key, so"
                                     + " clients will refuse them: {}",
-                            Cause.of(failure).getMessage());
+                            Cause.text(failure));
                     return null;
                 });
     }
@@ -101,10 +101,7 @@ public final class OpenEnrollments {
                         List.of(new Change.Put<>(Enrollments.TYPE, signed, old)), Proposal.Author.CONTROLLER))
                 .handle((commit, failure) -> {
                     if (failure != null) {
-                        LOG.debug(
-                                "could not re-sign the token of enrollment {}: {}",
-                                old.id(),
-                                Cause.of(failure).getMessage());
+                        LOG.debug("could not re-sign the token of enrollment {}: {}", old.id(), Cause.text(failure));
                     }
                     return failure == null;
                 });

@@ -140,7 +140,7 @@ public final class TokenEnrollments {
                     }
                     String reason = failure == null
                             ? "it was issued by signer " + token.signer().id()
-                            : Cause.of(failure).getMessage();
+                            : Cause.text(failure);
                     LOG.debug("enrollment token refused: {}", reason);
                     return verified(bearers, signer, at + 1, reason).toCompletableFuture();
                 })

@@ -323,7 +323,7 @@ final class LiveFabricDirectory implements FabricDirectory {
                                 Cause.of(failure) instanceof TimeoutException
                                         ? "router '" + router
                                                 + "' did not answer: OpenZiti routers do not support this command"
-                                        : String.valueOf(Cause.of(failure).getMessage()),
+                                        : Cause.text(failure),
                                 failure);
                     }
                     if (!Results.isSuccess(answer)) {

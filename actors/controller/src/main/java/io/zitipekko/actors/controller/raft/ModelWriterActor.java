@@ -208,7 +208,7 @@ public final class ModelWriterActor extends AbstractBehavior<ModelWriterActor.Co
         if (reason instanceof ModelException refusal) {
             refuse(refused.submit(), refusal);
         } else if (reason instanceof BoundedWork.Overloaded) {
-            refuse(refused.submit(), new ModelException(Kind.OVERLOADED, String.valueOf(reason.getMessage())));
+            refuse(refused.submit(), new ModelException(Kind.OVERLOADED, Cause.text(reason)));
         } else {
             refuseFaulty(refused.submit(), reason);
         }

@@ -6,6 +6,7 @@ import io.zitipekko.actors.controller.raft.entry.LogChecksums;
 import io.zitipekko.actors.controller.raft.entry.ModelCodec;
 import io.zitipekko.actors.controller.raft.member.ControllersActor;
 import io.zitipekko.actors.model.ModelException;
+import io.zitipekko.transport.text.Cause;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -96,7 +97,7 @@ public final class PeerMessageSerializer extends SerializerWithStringManifest {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
             return form(manifest).reading().read(in);
         } catch (IOException | IllegalArgumentException e) {
-            throw new NotSerializableException("message '" + manifest + "' from another controller: " + e.getMessage());
+            throw new NotSerializableException("message '" + manifest + "' from another controller: " + Cause.text(e));
         }
     }
 

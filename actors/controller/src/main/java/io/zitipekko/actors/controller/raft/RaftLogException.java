@@ -1,6 +1,6 @@
 package io.zitipekko.actors.controller.raft;
 
-import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.text.Cause;
 import org.jspecify.annotations.Nullable;
 
 /** The model's log is unusable. The message is one line for an operator: the place, the problem and the remedy. */
@@ -21,7 +21,6 @@ public final class RaftLogException extends RuntimeException {
         while (at.getCause() != null && at.getCause() != at) {
             at = at.getCause();
         }
-        String text = at.getMessage();
-        return text == null || text.isBlank() ? Explanation.of(at) : text;
+        return Cause.text(at);
     }
 }

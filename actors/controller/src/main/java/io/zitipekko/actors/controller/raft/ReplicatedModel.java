@@ -19,6 +19,7 @@ import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.ProgramName;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -408,7 +409,7 @@ public final class ReplicatedModel implements Model, AutoCloseable {
 
     @Override
     public Optional<String> fault() {
-        return Optional.ofNullable(failure().toCompletableFuture().getNow(null)).map(Throwable::getMessage);
+        return Optional.ofNullable(failure().toCompletableFuture().getNow(null)).map(Cause::text);
     }
 
     /** Newest change with the checksum of the log up to there. Members with equal marks have the same model. */

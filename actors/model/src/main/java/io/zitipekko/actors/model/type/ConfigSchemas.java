@@ -14,10 +14,12 @@ import io.zitipekko.actors.model.ModelException.Kind;
 import io.zitipekko.actors.model.pattern.LinearPattern;
 import io.zitipekko.actors.model.pattern.TimedText;
 import io.zitipekko.actors.model.pattern.TooSlowException;
+import io.zitipekko.transport.text.Cause;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -56,6 +58,8 @@ final class ConfigSchemas {
      * than once.
      */
     private static final SchemaValidatorsConfig CONFIG = SchemaValidatorsConfig.builder()
+            // The library would word its messages in the system's language.
+            .locale(Locale.ENGLISH)
             .formatAssertionsEnabled(true)
             .cacheRefs(false)
             .regularExpressionFactory(ConfigSchemas::pattern)
@@ -86,7 +90,7 @@ final class ConfigSchemas {
             CACHE.put(schema, made);
             return made;
         } catch (RuntimeException e) {
-            throw FieldRules.invalid("schema", schema, "not a JSON schema: " + e.getMessage());
+            throw FieldRules.invalid("schema", schema, "not a JSON schema: " + Cause.text(e));
         }
     }
 

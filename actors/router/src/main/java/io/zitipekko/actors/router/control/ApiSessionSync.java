@@ -15,6 +15,7 @@ import io.zitipekko.transport.control.proto.edge.ApiSessionAdded;
 import io.zitipekko.transport.control.proto.edge.ApiSessionRemoved;
 import io.zitipekko.transport.control.proto.edge.ApiSessionUpdated;
 import io.zitipekko.transport.identity.Fingerprint;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -131,7 +132,7 @@ public final class ApiSessionSync {
             LOG.warn(
                     "the state of an API session list is not JSON, so this message is treated as the"
                             + " complete list: {}",
-                    e.getMessage());
+                    Cause.text(e));
         }
         return Optional.empty();
     }

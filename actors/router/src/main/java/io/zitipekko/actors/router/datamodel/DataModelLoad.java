@@ -8,6 +8,7 @@ import io.zitipekko.transport.control.DataModelParts;
 import io.zitipekko.transport.control.proto.edge.DataState;
 import io.zitipekko.transport.control.proto.edge.DataState.Event;
 import io.zitipekko.transport.control.proto.edge.RouterDataModelValidateRequest;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.util.Map;
 import org.apache.pekko.util.ByteString;
@@ -150,7 +151,7 @@ public final class DataModelLoad {
         try {
             numbers.deserialize(bytes.asReadOnlyByteBuffer());
         } catch (IOException | RuntimeException e) {
-            throw new InvalidProtocolBufferException("a policy's members are not a bitmap: " + e.getMessage());
+            throw new InvalidProtocolBufferException("a policy's members are not a bitmap: " + Cause.text(e));
         }
         if (listed != given || !numbers.isEmpty() && Integer.toUnsignedLong(numbers.last()) >= given) {
             throw new InvalidProtocolBufferException("a policy's members are not all in the snapshot before it");

@@ -19,6 +19,7 @@ import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.text.Cause;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PublicKey;
@@ -421,7 +422,7 @@ public final class StreamedDataModel implements RouterDataModel {
             LOG.warn(
                     "the data model's public key {} cannot be read, so tokens signed with it are refused: {}",
                     key.getKid(),
-                    e.getMessage());
+                    Cause.text(e));
         }
         return null;
     }

@@ -4,7 +4,8 @@ import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.RouteErrorCode;
 import io.zitipekko.transport.control.RouteException;
 import io.zitipekko.transport.dial.DialException;
-import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.system.SystemError;
+import io.zitipekko.transport.text.Cause;
 import java.net.UnknownHostException;
 import java.util.Locale;
 import java.util.concurrent.TimeoutException;
@@ -35,10 +36,10 @@ public final class DialFailures {
     }
 
     private static RouteErrorCode code(Throwable failure, String texts) {
-        if (texts.contains("connection refused")) {
+        if (SystemError.CONNECTION_REFUSED.caused(failure)) {
             return RouteErrorCode.CONNECTION_REFUSED;
         }
-        if (texts.contains("too many open files") || texts.contains("no buffer space")) {
+        if (SystemError.TOO_MANY_FILES.caused(failure) || SystemError.NO_BUFFER_SPACE.caused(failure)) {
             return RouteErrorCode.RESOURCES_NOT_AVAILABLE;
         }
         RouteErrorCode told = ofHost(texts);
@@ -48,7 +49,9 @@ public final class DialFailures {
                 || told == RouteErrorCode.DNS_RESOLUTION_FAILED) {
             return RouteErrorCode.DNS_RESOLUTION_FAILED;
         }
-        if (has(failure, TimeoutException.class) || texts.contains("timeout") || texts.contains("timed out")) {
+        if (has(failure, TimeoutException.class)
+                || texts.contains("timeout")
+                || SystemError.TIMED_OUT.caused(failure)) {
             return RouteErrorCode.DIAL_TIMED_OUT;
         }
         return told;
@@ -77,6 +80,6 @@ public final class DialFailures {
         while (t.getCause() != null) {
             t = t.getCause();
         }
-        return t.getMessage() == null ? Explanation.of(t) : t.getMessage();
+        return Cause.text(t);
     }
 }

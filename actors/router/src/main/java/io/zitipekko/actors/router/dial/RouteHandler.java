@@ -102,7 +102,7 @@ public final class RouteHandler {
             circuit = new CircuitId(route.getCircuitId());
             forwards = forwards(route);
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
-            LOG.warn("route from {} cannot be read: {}", controller, e.getMessage());
+            LOG.warn("route from {} cannot be read: {}", controller, Cause.text(e));
             return CompletableFuture.completedFuture(Optional.empty());
         }
         Optional<XgressAddress> dialed = toDial(route);
@@ -165,7 +165,7 @@ public final class RouteHandler {
             }
             forwarder.unroute(circuit, unroute.getNow());
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
-            LOG.warn("unroute from {} cannot be read: {}", controller, e.getMessage());
+            LOG.warn("unroute from {} cannot be read: {}", controller, Cause.text(e));
         }
     }
 
@@ -219,7 +219,7 @@ public final class RouteHandler {
                     });
         } catch (RuntimeException e) {
             dials.giveBack(service);
-            span.end(String.valueOf(e.getMessage()));
+            span.end(Cause.text(e));
             return CompletableFuture.failedFuture(e);
         }
     }
@@ -255,6 +255,6 @@ public final class RouteHandler {
         Throwable cause = Cause.of(failure);
         return cause instanceof RouteException refusal
                 ? refusal
-                : new RouteException(RouteErrorCode.GENERIC, String.valueOf(cause.getMessage()), cause);
+                : new RouteException(RouteErrorCode.GENERIC, Cause.text(cause), cause);
     }
 }

@@ -223,7 +223,7 @@ final class ServiceDials {
                 })
                 .whenComplete((opened, failure) -> {
                     if (failure != null) {
-                        local.abandon(String.valueOf(Cause.of(failure).getMessage()));
+                        local.abandon(Cause.text(failure));
                     }
                 });
     }

@@ -167,7 +167,7 @@ final class TunnelDialer implements EgressDialer {
 
         private void fail(Throwable failure) {
             Throwable cause = Cause.of(failure);
-            String reason = String.valueOf(cause.getMessage());
+            String reason = Cause.text(cause);
             if (admission instanceof Admission.Proved proved) {
                 proved.refuse(reason);
             }

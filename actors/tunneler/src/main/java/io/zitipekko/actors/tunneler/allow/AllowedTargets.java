@@ -5,6 +5,7 @@ import io.zitipekko.actors.tunneler.config.PortRange;
 import io.zitipekko.transport.address.AddressRange;
 import io.zitipekko.transport.address.IpLiteral;
 import io.zitipekko.transport.dial.TcpDialer;
+import io.zitipekko.transport.text.Cause;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +44,7 @@ public final class AllowedTargets {
                 : addresses(host, port).handle((found, failure) -> Optional.ofNullable(failure)
                         .map(Throwable::getCause)
                         .filter(TcpDialer.Forbidden.class::isInstance)
-                        .map(Throwable::getMessage));
+                        .map(Cause::text));
     }
 
     /** Why a proxy may not be asked for this server. The proxy looks up its name, so the name itself must be allowed. */

@@ -9,6 +9,7 @@ import io.zitipekko.transport.address.AddressPattern;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.dial.HttpProxy;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.GoDuration;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,7 +59,7 @@ public final class HostConfigs {
                                     .toList()
                             : List.of(terminator(json));
                 } catch (JsonProcessingException | IllegalArgumentException e) {
-                    throw new IllegalArgumentException(type + ": " + e.getMessage(), e);
+                    throw new IllegalArgumentException(type + ": " + Cause.text(e), e);
                 }
             }
         }

@@ -3,6 +3,7 @@ package io.zitipekko.actors.tunneler.health;
 import io.zitipekko.actors.tunneler.allow.AllowedTargets;
 import io.zitipekko.actors.tunneler.config.HealthCheck;
 import io.zitipekko.transport.dial.DialException;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.SystemRoots;
 import java.io.IOException;
@@ -157,7 +158,7 @@ public final class ServerProbes {
             http = null;
             return Optional.of(wanted.url() + ": " + SystemRoots.explained(e));
         } catch (IOException | IllegalArgumentException e) {
-            return Optional.of(wanted.url() + ": " + e.getMessage());
+            return Optional.of(wanted.url() + ": " + Cause.text(e));
         }
     }
 }

@@ -3,6 +3,7 @@ package io.zitipekko.actors.tunneler.intercept;
 import io.zitipekko.actors.tunneler.dial.Dials;
 import io.zitipekko.actors.tunneler.overlay.Circuit;
 import io.zitipekko.actors.tunneler.overlay.Client;
+import io.zitipekko.transport.text.Cause;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.util.concurrent.Executor;
@@ -39,7 +40,7 @@ record GoneAddresses(Dials dials, Executor blocking) {
                 dials.addressGone(client);
             }
         } catch (SocketException e) {
-            LOG.warn("cannot read this machine's addresses: {}", e.getMessage());
+            LOG.warn("cannot read this machine's addresses: {}", Cause.text(e));
         }
     }
 }

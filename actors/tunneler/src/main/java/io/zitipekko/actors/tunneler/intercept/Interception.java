@@ -112,7 +112,7 @@ public final class Interception {
         } catch (IOException e) {
             awaitBriefly(tproxy.close());
             throw new IOException(
-                    e.getMessage() + ". Port 53 needs CAP_NET_BIND_SERVICE. If it is taken, leave out the option"
+                    Cause.text(e) + ". Port 53 needs CAP_NET_BIND_SERVICE. If it is taken, leave out the option"
                             + " 'resolver', or choose another port",
                     e);
         }

@@ -10,6 +10,7 @@ import io.zitipekko.actors.tunneler.dial.DialedService;
 import io.zitipekko.actors.tunneler.overlay.Protocol;
 import io.zitipekko.actors.tunneler.overlay.Service;
 import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.text.Cause;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -71,8 +72,8 @@ record WantedPorts(Set<ServicePort> ports, Map<String, String> problems, Map<Str
                                 json.path("port").asInt())));
             }
         } catch (JsonProcessingException | IllegalArgumentException e) {
-            problems.put(service.name(), String.valueOf(e.getMessage()));
-            unusable.put("service " + service.name() + " cannot be proxied here", String.valueOf(e.getMessage()));
+            problems.put(service.name(), Cause.text(e));
+            unusable.put("service " + service.name() + " cannot be proxied here", Cause.text(e));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.tunneler.proxy;
 
+import io.zitipekko.transport.system.SystemError;
 import java.util.Locale;
 
 /** Why a client gets no connection, with the codes of RFC 1928 and of HTTP. */
@@ -19,10 +20,11 @@ public enum Refusal {
 
     /** A host reports its failure to the client only as text. */
     public static Refusal ofDial(String reason) {
-        String text = reason.toLowerCase(Locale.ROOT);
-        if (text.contains("connection refused")) {
+        if (SystemError.CONNECTION_REFUSED.isNamedIn(reason)) {
             return REFUSED;
         }
-        return text.contains("timeout") || text.contains("timed out") ? TIMEOUT : UNREACHABLE;
+        return reason.toLowerCase(Locale.ROOT).contains("timeout") || SystemError.TIMED_OUT.isNamedIn(reason)
+                ? TIMEOUT
+                : UNREACHABLE;
     }
 }

@@ -60,10 +60,10 @@ public record WebTrial(ClassicActorSystemProvider system, Flow<ByteString, ByteS
         Reply reply = fetch(app.tls(), app.host());
         for (Throwable cause = reply.failure(); cause != null; cause = cause.getCause()) {
             if (cause instanceof DialException) {
-                return "the host cannot reach the target: " + cause.getMessage();
+                return "the host cannot reach the target: " + Cause.text(cause);
             }
             if (cause instanceof CertificateException) {
-                return String.valueOf(cause.getMessage());
+                return Cause.text(cause);
             }
         }
         String other = "--to " + (app.tls() ? "http://" : "https://") + app.target()

@@ -4,6 +4,7 @@ import com.sun.jna.LastErrorException;
 import com.sun.jna.Library;
 import com.sun.jna.Native;
 import com.sun.jna.NativeLong;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -35,14 +36,14 @@ final class IdleTun implements AutoCloseable {
             libc = Native.load("c", Libc.class);
             descriptor = libc.open("/dev/net/tun", READ_WRITE_CLOSE_ON_EXEC);
         } catch (LastErrorException | LinkageError e) {
-            throw new IOException("cannot open /dev/net/tun: " + e.getMessage(), e);
+            throw new IOException("cannot open /dev/net/tun: " + Cause.text(e), e);
         }
         try {
             libc.ioctl(descriptor, new NativeLong(TUNSETIFF), request.array());
         } catch (LastErrorException e) {
             close();
             throw new IOException(
-                    "cannot create the interface " + name + ": " + e.getMessage()
+                    "cannot create the interface " + name + ": " + Cause.text(e)
                             + " (expected: CAP_NET_ADMIN, and no second tunneler)",
                     e);
         }

@@ -3,6 +3,7 @@ package io.zitipekko.actors.tunneler.resolver;
 import io.zitipekko.actors.tunneler.dns.NameServers;
 import io.zitipekko.actors.tunneler.dns.PoolRange;
 import io.zitipekko.actors.tunneler.dns.WantedNames;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -139,10 +140,10 @@ final class ResolvedLink implements Registration {
         try {
             machine.run("resolvectl", arguments, "");
         } catch (IOException e) {
-            boolean denied = String.valueOf(e.getMessage()).matches("(?is).*(denied|authentication required).*");
+            boolean denied = Cause.text(e).matches("(?is).*(denied|authentication required).*");
             throw denied
                     ? new IOException(
-                            e.getMessage() + " Run as root, or allow this user org.freedesktop.resolve1.* in polkit", e)
+                            Cause.text(e) + " Run as root, or allow this user org.freedesktop.resolve1.* in polkit", e)
                     : e;
         }
     }

@@ -2,6 +2,7 @@ package io.zitipekko.actors.tunneler.sandbox;
 
 import com.sun.jna.LastErrorException;
 import io.zitipekko.transport.linux.LibC;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -68,7 +69,7 @@ final class FileView {
             throw new IOException(
                     e.getErrorCode() == ENOSYS
                             ? "--strict needs the mount_setattr call of Linux 5.12, which this kernel or container lacks"
-                            : "--strict cannot confine the files: " + e.getMessage(),
+                            : "--strict cannot confine the files: " + Cause.text(e),
                     e);
         }
     }

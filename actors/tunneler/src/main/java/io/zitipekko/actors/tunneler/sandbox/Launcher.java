@@ -8,6 +8,7 @@ import io.zitipekko.actors.tunneler.tproxy.InterceptionUnavailableException.Miss
 import io.zitipekko.actors.tunneler.tproxy.Program;
 import io.zitipekko.actors.tunneler.tproxy.TransparentSockets;
 import io.zitipekko.transport.linux.LibC;
+import io.zitipekko.transport.text.Cause;
 import java.io.File;
 import java.io.IOException;
 import java.net.JarURLConnection;
@@ -53,12 +54,12 @@ final class Launcher implements AutoCloseable {
     }
 
     private static InterceptionUnavailableException unavailable(IOException e) {
-        return String.valueOf(e.getMessage()).contains("unrecognized option")
+        return Cause.text(e).contains("unrecognized option")
                 ? new InterceptionUnavailableException(
                         Missing.UNSHARE, "the program 'unshare' is too old: install util-linux 2.35 or newer")
                 : new InterceptionUnavailableException(
                         Missing.USER_NAMESPACES,
-                        "this user may not create namespaces (" + e.getMessage() + "). Check the sysctls"
+                        "this user may not create namespaces (" + Cause.text(e) + "). Check the sysctls"
                                 + " user.max_user_namespaces (above 0), kernel.unprivileged_userns_clone (1) and,"
                                 + " on Ubuntu, kernel.apparmor_restrict_unprivileged_userns (0). A Docker container"
                                 + " needs --security-opt with seccomp=unconfined, apparmor=unconfined and"

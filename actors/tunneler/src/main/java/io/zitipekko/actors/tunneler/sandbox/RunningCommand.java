@@ -3,6 +3,7 @@ package io.zitipekko.actors.tunneler.sandbox;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.sun.jna.LastErrorException;
+import io.zitipekko.transport.system.SystemText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +49,8 @@ final class RunningCommand {
     /** Says why a program did not start, and returns the exit code of a shell. */
     static CommandExit report(String program, LastErrorException failure, boolean strict) {
         boolean missing = failure.getErrorCode() == ENOENT;
-        String reason = missing ? "command not found" : SystemCalls.strerror(failure.getErrorCode());
+        String reason =
+                missing ? "command not found" : SystemText.inEnglish(SystemCalls.strerror(failure.getErrorCode()));
         if (missing && strict) {
             reason += ". If it is in your home or in /tmp, add --read and its directory";
         }

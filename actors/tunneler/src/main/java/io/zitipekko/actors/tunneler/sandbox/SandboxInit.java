@@ -9,6 +9,7 @@ import io.zitipekko.actors.tunneler.tproxy.TransparentSockets;
 import io.zitipekko.transport.identity.pem.PinnedFile;
 import io.zitipekko.transport.linux.LibC;
 import io.zitipekko.transport.linux.SocketMessage;
+import io.zitipekko.transport.text.Cause;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -87,7 +88,7 @@ final class SandboxInit {
                 LibC.close(socket);
             }
         } catch (IOException | LastErrorException e) {
-            message.pass(tunneler, ((char) failure + String.valueOf(e.getMessage())).getBytes(UTF_8));
+            message.pass(tunneler, ((char) failure + Cause.text(e)).getBytes(UTF_8));
             return;
         }
         byte[] first = message.receive(tunneler);
@@ -177,7 +178,7 @@ final class SandboxInit {
                 PINS.add(PinnedFile.pin(file));
             }
         } catch (IOException e) {
-            throw new IOException(file + " cannot be hidden: " + e.getMessage(), e);
+            throw new IOException(file + " cannot be hidden: " + Cause.text(e), e);
         }
     }
 
@@ -191,7 +192,7 @@ final class SandboxInit {
         } catch (LastErrorException e) {
             // It may have been deleted since, or lie in an emptied folder.
             if (!Files.notExists(Path.of(path))) {
-                throw new IOException(path + " cannot be hidden: " + e.getMessage(), e);
+                throw new IOException(path + " cannot be hidden: " + Cause.text(e), e);
             }
         }
     }

@@ -37,9 +37,7 @@ final class UserNamespace implements AutoCloseable {
         if (OwnProcess.user() != 0 || (own & FOR_MAPPING) != FOR_MAPPING || nsenter.isEmpty()) {
             return new UserNamespace(List.of(program, "--user", "--map-current-user", "--keep-caps"), 0, null);
         }
-        Process holder = new ProcessBuilder(program, "--user", "/bin/sh", "-c", "echo; read -r _")
-                .redirectErrorStream(true)
-                .start();
+        Process holder = unshare.start("--user", "/bin/sh", "-c", "echo; read -r _");
         try {
             String complaint = holder.inputReader().readLine();
             if (!"".equals(complaint)) {

@@ -120,7 +120,7 @@ final class Guard {
         List<String> commands = new ArrayList<>();
         Map.of("hide", -301, "reveal", -299).forEach((chain, priority) -> {
             commands.add(
-                    "add chain %s %s { type filter hook prerouting priority %d; }".formatted(TABLE, chain, priority));
+                    "add chain %s %s { type filter hook prerouting priority %s; }".formatted(TABLE, chain, priority));
             for (IpFamily family : families) {
                 commands.add(
                         "add rule %s %s iif lo meta nfproto %s fib saddr type != local %4$s daddr set %4$s daddr ^ %5$s"

@@ -7,6 +7,7 @@ import io.zitipekko.actors.tunneler.tproxy.InterceptionUnavailableException.Miss
 import io.zitipekko.actors.tunneler.tproxy.TransparentListeners.Ports;
 import io.zitipekko.transport.linux.LibC;
 import io.zitipekko.transport.linux.OwnSockets;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -60,7 +61,7 @@ final class KernelRules implements Kernel {
             return rules;
         } catch (IOException e) {
             rules.close();
-            throw Preflight.refused(String.valueOf(e.getMessage()));
+            throw Preflight.refused(Cause.text(e));
         }
     }
 
@@ -184,7 +185,7 @@ final class KernelRules implements Kernel {
             table.run(rules);
             return true;
         } catch (IOException e) {
-            LOG.warn("cannot add the rules that let replies pass those of wg-quick: {}", e.getMessage());
+            LOG.warn("cannot add the rules that let replies pass those of wg-quick: {}", Cause.text(e));
             return false;
         }
     }
@@ -232,7 +233,7 @@ final class KernelRules implements Kernel {
         try {
             janitor.finish();
         } catch (IOException e) {
-            LOG.warn("the routing rules for interception stay until the next start: {}", e.getMessage());
+            LOG.warn("the routing rules for interception stay until the next start: {}", Cause.text(e));
         } finally {
             OwnSockets.stopMarking();
             LibC.close(lock);

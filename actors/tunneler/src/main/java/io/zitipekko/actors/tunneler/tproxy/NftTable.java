@@ -2,6 +2,8 @@ package io.zitipekko.actors.tunneler.tproxy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.zitipekko.transport.system.SystemError;
+import io.zitipekko.transport.text.Cause;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -32,7 +34,7 @@ final class NftTable {
         try {
             run("create table " + Ruleset.TABLE + " { flags owner; }");
         } catch (IOException e) {
-            LOG.debug("the nftables table cannot have an owner: {}", e.getMessage());
+            LOG.debug("the nftables table cannot have an owner: {}", Cause.text(e));
             release();
             run("add table " + Ruleset.TABLE);
         }
@@ -43,7 +45,7 @@ final class NftTable {
         try {
             return owner == null ? nft.run(commands + "\n", "-t", "-f", "-") : owner.run(commands);
         } catch (IOException e) {
-            throw String.valueOf(e.getMessage()).contains("Message too long")
+            throw SystemError.MESSAGE_TOO_LONG.isReportedBy(e)
                     ? new IOException(
                             "the services have too many addresses and ports for nft in a user namespace (about 8,000):"
                                     + " give this identity fewer, or run the tunneler as real root",

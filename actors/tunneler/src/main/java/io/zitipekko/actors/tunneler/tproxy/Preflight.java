@@ -2,6 +2,8 @@ package io.zitipekko.actors.tunneler.tproxy;
 
 import io.zitipekko.actors.tunneler.tproxy.InterceptionUnavailableException.Missing;
 import io.zitipekko.transport.linux.LibC;
+import io.zitipekko.transport.system.SystemError;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -41,7 +43,7 @@ public final class Preflight {
             throw new InterceptionUnavailableException(
                     Missing.LINUX,
                     "interception needs native code, which cannot be loaded. Set -Djna.tmpdir to a writable folder"
-                            + " that is not mounted noexec: " + e.getMessage());
+                            + " that is not mounted noexec: " + Cause.text(e));
         }
         throw new InterceptionUnavailableException(
                 Missing.LINUX,
@@ -51,7 +53,7 @@ public final class Preflight {
 
     /** Explains why the first rules were refused. */
     public static InterceptionUnavailableException refused(String reason) {
-        return reason.contains("Operation not permitted")
+        return SystemError.NOT_PERMITTED.isNamedIn(reason)
                 ? new InterceptionUnavailableException(
                         Missing.CAPABILITY,
                         "nft and ip need CAP_NET_ADMIN for this network namespace (" + reason + "): " + GRANT)

@@ -80,7 +80,7 @@ public record Program(Path file) {
 
     /** Fails only if the program does not start, or does not end in time. */
     Result attempt(String input, String... arguments) throws IOException {
-        Process process = builder(List.of(), arguments).start();
+        Process process = start(arguments);
         CompletableFuture<Boolean> inTime = deadline(process);
         // A program that complains about each line would otherwise wait for us, and we for it.
         Thread writer = new Thread(() -> feed(process, input), "ziti-input-" + file.getFileName());
@@ -100,6 +100,11 @@ public record Program(Path file) {
             inTime.complete(true);
             process.destroyForcibly();
         }
+    }
+
+    /** Its standard error is part of its output, which is English. */
+    public Process start(String... arguments) throws IOException {
+        return builder(List.of(), arguments).start();
     }
 
     /** Starts it in a session of its own, so that a signal to our process group does not end it before us. */

@@ -2,6 +2,7 @@ package io.zitipekko.actors.tunneler.tproxy;
 
 import com.sun.jna.LastErrorException;
 import io.zitipekko.transport.linux.LibC;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -77,7 +78,7 @@ final class RoutingCache {
             return socket;
         } catch (LastErrorException e) {
             LibC.close(socket);
-            LoggerFactory.getLogger(RoutingCache.class).debug("the kernel reports no routes: {}", e.getMessage());
+            LoggerFactory.getLogger(RoutingCache.class).debug("the kernel reports no routes: {}", Cause.text(e));
             return -1;
         }
     }

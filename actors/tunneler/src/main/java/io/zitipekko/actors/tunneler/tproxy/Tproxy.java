@@ -2,6 +2,7 @@ package io.zitipekko.actors.tunneler.tproxy;
 
 import com.sun.jna.LastErrorException;
 import io.zitipekko.actors.tunneler.tproxy.TransparentListeners.Sinks;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.SocketException;
@@ -70,7 +71,7 @@ public final class Tproxy {
                     outcome = new Outcome(kernel.converge(wanted), "");
                     return outcome.surroundings();
                 } catch (IOException e) {
-                    outcome = new Outcome(outcome.surroundings(), String.valueOf(e.getMessage()));
+                    outcome = new Outcome(outcome.surroundings(), Cause.text(e));
                     throw e;
                 }
             }
@@ -132,7 +133,7 @@ public final class Tproxy {
                 sockets.add(TransparentSockets.create(IpFamily.V6, true));
             }
         } catch (LastErrorException e) {
-            throw Preflight.refused(String.valueOf(e.getMessage()));
+            throw Preflight.refused(Cause.text(e));
         }
         return sockets;
     }

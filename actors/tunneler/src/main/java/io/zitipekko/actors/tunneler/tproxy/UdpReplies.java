@@ -5,6 +5,7 @@ import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.linux.LibC;
 import io.zitipekko.transport.linux.SocketMessage;
 import io.zitipekko.transport.retry.LogOnce;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -75,7 +76,7 @@ final class UdpReplies implements InterceptedDatagram.Replies {
                         "dropped a datagram from {} to {}: {}",
                         AddressText.of(from),
                         AddressText.of(to),
-                        e.getMessage());
+                        Cause.text(e));
             }
         }
     }
@@ -128,7 +129,7 @@ final class UdpReplies implements InterceptedDatagram.Replies {
         } catch (LastErrorException e) {
             LibC.close(socket);
             throw new IOException(
-                    "port " + address.getPort() + " cannot be bound (" + e.getMessage()
+                    "port " + address.getPort() + " cannot be bound (" + Cause.text(e)
                             + "): grant CAP_NET_RAW, with which replies need no port",
                     e);
         }

@@ -2,6 +2,7 @@ package io.zitipekko.actors.controller.event.output;
 
 import io.zitipekko.actors.controller.outbound.AddressGuard;
 import io.zitipekko.actors.controller.outbound.GuardedHttp;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.ConnectionFailure;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -155,7 +156,7 @@ final class WebhookPost {
                 .limit(10)
                 .toList()) {
             if (cause instanceof AddressGuard.RefusedAddressException) {
-                return String.valueOf(cause.getMessage());
+                return Cause.text(cause);
             }
             if (cause instanceof CertPathBuilderException) {
                 return "the receiver's certificate is not trusted: add its CA to the system's trust store, or set SSL_CERT_FILE";

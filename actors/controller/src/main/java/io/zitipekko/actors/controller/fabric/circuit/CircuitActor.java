@@ -33,6 +33,7 @@ import io.zitipekko.transport.control.proto.Route;
 import io.zitipekko.transport.edge.EdgeErrorCode;
 import io.zitipekko.transport.edge.RetryHint;
 import io.zitipekko.transport.logging.LogLine;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.trace.Span;
 import io.zitipekko.transport.trace.TraceHeader;
 import io.zitipekko.transport.verified.Verification;
@@ -175,7 +176,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
             } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
                 LogLine.debug(LOG)
                         .router(ingress.id())
-                        .log("circuit request of {} cannot be decoded: {}", ingress, e.getMessage());
+                        .log("circuit request of {} cannot be decoded: {}", ingress, Cause.text(e));
                 return Behaviors.stopped();
             }
             if (verdict instanceof CircuitAdmission.Refused refused) {

@@ -30,6 +30,7 @@ import io.zitipekko.transport.identity.trust.LeafVerifier;
 import io.zitipekko.transport.identity.trust.PeerIdentity;
 import io.zitipekko.transport.identity.trust.UntrustedPeerException;
 import io.zitipekko.transport.logging.LogLine;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.tls.TlsPeer;
 import io.zitipekko.transport.tls.listener.ClientAuth;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;
@@ -217,7 +218,7 @@ public final class ControlAcceptor implements ChannelAcceptor {
             PeerIdentity identity = LeafVerifier.verify(channel.peer().certificates(), anchors, state.now());
             router = new ConnectedRouter(channel, identity, status(channel, hello, version.get()));
         } catch (UntrustedPeerException | InvalidProtocolBufferException e) {
-            channel.close("invalid hello: " + e.getMessage());
+            channel.close("invalid hello: " + Cause.text(e));
             return new Refused();
         }
         Optional<String> refusal = refusal(router.id(), router.peer());

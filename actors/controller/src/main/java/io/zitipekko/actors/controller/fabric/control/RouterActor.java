@@ -23,6 +23,7 @@ import io.zitipekko.transport.control.proto.ValidateTerminatorsV2Request;
 import io.zitipekko.transport.control.proto.ValidateTerminatorsV2Response;
 import io.zitipekko.transport.control.proto.edge.ServerHello;
 import io.zitipekko.transport.logging.LogLine;
+import io.zitipekko.transport.text.Cause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -299,7 +300,7 @@ public final class RouterActor extends AbstractBehavior<RouterActor.Command> {
                                             "{}: could not remove {} invalid terminators: {}",
                                             router,
                                             invalid.size(),
-                                            failure.getMessage());
+                                            Cause.text(failure));
                         }
                     });
         }

@@ -120,7 +120,7 @@ public final class RouterRelay {
                         cluster.tell(from, answer(question, answer));
                     } else if (!(Cause.of(failure) instanceof TimeoutException)) {
                         // After a time-out, the other controller notices it by itself.
-                        String reason = String.valueOf(Cause.of(failure).getMessage());
+                        String reason = Cause.text(failure);
                         cluster.tell(from, failed(question, reason));
                     }
                 });

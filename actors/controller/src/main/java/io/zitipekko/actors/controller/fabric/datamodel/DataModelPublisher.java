@@ -292,10 +292,8 @@ public final class DataModelPublisher extends AbstractBehavior<DataModelPublishe
                         CompletableFuture.supplyAsync(
                                 () -> DataModelSnapshot.of(of, form, now),
                                 getContext().getSystem().executionContext()),
-                        (snapshot, failure) -> failure == null
-                                ? new Encoded(snapshot)
-                                : new NotEncoded(
-                                        form, String.valueOf(Cause.of(failure).getMessage())));
+                        (snapshot, failure) ->
+                                failure == null ? new Encoded(snapshot) : new NotEncoded(form, Cause.text(failure)));
     }
 
     private Behavior<Command> encoded(Encoded done) {

@@ -8,6 +8,7 @@ import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.transport.text.Cause;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -104,7 +105,7 @@ public final class KnownHosts {
                 terminators.take(known);
                 restored.add(known.terminator().id());
             } catch (RuntimeException e) {
-                LOG.warn("could not restore {}: {}", host, e.getMessage());
+                LOG.warn("could not restore {}: {}", host, Cause.text(e));
             }
         }
         int lost = terminators.recheck(model.view(), restored).size();

@@ -14,6 +14,7 @@ import io.zitipekko.actors.model.policy.SessionAccess;
 import io.zitipekko.actors.model.type.Terminators;
 import io.zitipekko.actors.model.type.registry.Orphans;
 import io.zitipekko.transport.logging.LogLine;
+import io.zitipekko.transport.text.Cause;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -55,7 +56,7 @@ public record TerminatorDirectory(Model model, SoftTerminators soft, DialCosts c
                             LogLine.warn(LOG)
                                     .service(t.serviceId())
                                     .router(t.routerId())
-                                    .log("could not update invalid terminator {}: {}", t.id(), failure.getMessage());
+                                    .log("could not update invalid terminator {}: {}", t.id(), Cause.text(failure));
                         }
                     });
         });

@@ -107,7 +107,7 @@ public final class Shares {
 
     private static String problem(Throwable failure) {
         if (failure instanceof History.Unavailable) {
-            return String.valueOf(failure.getMessage());
+            return Cause.text(failure);
         }
         LOG.error("a query of the history has failed", failure);
         return "its query has failed; its log says why";

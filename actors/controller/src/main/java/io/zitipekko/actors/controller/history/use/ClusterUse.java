@@ -180,20 +180,14 @@ public final class ClusterUse implements UseHistory {
 
     private CompletionStage<TimelineReply> own(TimelineQuestion question) {
         return own.timeline(question.query())
-                .exceptionally(failure ->
-                        Timeline.unknown(String.valueOf(Cause.of(failure).getMessage())))
+                .exceptionally(failure -> Timeline.unknown(Cause.text(failure)))
                 .thenApplyAsync(timeline -> new TimelineReply(question.number(), timeline), executor);
     }
 
     private CompletionStage<Reply> own(Question question) {
         return own.use(question.services())
                 .handleAsync(
-                        (use, failure) -> new Reply(
-                                question.number(),
-                                use,
-                                failure == null
-                                        ? ""
-                                        : String.valueOf(Cause.of(failure).getMessage())),
+                        (use, failure) -> new Reply(question.number(), use, failure == null ? "" : Cause.text(failure)),
                         executor);
     }
 }

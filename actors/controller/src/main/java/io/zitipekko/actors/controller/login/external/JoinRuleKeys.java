@@ -35,14 +35,14 @@ public final class JoinRuleKeys {
                         Cause.of(failure) instanceof IOException unreachable
                                 ? invalid(
                                         "issuer",
-                                        unreachable.getMessage()
+                                        Cause.text(unreachable)
                                                 + ". If controllers cannot reach the issuer, pass its keys (--jwks-file)")
                                 : failure))
                 .thenApply(url -> {
                     try {
                         Discovery.requireSecure(url);
                     } catch (IOException insecure) {
-                        throw invalid("issuer", String.valueOf(insecure.getMessage()));
+                        throw invalid("issuer", Cause.text(insecure));
                     }
                     issuers.refusalOfKeysAddress(url).ifPresent(reason -> {
                         throw invalid("issuer", reason);

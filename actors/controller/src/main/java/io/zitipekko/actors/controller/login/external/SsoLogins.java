@@ -148,7 +148,7 @@ public final class SsoLogins {
                         throw replayed();
                     }
                     if (ModelException.is(failure, Kind.INVALID)) {
-                        throw new SsoRefusal(String.valueOf(Cause.of(failure).getMessage()));
+                        throw new SsoRefusal(Cause.text(failure));
                     }
                     if (!ModelException.is(failure, Kind.CONFLICT, Kind.NOT_UNIQUE, Kind.NOT_FOUND)
                             || backoff.failures() + 1 >= ATTEMPTS) {

@@ -208,7 +208,7 @@ public final class ArteryPeers {
             // A machine that is silent or out of reach has other exceptions. The message is in the system's language.
             return true;
         } catch (IOException | IllegalArgumentException cutOff) {
-            LOG.debug("{} is not responding: {}", address, cutOff.getMessage());
+            LOG.debug("{} is not responding: {}", address, Cause.text(cutOff));
             return false;
         }
     }
@@ -252,7 +252,7 @@ public final class ArteryPeers {
                     system.scheduler());
         } catch (IllegalArgumentException | IllegalStateException e) {
             // The address is invalid, or the actor system has ended.
-            return CompletableFuture.failedFuture(new IOException(e.getMessage(), e));
+            return CompletableFuture.failedFuture(new IOException(Cause.text(e), e));
         }
         return answered.toCompletableFuture().thenApply(answer -> {
             if (answer.fault().isPresent()) {

@@ -192,7 +192,7 @@ public record StoredApiSessions(
                         return CompletableFuture.failedFuture(failure);
                     }
                     // The identity or its credential lost the permission to log in while the session was being stored.
-                    String reason = String.valueOf(Cause.of(failure).getMessage());
+                    String reason = Cause.text(failure);
                     LOG.debug("login from {} refused: {}", request.remoteAddress(), reason);
                     return CompletableFuture.completedFuture(new AuthenticationResult.Refused(reason));
                 });

@@ -224,8 +224,7 @@ public final class CertificateRenewal extends AbstractBehavior<CertificateRenewa
             return this;
         }
         Throwable failure = cause(m.failure());
-        warning.log(
-                LOG::warn, "router certificates expire at " + end + ", and renewal failed: " + failure.getMessage());
+        warning.log(LOG::warn, "router certificates expire at " + end + ", and renewal failed: " + Cause.text(failure));
         if (failure instanceof RenewalExchange.NotIssuedException) {
             // OpenZiti's controllers know a router by the certificate of its connection. A connection from before the
             // last renewal must therefore be opened again. Links and circuits continue meanwhile.

@@ -8,6 +8,7 @@ import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.proto.edge.CreateTerminatorV2Response;
+import io.zitipekko.transport.text.Cause;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletionStage;
@@ -94,6 +95,6 @@ final class TerminatorCreations {
                 .request(ControllerPreference.LEADER, Lane.DEFAULT, TerminatorMessages.create(t), TIMEOUT)
                 .handle((answer, failure) -> failure == null
                         ? Answer.read(t.id(), hosting, answer)
-                        : new Answer(t.id(), hosting, null, String.valueOf(failure.getMessage()))));
+                        : new Answer(t.id(), hosting, null, Cause.text(failure))));
     }
 }

@@ -6,6 +6,7 @@ import io.zitipekko.actors.router.edge.session.EdgeSession;
 import io.zitipekko.actors.token.InvalidTokenException;
 import io.zitipekko.actors.token.SignedTokens;
 import io.zitipekko.transport.logging.LogLine;
+import io.zitipekko.transport.text.Cause;
 import java.text.ParseException;
 import java.time.Clock;
 import java.time.Instant;
@@ -43,9 +44,7 @@ final class TotpTokens {
                     .identity(session.identityId())
                     .log("{}: the TOTP token has the wrong type or belongs to another session", session);
         } catch (InvalidTokenException | ParseException e) {
-            LogLine.debug(LOG)
-                    .identity(session.identityId())
-                    .log("{}: TOTP token refused: {}", session, e.getMessage());
+            LogLine.debug(LOG).identity(session.identityId()).log("{}: TOTP token refused: {}", session, Cause.text(e));
         }
         return Optional.empty();
     }

@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.logging.LogLine;
+import io.zitipekko.transport.text.Cause;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -63,7 +64,7 @@ public final class ControlRequests {
         try {
             handler.handle(router, message);
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
-            LogLine.debug(LOG).router(router.id()).log("{}: {} cannot be decoded: {}", router, message, e.getMessage());
+            LogLine.debug(LOG).router(router.id()).log("{}: {} cannot be decoded: {}", router, message, Cause.text(e));
         }
     }
 

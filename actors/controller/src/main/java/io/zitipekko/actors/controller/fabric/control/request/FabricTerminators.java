@@ -131,7 +131,7 @@ public record FabricTerminators(ControlContext state, ActorRef<Routers.Command> 
 
     private static Message refusal(Throwable failure) {
         boolean later = ModelException.is(failure, ModelException.Kind.OVERLOADED, ModelException.Kind.NO_LEADER);
-        String text = String.valueOf(Cause.of(failure).getMessage());
+        String text = Cause.text(failure);
         return later ? Results.busy(text) : Results.failure(text);
     }
 

@@ -54,7 +54,7 @@ public final class RenewalRequests implements ControlRequests.Subject {
                         router.source("renew certificates"))
                 .whenComplete((certificates, failure) -> {
                     if (failure != null) {
-                        String reason = String.valueOf(Cause.of(failure).getMessage());
+                        String reason = Cause.text(failure);
                         failures.tell(router.id(), reason, more -> LogLine.warn(LOG)
                                 .router(router.id())
                                 .log("{}: certificates not renewed: {}{}", router, reason, more));
@@ -87,11 +87,7 @@ public final class RenewalRequests implements ControlRequests.Subject {
             if (failure == null) {
                 answer(router, message, "", "");
             } else {
-                answer(
-                        router,
-                        message,
-                        code(router, Cause.of(failure)),
-                        String.valueOf(Cause.of(failure).getMessage()));
+                answer(router, message, code(router, Cause.of(failure)), Cause.text(failure));
             }
         });
     }

@@ -26,6 +26,7 @@ import io.zitipekko.transport.control.proto.Listeners;
 import io.zitipekko.transport.control.proto.RouterInterfacesUpdate;
 import io.zitipekko.transport.control.proto.VerifyRouter;
 import io.zitipekko.transport.logging.LogLine;
+import io.zitipekko.transport.text.Cause;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -133,7 +134,7 @@ public record RouterRequests(ControlContext state, ActorRef<Routers.Command> rou
                                 .ifPresent(certificate -> new Exclusions(state.model()).settle(router, certificate));
                         router.close("decommissioned");
                     } else {
-                        router.reply(message, Results.failure(String.valueOf(failure.getMessage())));
+                        router.reply(message, Results.failure(Cause.text(failure)));
                     }
                 });
     }
