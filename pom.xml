@@ -114,14 +114,20 @@
     <error.prone.off>-Xep:AddressSelection:OFF -Xep:ArrayRecordComponent:OFF -Xep:AssignmentExpression:OFF -Xep:BadImport:OFF -Xep:EnumOrdinal:OFF -Xep:EqualsGetClass:OFF -Xep:IdentityHashMapUsage:OFF -Xep:JavaLangClash:OFF -Xep:JavaUtilDate:OFF -Xep:LoopOverCharArray:OFF -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF -Xep:ReferenceEquality:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:StringConcatToTextBlock:OFF -Xep:StringSplitter:OFF -Xep:SystemConsoleNull:OFF -Xep:ThreadPriorityCheck:OFF -Xep:TimeInStaticInitializer:OFF -Xep:UnnecessaryLambda:OFF -Xep:UnnecessaryMethodReference:OFF -Xep:VoidUsed:OFF</error.prone.off>
     <!-- Warnings fail no build, and take two fifths of Error Prone's time. To see them: -Derror.prone.warnings= -->
     <error.prone.warnings>-XepDisableAllWarnings</error.prone.warnings>
-    <error.prone>-Xplugin:ErrorProne ${error.prone.warnings} -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:FutureReturnValueIgnored:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:EmptyCatch:ERROR -Xep:DefaultCharset:ERROR ${error.prone.off}</error.prone>
+    <error.prone>-Xplugin:ErrorProne ${error.prone.warnings} -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:FutureReturnValueIgnored:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:EmptyCatch:ERROR -Xep:DefaultCharset:ERROR -Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR ${error.prone.off}</error.prone>
     <!-- Seconds that a test waits for a condition. -->
     <test.patience>25</test.patience>
     <test.jvms>1</test.jvms>
     <!-- Code that runs for seconds costs least with the first compiler alone, and with bytecode that is not verified again. The packages' checks verify it.
          Without MetaspaceSize, loading classes causes full GCs, which pause whole networks. -->
-    <test.jvm.options>-Xms1g -Xmx1g -XX:MetaspaceSize=256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:-PrintWarnings -Xlog:pagesize=off -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djna.nosys=true</test.jvm.options>
+    <test.jvm.options>-Xms1g -Xmx1g -XX:MetaspaceSize=256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:-PrintWarnings -Xlog:pagesize=off -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djna.nosys=true --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.options>
     <test.excluded>nightly,full</test.excluded>
+    <!-- Whether the console gets the tests' output too, besides target/test-logs. -->
+    <test.echo>false</test.echo>
+    <!-- The order of classes and methods, as parameters of JUnit. The profile 'shuffled' sets it. -->
+    <test.order/>
+    <!-- Each machine uses the same order. In this order the longest classes begin early. -->
+    <failsafe.runOrder>reversealphabetical</failsafe.runOrder>
     <!-- True unless -Pfull is given. A module whose ITs all belong to that profile sets skipITs to it. -->
     <full.skipped>true</full.skipped>
     <!-- The phase 'none' turns steps off: the static analysis of -Pfull, and what only distributions need. -->
@@ -129,6 +135,8 @@
     <checked.phase>none</checked.phase>
     <distribution.phase>none</distribution.phase>
     <enforcer.phase>validate</enforcer.phase><flatten.phase>process-resources</flatten.phase><licenses.phase>package</licenses.phase>
+    <!-- A module with fixtures for the tests of others sets this to 'package'. -->
+    <fixtures.phase>none</fixtures.phase>
     <surefire.jvm.extra/>
     <argLine/>
     <!-- With -am, most modules lack the test that -Dtest names. -->
@@ -353,12 +361,16 @@
                 junit.jupiter.execution.parallel.mode.classes.default=concurrent
                 junit.jupiter.execution.parallel.config.fixed.parallelism=6
                 junit.jupiter.execution.parallel.config.fixed.max-pool-size=6
+                ${test.order}
               </configurationParameters>
             </properties>
             <argLine>@{argLine} ${test.jvm.options} ${surefire.jvm.extra}</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <!-- The tests report by themselves: the package io.zitipekko.transport.report. -->
+            <printSummary>false</printSummary>
             <!-- What the test kit gives an actor to start in: machines that build are busy. -->
-            <systemPropertyVariables><logback.configurationFile>logback-test.xml</logback.configurationFile><pekko.test.timefactor>5</pekko.test.timefactor><pekko.fail-mixed-versions>off</pekko.fail-mixed-versions><ziti.test.patience>${test.patience}</ziti.test.patience><ziti.test.poll>20</ziti.test.poll></systemPropertyVariables>
+            <systemPropertyVariables><logback.configurationFile>logback-test.xml</logback.configurationFile><pekko.test.timefactor>5</pekko.test.timefactor><pekko.fail-mixed-versions>off</pekko.fail-mixed-versions><ziti.test.patience>${test.patience}</ziti.test.patience><ziti.test.poll>20</ziti.test.poll>
+              <ziti.test.root>${maven.multiModuleProjectDirectory}</ziti.test.root><ziti.test.echo>${test.echo}</ziti.test.echo><ziti.test.selector>test</ziti.test.selector></systemPropertyVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -372,12 +384,13 @@
                  A class whose tests share nothing runs four of them at a time, by @Execution. -->
             <forkCount>${test.jvms}</forkCount>
             <excludedGroups>${test.excluded}</excludedGroups>
-            <!-- Each machine uses the same order. In this order the longest classes begin early. -->
-            <runOrder>reversealphabetical</runOrder>
+            <properties><configurationParameters>${test.order}</configurationParameters></properties>
+            <printSummary>false</printSummary>
             <!-- Each log has buffers of 8 MB outside the heap. Of the many that these tests start in one JVM, Pekko's streams keep some after their end. -->
             <argLine>@{argLine} ${test.jvm.options} -XX:MaxDirectMemorySize=4g ${surefire.jvm.extra}</argLine>
             <trimStackTrace>false</trimStackTrace>
-            <systemPropertyVariables><logback.configurationFile>logback-test.xml</logback.configurationFile><pekko.test.timefactor>5</pekko.test.timefactor><pekko.fail-mixed-versions>off</pekko.fail-mixed-versions><ziti.test.patience>${test.patience}</ziti.test.patience></systemPropertyVariables>
+            <systemPropertyVariables><logback.configurationFile>logback-test.xml</logback.configurationFile><pekko.test.timefactor>5</pekko.test.timefactor><pekko.fail-mixed-versions>off</pekko.fail-mixed-versions><ziti.test.patience>${test.patience}</ziti.test.patience>
+              <ziti.test.root>${maven.multiModuleProjectDirectory}</ziti.test.root><ziti.test.echo>${test.echo}</ziti.test.echo><ziti.test.selector>it.test</ziti.test.selector></systemPropertyVariables>
           </configuration>
           <executions><execution><id>whole-networks</id><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
         </plugin>
@@ -488,6 +501,7 @@
           <execution>
             <!-- Fixtures for the tests of other modules. Maven wants this jar even where tests are skipped. -->
             <id>fixtures</id>
+            <phase>${fixtures.phase}</phase>
             <goals><goal>test-jar</goal></goals>
             <configuration><skip>false</skip></configuration>
           </execution>
@@ -515,16 +529,30 @@
       </plugins></build>
     </profile>
     <profile>
-      <!-- A test that -Dtest names runs without -Pfull too. -->
+      <!-- A test that -Dtest names runs alone, without -Pfull too, and shows its output. -->
       <id>named-test</id>
       <activation><property><name>test</name></property></activation>
-      <properties><test.excluded>nightly</test.excluded></properties>
+      <properties><test.excluded>nightly</test.excluded><test.echo>true</test.echo><it.test>none</it.test></properties>
     </profile>
     <profile>
       <!-- So does one that -Dit.test names. -->
       <id>named-it</id>
       <activation><property><name>it.test</name></property></activation>
-      <properties><test.excluded>nightly</test.excluded><full.skipped>false</full.skipped></properties>
+      <properties><test.excluded>nightly</test.excluded><test.echo>true</test.echo><test>none</test><full.skipped>false</full.skipped></properties>
+    </profile>
+    <profile>
+      <!-- mvn verify -Dziti.order=SEED shuffles the classes, and the methods of each class that declares no order. -->
+      <id>shuffled</id>
+      <activation><property><name>ziti.order</name></property></activation>
+      <properties>
+        <failsafe.runOrder>random</failsafe.runOrder>
+        <failsafe.runOrder.random.seed>${ziti.order}</failsafe.runOrder.random.seed>
+        <test.order>
+          junit.jupiter.testclass.order.default=org.junit.jupiter.api.ClassOrderer$Random
+          junit.jupiter.testmethod.order.default=org.junit.jupiter.api.MethodOrderer$Random
+          junit.jupiter.execution.order.random.seed=${ziti.order}
+        </test.order>
+      </properties>
     </profile>
     <profile>
       <!-- The libraries for applications, with sources and documentation: ./ziti-pekko package maven -->

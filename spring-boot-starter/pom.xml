@@ -7,6 +7,7 @@
   <description>Hosts the web server of a Spring Boot application on a service of a ziti-pekko or OpenZiti network</description>
   <packaging>jar</packaging>
   <properties>
+    <fixtures.phase>package</fixtures.phase>
     <module.name>io.zitipekko.spring</module.name>
     <checked.phase>${analysis.phase}</checked.phase>
     <spring.boot4.only>org.springframework.boot:spring-boot-tomcat,org.springframework.boot:spring-boot-web-server,org.springframework.boot:spring-boot-health</spring.boot4.only>

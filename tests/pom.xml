@@ -24,6 +24,9 @@
     <test.patience>60</test.patience>
     <!-- The tags of IT classes that this run need not report. -->
     <it.excused>nightly|full</it.excused>
+    <!-- These modules have no main code, and nothing to publish. -->
+    <flatten.phase>none</flatten.phase>
+    <maven.install.skip>true</maven.install.skip>
   </properties>
   <dependencies>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
@@ -32,6 +35,9 @@
   </dependencies>
   <build>
     <plugins>
+      <plugin><artifactId>maven-resources-plugin</artifactId><executions><execution><id>default-resources</id><phase>none</phase></execution></executions></plugin>
+      <plugin><artifactId>maven-compiler-plugin</artifactId><executions><execution><id>default-compile</id><phase>none</phase></execution></executions></plugin>
+      <plugin><artifactId>maven-jar-plugin</artifactId><executions><execution><id>default-jar</id><phase>none</phase></execution></executions></plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId></plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId>

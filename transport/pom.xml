@@ -7,6 +7,7 @@
   <description>The common base of all parts of ziti-pekko for OpenZiti's wire: addresses, identities, TLS, channels, end-to-end encryption. Comes with the SDK</description>
   <packaging>jar</packaging>
   <properties>
+    <fixtures.phase>package</fixtures.phase>
     <module.name>io.zitipekko.transport</module.name>
     <maven.deploy.skip>false</maven.deploy.skip>
     <maven.source.skip>false</maven.source.skip>
@@ -32,10 +33,32 @@
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bctls-jdk18on</artifactId><scope>test</scope></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
-  </dependencies></profile></profiles>
+  </dependencies>
+    <build><plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- All modules with tests are built after this one. -->
+            <id>test-report</id>
+            <phase>process-test-classes</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <skip>${maven.test.skip}</skip>
+              <target>
+                <taskdef name="report" classname="io.zitipekko.transport.report.TestReport"><classpath><pathelement location="${project.build.testOutputDirectory}"/></classpath></taskdef>
+                <report root="${maven.multiModuleProjectDirectory}"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins></build>
+  </profile></profiles>
   <build>
     <extensions><extension><groupId>kr.motd.maven</groupId><artifactId>os-maven-plugin</artifactId><version>1.7.1</version></extension></extensions>
     <plugins>

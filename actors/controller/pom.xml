@@ -4,7 +4,7 @@
   <parent><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-actors</artifactId><version>${revision}</version></parent>
   <artifactId>ziti-pekko-controller</artifactId>
   <name>ziti-pekko controller: logins, sessions, the fabric and the Raft log</name>
-  <properties><module.name>io.zitipekko.controller</module.name></properties>
+  <properties><fixtures.phase>package</fixtures.phase><module.name>io.zitipekko.controller</module.name></properties>
   <dependencies>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-model</artifactId></dependency>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-fleet</artifactId></dependency>

@@ -4,7 +4,7 @@
   <parent><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-actors</artifactId><version>${revision}</version></parent>
   <artifactId>ziti-pekko-fleet</artifactId>
   <name>ziti-pekko fleet: the actor cluster of controllers and routers</name>
-  <properties><module.name>io.zitipekko.fleet</module.name></properties>
+  <properties><fixtures.phase>package</fixtures.phase><module.name>io.zitipekko.fleet</module.name></properties>
   <dependencies>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-transport</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-typed_${scala.binary}</artifactId></dependency>

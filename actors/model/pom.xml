@@ -4,7 +4,7 @@
   <parent><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-actors</artifactId><version>${revision}</version></parent>
   <artifactId>ziti-pekko-model</artifactId>
   <name>ziti-pekko model: entities, policies and tokens</name>
-  <properties><module.name>io.zitipekko.model</module.name></properties>
+  <properties><fixtures.phase>package</fixtures.phase><module.name>io.zitipekko.model</module.name></properties>
   <dependencies>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-transport</artifactId></dependency>
     <!-- Optional in transport, and needed by every node. -->

@@ -4,7 +4,7 @@
   <parent><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-actors</artifactId><version>${revision}</version></parent>
   <artifactId>ziti-pekko-tunneler</artifactId>
   <name>ziti-pekko tunneler: connects unmodified programs to services</name>
-  <properties><module.name>io.zitipekko.tunneler</module.name></properties>
+  <properties><fixtures.phase>package</fixtures.phase><module.name>io.zitipekko.tunneler</module.name></properties>
   <dependencies>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-transport</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-typed_${scala.binary}</artifactId></dependency>

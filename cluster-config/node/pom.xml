@@ -4,7 +4,7 @@
   <parent><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-cluster-config</artifactId><version>${revision}</version></parent>
   <artifactId>ziti-pekko-node</artifactId>
   <name>ziti-pekko node: config files and the assembly of nodes</name>
-  <properties><module.name>io.zitipekko.node</module.name></properties>
+  <properties><fixtures.phase>package</fixtures.phase><module.name>io.zitipekko.node</module.name></properties>
   <dependencies>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-api</artifactId></dependency>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-router</artifactId></dependency>

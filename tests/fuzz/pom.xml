@@ -23,8 +23,8 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
-        <!-- Jazzer names every class that it instruments, and fuzzes one target at a time. -->
-        <configuration><redirectTestOutputToFile>true</redirectTestOutputToFile><systemPropertyVariables><jazzer.hooks>${fuzz.hooks}</jazzer.hooks></systemPropertyVariables>
+        <!-- Jazzer fuzzes one target at a time. -->
+        <configuration><systemPropertyVariables><jazzer.hooks>${fuzz.hooks}</jazzer.hooks></systemPropertyVariables>
           <properties combine.self="override"><configurationParameters>junit.jupiter.execution.parallel.enabled=false</configurationParameters></properties></configuration>
         <!-- 'mvn test' is the quick loop: the seeds run in 'mvn verify'. -->
         <executions><execution><id>default-test</id><phase>${fuzz.phase}</phase></execution></executions>

@@ -4,6 +4,7 @@
   <parent><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-tests</artifactId><version>${revision}</version></parent>
   <artifactId>ziti-pekko-tests-provider</artifactId>
   <name>ziti-pekko tests: the fake OpenID provider</name>
+  <properties><fixtures.phase>package</fixtures.phase></properties>
   <!-- It knows nothing of the product, so that the product's modules can use it too. -->
   <dependencies>
     <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><scope>test</scope></dependency>

@@ -4,6 +4,7 @@
   <parent><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-tests</artifactId><version>${revision}</version></parent>
   <artifactId>ziti-pekko-tests-support</artifactId>
   <name>ziti-pekko tests: the network fixture and the command runner</name>
+  <properties><fixtures.phase>package</fixtures.phase></properties>
   <!-- Without the scope 'test', so that the modules that use the fixtures get these too. -->
   <dependencies>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-cli</artifactId></dependency>
