@@ -248,7 +248,7 @@ final class AccessNetwork implements AutoCloseable {
         return asker.call(
                 "POST",
                 CLIENT + "access-requests",
-                "{'service':'%s','durationSeconds':%d,'reason':'incident'}".formatted(service, minutes * 60));
+                "{'service':'%s','durationSeconds':%s,'reason':'incident'}".formatted(service, minutes * 60));
     }
 
     Answer invite(String name, String groups) {

@@ -34,7 +34,7 @@ final class AccessStory {
     private boolean diverged;
 
     void step(String text) {
-        lines.add("%4d  %s".formatted(++steps, text));
+        lines.add("%4s  %s".formatted(++steps, text));
     }
 
     int steps() {

@@ -114,7 +114,7 @@ final class LoginSteps {
     void changeLoginPeriod(Dice dice) {
         Provider provider = dice.oneOf(providers);
         int minutes = dice.oneOf(LOGIN_PERIODS.stream().filter(each -> each != provider.loginPeriod));
-        story.step("set the login period of %s to %d minutes".formatted(provider, minutes));
+        story.step("set the login period of %s to %s minutes".formatted(provider, minutes));
         succeeded(
                 network.manage("PATCH", "sso-providers/" + provider.id, "{'loginPeriodSeconds':" + minutes * 60 + "}"));
         model.changeLoginPeriod(provider, minutes);

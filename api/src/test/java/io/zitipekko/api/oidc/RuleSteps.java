@@ -187,11 +187,11 @@ final class RuleSteps {
         Person person = dice.oneOf(model.people.stream().filter(each -> each.known && !each.blocked()));
         String service = dice.oneOf(SERVICES);
         int minutes = dice.oneOf(GRANT_MINUTES);
-        story.step("grant %s to %s for %d minutes".formatted(service, person, minutes));
+        story.step("grant %s to %s for %s minutes".formatted(service, person, minutes));
         String id = data(network.manage(
                         "POST",
                         "grants",
-                        "{'personId':'%s','serviceId':'%s','durationSeconds':%d,'reason':'incident'}"
+                        "{'personId':'%s','serviceId':'%s','durationSeconds':%s,'reason':'incident'}"
                                 .formatted(person.id, network.serviceId(service), minutes * 60)))
                 .path("id")
                 .asText();

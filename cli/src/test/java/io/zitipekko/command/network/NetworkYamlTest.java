@@ -100,7 +100,7 @@ class NetworkYamlTest {
                 .hasToString("{\"on\":\"b\",\"to\":\"80\"}");
 
         StringBuilder doubling = new StringBuilder("x-0: &a0 [a]\n");
-        IntStream.range(1, 40).forEach(i -> doubling.append("x-%d: &a%d [*a%d, *a%d]\n".formatted(i, i, i - 1, i - 1)));
+        IntStream.range(1, 40).forEach(i -> doubling.append("x-%s: &a%s [*a%s, *a%s]\n".formatted(i, i, i - 1, i - 1)));
         assertThatThrownBy(() -> read(doubling.toString())).hasMessageContaining("aliases repeat");
     }
 

@@ -58,7 +58,7 @@ final class FleetPortOptionTest {
 
     @Test
     void anotherPortKeepsWhatTheOperatorWrote() throws IOException {
-        String section = "fleet:\n  # port: 1\n  host: 10.0.0.1\n  port: %d\n  maxRouters: 7\nmaxStaleness: 1h\n";
+        String section = "fleet:\n  # port: 1\n  host: 10.0.0.1\n  port: %s\n  maxRouters: 7\nmaxStaleness: 1h\n";
         String rest = Files.readString(home.controllerFile());
         Files.writeString(home.controllerFile(), (rest + section.formatted(6263)).replace("\n", "\r\n"));
 

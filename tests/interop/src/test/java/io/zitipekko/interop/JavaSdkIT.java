@@ -101,7 +101,7 @@ final class JavaSdkIT {
             api.delete("grants", longer);
 
             // The end reaches it while it reads, or between two rounds, when its next write fails.
-            assertThat(client.awaitLine("Exception in thread", PATIENCE))
+            assertThat(client.awaitLine("@failed", PATIENCE))
                     .containsAnyOf("the stream ended", "ClosedChannelException");
         }
     }

@@ -30,6 +30,24 @@ final class JavaSdkProcess implements AutoCloseable {
         reader.setDaemon(true);
     }
 
+    /** The SDK cannot load its libsodium from a jar whose path has a blank, as that of the clone may. */
+    private static final class Sdk {
+        static final Path FOLDER = copy();
+
+        private static Path copy() {
+            try (Stream<Path> jars = Files.list(DRIVER.resolve("sdk"))) {
+                Path folder = Files.createTempDirectory("ziti-pekko-java-sdk-");
+                folder.toFile().deleteOnExit();
+                for (Path jar : jars.toList()) {
+                    Files.copy(jar, folder.resolve(jar.getFileName())).toFile().deleteOnExit();
+                }
+                return folder;
+            } catch (IOException e) {
+                throw new UncheckedIOException("cannot copy OpenZiti's Java SDK", e);
+            }
+        }
+    }
+
     /** Starts the driver with one of its commands. */
     static JavaSdkProcess start(String... command) {
         if (!Files.isDirectory(DRIVER.resolve("sdk"))) {
@@ -43,7 +61,7 @@ final class JavaSdkProcess implements AutoCloseable {
                 "-Xmx256m",
                 "-XX:+UseSerialGC",
                 "-cp",
-                DRIVER.resolve("classes") + File.pathSeparator + DRIVER.resolve("sdk") + File.separator + "*",
+                DRIVER.resolve("classes") + File.pathSeparator + Sdk.FOLDER + File.separator + "*",
                 "io.zitipekko.interop.driver.JavaSdkDriver"));
         // The second compiler pays off only for a host, and for a client with ten megabytes or more.
         if (!command[0].equals("host") && Stream.of(command).noneMatch(word -> word.matches("\\d{8,}"))) {

@@ -81,7 +81,7 @@ final class MonitoringIT {
                       - binding: metrics
                       - binding: health-checks
                 maxStaleness: 1h
-                fleet: {host: 127.0.0.1, port: %d}
+                fleet: {host: 127.0.0.1, port: %s}
                 events:
                   log:
                     subscriptions: [{type: usage, version: 3}, {type: metrics, metricFilter: edge.connections}, {type: entityCount, interval: 1s}]
@@ -93,10 +93,10 @@ final class MonitoringIT {
                     home.routerFile(i),
                     """
                     metrics: {reportInterval: 1s}
-                    healthChecks: {linkCheck: {minLinks: %d}}
+                    healthChecks: {linkCheck: {minLinks: %s}}
                     web:
                       - name: watching
-                        bindPoints: [{interface: "127.0.0.1:%d", address: "localhost:%d"}]
+                        bindPoints: [{interface: "127.0.0.1:%s", address: "localhost:%s"}]
                         apis: [{binding: health-checks}, {binding: metrics}]
                     """
                             .formatted(i == 0 ? 1 : 2, routerWeb + i, routerWeb + i));

@@ -213,6 +213,8 @@ final class TunnelingSdkIT {
 
         LiveBinding wide = TunnelerView.of(ziti).host("wide", BindOptions.DEFAULTS.withKeepsTrying(true), dial -> {});
         await().atMost(PATIENCE).until(() -> wide.routers().size() == 2);
+        // The next change takes a router from this service too, so it may get a session afterwards.
+        assertThat(withSession).doesNotContain(wideId);
 
         // The context does not learn of this, and tries both routers.
         ObjectNode one = object();
@@ -222,7 +224,6 @@ final class TunnelingSdkIT {
                 TunnelerView.of(ziti).host("narrowed", BindOptions.DEFAULTS.withMaxRouters(1), dial -> {});
         assertThat(MiniOverlay.await(narrowed.whenBound()).routers()).containsExactly("router-b");
         await().atMost(PATIENCE).until(() -> withSession.contains(narrowedId));
-        assertThat(withSession).doesNotContain(wideId);
     }
 
     @Test

@@ -209,10 +209,10 @@ final class SocketsIT {
 
             assertThatThrownBy(in::read).isInstanceOf(SocketTimeoutException.class);
             assertThatThrownBy(server::accept).isInstanceOf(SocketTimeoutException.class);
+            socket.setSoTimeout(0);
             accepted.getOutputStream().write('x');
             assertThat(in.read()).as("the socket still works").isEqualTo('x');
 
-            socket.setSoTimeout(0);
             CompletableFuture<Integer> reader = CompletableFuture.supplyAsync(() -> {
                 try {
                     return in.read();

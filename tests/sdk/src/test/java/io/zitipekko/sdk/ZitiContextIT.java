@@ -17,6 +17,7 @@ import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.edge.RetryHint;
 import io.zitipekko.transport.edge.StructuredError;
 import io.zitipekko.transport.provider.NativeCryptography;
+import io.zitipekko.transport.system.SystemError;
 import io.zitipekko.transport.xgress.Payload;
 import io.zitipekko.transport.xgress.PayloadFlags;
 import io.zitipekko.transport.xgress.XgressOptions;
@@ -607,8 +608,10 @@ class ZitiContextIT {
     void aBindWithoutAnyReachableRouterFailsWithItsName() throws Exception {
         controller.routers.put("router-1", "tls://localhost:1");
 
-        assertThatThrownBy(() -> host("echo", Flow.create())).rootCause().hasMessageContaining("Connection refused");
-        assertThatThrownBy(() -> host("echo", Flow.create())).hasMessageContaining("router 'router-1'");
+        assertThatThrownBy(() -> host("echo", Flow.create()))
+                .hasMessageContainingAll("router 'router-1'", "connection refused")
+                .rootCause()
+                .matches(SystemError.CONNECTION_REFUSED::isReportedBy, "the connection is refused");
     }
 
     @Test

@@ -21,6 +21,11 @@ public final class DirectEcho {
                 .orElseThrow();
     }
 
+    /** The report once all of these connections have ended. Their last messages follow the end of their streams. */
+    public static PathReport finalReport(ZitiContext ziti, String service) {
+        return await().until(() -> report(ziti, service), report -> report.open() == 0);
+    }
+
     /** Echoes until a whole echo has bypassed the routers. Returns the bytes sent. */
     public static long awaitDirect(ZitiContext client, String service, OverlayCircuit circuit) {
         String text = "is this direct?";

@@ -81,7 +81,7 @@ final class WebNetwork implements AutoCloseable {
                     Pem.write(publicCa.intermediate.presented(leaf)) + Pem.write(keys.getPrivate()));
             Files.writeString(
                     home.controllerFile(),
-                    "public: {address: '%s:%d', cert: '%s', key: '%3$s'}\ngateway: %s\n"
+                    "public: {address: '%s:%s', cert: '%s', key: '%3$s'}\ngateway: %s\n"
                             .formatted(DOMAIN, home.controllerPort(0), file, gateway),
                     StandardOpenOption.APPEND);
         } catch (IOException e) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.channel.ChannelFixture.Acceptor;
 import io.zitipekko.transport.channel.hello.HandshakeException;
@@ -14,6 +15,7 @@ import io.zitipekko.transport.channel.message.ChannelHeaders;
 import io.zitipekko.transport.channel.message.ContentTypes;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.channel.underlay.UnderlayTransport;
+import io.zitipekko.transport.system.SystemError;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -129,13 +131,10 @@ class DialingTest {
 
     @Test
     void failsWhenNobodyListens() throws Exception {
-        InetSocketAddress nobody;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            nobody = address(socket);
-        }
+        InetSocketAddress nobody = new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.neighbors(1));
 
         assertThatThrownBy(() -> dial(nobody, ChannelKind.EDGE, Map.of()).get(60, TimeUnit.SECONDS))
-                .hasMessageContaining("refused");
+                .matches(SystemError.CONNECTION_REFUSED::caused, "the connection is refused");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
+import io.zitipekko.transport.Ipv6;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -139,6 +140,7 @@ class TcpDialerTest {
 
     @Test
     void aServerThatListensAtTheIpv6LoopbackOnlyIsReachedByName() throws Exception {
+        Ipv6.assume();
         int port = listen("::1", 0).getLocalPort();
         NAMES.put("both.test", List.of("127.0.0.1", "::1"));
 
@@ -226,6 +228,7 @@ class TcpDialerTest {
 
     @Test
     void anInterfaceIsFoundByItsIpv6Address() throws Exception {
+        Ipv6.assume();
         int port = listen("::1", 0).getLocalPort();
 
         assertThat(dialFrom("::1", "::1", port)

@@ -3,6 +3,7 @@ package io.zitipekko.transport.dial;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.zitipekko.transport.Ipv6;
 import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.dial.UdpSocket.Bound;
 import io.zitipekko.transport.eventloop.EventLoopConfigurator;
@@ -143,6 +144,7 @@ final class UdpSocketTest {
     @ParameterizedTest
     @CsvSource({"0.0.0.0, 127.0.0.1", "::, ::1"})
     void aServerOfThisMachineAnswersWithoutItsAddress(String any, String loopback) throws Exception {
+        Ipv6.assumeFor(loopback);
         try (DatagramSocket server = new DatagramSocket(new InetSocketAddress(loopback, 0))) {
             CompletionStage<ByteString> answer = Source.single(ByteString.fromString("hello"))
                     .concat(Source.maybe())
@@ -160,6 +162,7 @@ final class UdpSocketTest {
 
     @Test
     void aServersAddressFitsTheSourceAddress() throws Exception {
+        Ipv6.assume();
         InetAddress v4 = InetAddress.getByName("127.0.0.1");
         InetAddress v6 = InetAddress.getByName("::1");
 
@@ -229,6 +232,7 @@ final class UdpSocketTest {
     @ParameterizedTest
     @CsvSource({"127.0.0.1, ::1", "::1, 127.0.0.1"})
     void theFirstDatagramReachesAServerAtTheSecondAddressOfItsName(String first, String second) throws Exception {
+        Ipv6.assume();
         List<InetAddress> addresses = List.of(InetAddress.getByName(first), InetAddress.getByName(second));
         try (DatagramSocket server = new DatagramSocket(new InetSocketAddress(second, 0));
                 DatagramSocket refusing = new DatagramSocket(null)) {

@@ -14,6 +14,7 @@ import io.zitipekko.actors.controller.history.HistoryQueryBuilder;
 import io.zitipekko.actors.controller.history.HistoryRecord;
 import io.zitipekko.actors.controller.history.Named;
 import io.zitipekko.actors.controller.history.store.RecordedHistory;
+import io.zitipekko.actors.controller.history.store.UntimedHistory;
 import io.zitipekko.actors.controller.settings.HistorySettings;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Proposal;
@@ -107,7 +108,7 @@ class ChangeHistoryTest {
         EventBus events = new EventBus();
         InstantSource clock = InstantSource.fixed(THEN);
         model.subscribe(new ModelAudit(events, clock, ControllerCluster.alone("ctrl1"), "v1"));
-        history = RecordedHistory.start(
+        history = UntimedHistory.start(
                 new HistorySettings(
                         Optional.of(true), folder, HistorySettings.DEFAULT_AGE, HistorySettings.DEFAULT_SIZE),
                 events,

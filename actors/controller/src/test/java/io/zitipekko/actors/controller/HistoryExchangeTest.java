@@ -21,6 +21,7 @@ import io.zitipekko.actors.controller.history.query.ClusterHistory;
 import io.zitipekko.actors.controller.history.query.RemovalGaps;
 import io.zitipekko.actors.controller.history.query.Shares;
 import io.zitipekko.actors.controller.history.store.RecordedHistory;
+import io.zitipekko.actors.controller.history.store.UntimedHistory;
 import io.zitipekko.actors.controller.settings.HistorySettings;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model.Commit;
@@ -86,7 +87,7 @@ final class HistoryExchangeTest {
             InstantSource time = InstantSource.offset(clock, late);
             audit = new ModelAudit(events, time, place, "v1");
             model.subscribe(audit);
-            own = RecordedHistory.start(
+            own = UntimedHistory.start(
                     new HistorySettings(Optional.of(true), folder.resolve(id), MAX_AGE, HistorySettings.DEFAULT_SIZE),
                     events,
                     model::view,

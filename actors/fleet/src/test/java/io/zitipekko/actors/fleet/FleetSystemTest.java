@@ -3,6 +3,7 @@ package io.zitipekko.actors.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.zitipekko.transport.Ipv6;
 import io.zitipekko.transport.UncaughtExceptions;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.SpiffeId;
@@ -32,6 +33,7 @@ class FleetSystemTest {
     @ParameterizedTest
     @CsvSource({"member.invalid, 127.0.0.1", "127.0.0.1, 127.0.0.1", "::1, ::1"})
     void othersReachAMemberAlsoIfItsNameLeadsNowhereOnItsOwnMachine(String host, String reachedAt) throws Exception {
+        Ipv6.assumeFor(host);
         ActorSystem<Void> system = start(Behaviors.empty(), host);
         try (Socket socket = new Socket(InetAddress.getByName(reachedAt), port(system))) {
             assertThat(socket.isConnected()).isTrue();

@@ -21,6 +21,7 @@ import io.zitipekko.api.http.caller.Access;
 import io.zitipekko.api.http.caller.Caller;
 import io.zitipekko.api.http.caller.CallerResolver;
 import io.zitipekko.api.http.caller.Challenge;
+import io.zitipekko.transport.text.Cause;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -428,7 +429,7 @@ class ApiServerTest {
                     sent += 0x10000;
                 }
             } catch (IOException e) {
-                assertThat(e).hasMessageMatching("(?i).*(reset|pipe|abort|closed).*");
+                assertThat(Cause.text(e)).matches("(?i).*(reset|pipe|abort|closed).*");
             }
             answer = readWhatIsThere(socket);
         }
@@ -485,7 +486,7 @@ class ApiServerTest {
             try {
                 socket.getOutputStream().write(head(lines));
             } catch (IOException e) {
-                assertThat(e).hasMessageMatching("(?i).*(reset|pipe|abort|closed).*");
+                assertThat(Cause.text(e)).matches("(?i).*(reset|pipe|abort|closed).*");
             }
 
             assertThat(readWhatIsThere(socket)).isEmpty();

@@ -22,6 +22,7 @@ import io.zitipekko.actors.controller.history.HistoryRecord;
 import io.zitipekko.actors.controller.history.HistoryRecord.Kind;
 import io.zitipekko.actors.controller.history.HistoryRecord.Result;
 import io.zitipekko.actors.controller.history.store.RecordedHistory;
+import io.zitipekko.actors.controller.history.store.UntimedHistory;
 import io.zitipekko.actors.controller.login.password.PasswordHashing;
 import io.zitipekko.actors.controller.raft.RaftSettings;
 import io.zitipekko.actors.controller.raft.ReplicatedModel;
@@ -400,7 +401,7 @@ class ReleasedDataFoldersTest {
     }
 
     private void assertHistory(ModelView view) {
-        RecordedHistory history = RecordedHistory.start(
+        RecordedHistory history = UntimedHistory.start(
                 new HistorySettings(
                         Optional.of(true),
                         data.resolve(HistorySettings.FOLDER),

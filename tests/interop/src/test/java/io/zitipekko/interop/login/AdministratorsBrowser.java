@@ -66,7 +66,7 @@ abstract class AdministratorsBrowser {
                 events:
                   chat:
                     subscriptions: [{type: alert}]
-                    handler: {type: webhook, format: slack, url: "http://127.0.0.1:%d/hidden", allowedIPs: [127.0.0.1/32]}
+                    handler: {type: webhook, format: slack, url: "http://127.0.0.1:%s/hidden", allowedIPs: [127.0.0.1/32]}
                 """
                         .formatted(receiver.getAddress().getPort()),
                 StandardOpenOption.APPEND);

@@ -386,7 +386,7 @@ final class DashboardIT {
         logIn("admin", PASSWORD);
         browser.awaitText("Routers online");
         String shared = token();
-        String later = "const now = Date.now; Date.now = () => now() + %d * 60_000;";
+        String later = "const now = Date.now; Date.now = () => now() + %s * 60_000;";
 
         browser.inNewTab(() -> {
             browser.open(network.home().apiUrl() + "/dashboard/#/settings");

@@ -118,7 +118,7 @@ final class PortalIT {
                 events:
                   slack:
                     subscriptions: [{type: accessRequest}]
-                    handler: {type: webhook, format: slack, url: "http://127.0.0.1:%d/", allowedIPs: [127.0.0.1/32]}
+                    handler: {type: webhook, format: slack, url: "http://127.0.0.1:%s/", allowedIPs: [127.0.0.1/32]}
                 """
                         .formatted(slack.getAddress().getPort()),
                 StandardOpenOption.APPEND);

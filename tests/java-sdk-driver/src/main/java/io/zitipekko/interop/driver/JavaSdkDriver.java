@@ -60,6 +60,12 @@ public final class JavaSdkDriver {
     private JavaSdkDriver() {}
 
     public static void main(String[] args) throws Exception {
+        // The SDK's threads would keep the JVM alive, and a test would wait for lines that cannot come.
+        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
+            System.out.println("@failed " + failure);
+            failure.printStackTrace(System.out);
+            Runtime.getRuntime().halt(1);
+        });
         runTlsOnOneThread();
         switch (args[0]) {
             case "enroll":

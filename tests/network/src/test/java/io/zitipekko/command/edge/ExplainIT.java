@@ -684,7 +684,7 @@ final class ExplainIT {
     void statusTriesAServerThatNoDialHasNeeded() throws IOException {
         try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
             String one =
-                    "{\"protocol\":\"tcp\",\"address\":\"127.0.0.1\",\"port\":%d,\"listenOptions\":{\"precedence\":\"%s\"}}";
+                    "{\"protocol\":\"tcp\",\"address\":\"127.0.0.1\",\"port\":%s,\"listenOptions\":{\"precedence\":\"%s\"}}";
             String both = one.formatted(server.getLocalPort(), "required") + ","
                     + one.formatted(FreePorts.neighbors(1), "default");
             run("edge", "create", "config", "pair", "host.v2", "{\"terminators\":[" + both + "]}");

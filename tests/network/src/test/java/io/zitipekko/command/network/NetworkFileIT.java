@@ -169,11 +169,11 @@ class NetworkFileIT {
     @Test
     void aLargeFileIsAppliedWholeAndSummarized() throws IOException {
         StringBuilder text = new StringBuilder("name: large\nidentities:\n");
-        IntStream.range(0, 2500).forEach(i -> text.append("  user-%d: {roleAttributes: [many]}\n".formatted(i)));
+        IntStream.range(0, 2500).forEach(i -> text.append("  user-%s: {roleAttributes: [many]}\n".formatted(i)));
         text.append("expose:\n");
         IntStream.range(0, 2500)
                 .forEach(i -> text.append(
-                        "  app-%d: {on: user-%d, to: 'app-%d.corp.example:443', allow: '#many'}\n".formatted(i, i, i)));
+                        "  app-%s: {on: user-%s, to: 'app-%s.corp.example:443', allow: '#many'}\n".formatted(i, i, i)));
         String large = file(text.toString());
 
         assertThat(cli.run("apply", large))

@@ -176,14 +176,14 @@ class FirstAdministratorIT {
                     """
                       - name: taken
                         bindPoints:
-                          - interface: 127.0.0.1:%d
-                            address: localhost:%d
+                          - interface: 127.0.0.1:%s
+                            address: localhost:%s
                         apis:
                           - binding: health-checks
                       - name: not offered
                         bindPoints:
-                          - interface: 127.0.0.1:%d
-                            address: localhost:%d
+                          - interface: 127.0.0.1:%s
+                            address: localhost:%s
                         apis:
                           - binding: metrics
                     """

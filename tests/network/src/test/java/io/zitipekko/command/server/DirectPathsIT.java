@@ -119,7 +119,7 @@ class DirectPathsIT {
         circuit.close();
         circuit.assertEnds("both ends have finished");
 
-        PathReport truth = DirectEcho.report(client, "dump");
+        PathReport truth = DirectEcho.finalReport(client, "dump");
         assertThat(truth.directBytes()).as(truth.whyNot()).isGreaterThan(sent);
         long payload = sent;
         soon().untilAsserted(() -> {

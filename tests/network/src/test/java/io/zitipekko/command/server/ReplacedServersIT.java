@@ -162,7 +162,7 @@ final class ReplacedServersIT {
     private String grow(int number) {
         return run(
                 number,
-                "server grow --home %s -o %s --cluster-port %d"
+                "server grow --home %s -o %s --cluster-port %s"
                         .formatted(home(number), home(number).resolve("join.json"), port(number) + 1));
     }
 

@@ -67,7 +67,7 @@ class RequestsIT {
                 events:
                   approvers:
                     subscriptions: [{type: accessRequest}]
-                    handler: {type: webhook, format: slack, url: "http://127.0.0.1:%d/", allowedIPs: [127.0.0.1]}
+                    handler: {type: webhook, format: slack, url: "http://127.0.0.1:%s/", allowedIPs: [127.0.0.1]}
                 """
                         .formatted(port),
                 StandardOpenOption.APPEND);

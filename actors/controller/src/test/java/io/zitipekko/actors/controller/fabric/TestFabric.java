@@ -267,9 +267,10 @@ final class TestFabric implements AutoCloseable {
     }
 
     /** @param cycle time between two rounds of the fabric's periodic work */
+    /** No route times out, because that timer runs in real time. A test of it has its own tuning. */
     static NetworkTuning withCycle(Duration cycle) {
         return new NetworkTuning(
-                10, Duration.ofMinutes(1), Duration.ofSeconds(10), 2, Duration.ofSeconds(65), cycle, 0.02, 4, 15);
+                10, Duration.ofMinutes(1), Duration.ofHours(1), 2, Duration.ofSeconds(65), cycle, 0.02, 4, 15);
     }
 
     static CertificateAuthority newAuthority() {

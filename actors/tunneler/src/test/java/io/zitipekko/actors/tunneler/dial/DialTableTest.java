@@ -46,7 +46,7 @@ final class DialTableTest {
         return service(
                 name,
                 "intercept.v1",
-                "{'protocols':['%s'],'addresses':['%s'],'portRanges':[{'low':%d,'high':%d}]}"
+                "{'protocols':['%s'],'addresses':['%s'],'portRanges':[{'low':%s,'high':%s}]}"
                         .formatted(protocol, address, low, high));
     }
 

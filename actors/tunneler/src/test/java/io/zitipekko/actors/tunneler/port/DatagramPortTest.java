@@ -7,6 +7,7 @@ import io.zitipekko.actors.tunneler.Engine;
 import io.zitipekko.actors.tunneler.EngineSettings;
 import io.zitipekko.actors.tunneler.dial.Dials;
 import io.zitipekko.actors.tunneler.overlay.Client;
+import io.zitipekko.transport.Ipv6;
 import io.zitipekko.transport.address.FreePorts;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -72,6 +73,7 @@ final class DatagramPortTest {
 
         try (DatagramSocket sender = new DatagramSocket()) {
             for (String host : List.of("127.0.0.1", "127.0.0.2", "::1")) {
+                Ipv6.assumeFor(host);
                 InetSocketAddress asked =
                         new InetSocketAddress(host, port.address().getPort());
                 DatagramPacket answer = new DatagramPacket(new byte[20], 20);

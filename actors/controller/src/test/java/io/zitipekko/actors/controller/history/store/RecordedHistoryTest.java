@@ -93,7 +93,7 @@ class RecordedHistoryTest {
     private volatile Instant now = START;
     private volatile CompletableFuture<Long> freeSpace = CompletableFuture.completedFuture(Long.MAX_VALUE);
     /** It runs on the real clock. After half of it, a query answers without the records that still wait. */
-    private Duration longestQuery = Duration.ofMinutes(1);
+    private Duration longestQuery = UntimedHistory.NO_DEADLINE;
 
     private RecordedHistory history;
 
