@@ -17,6 +17,7 @@ jobs:
           - scim jobs access api upgrade fleet neighbors clone
           - tls faults
           - soak sessions direct lines benches
+          - races
           - mutation
           - fuzz
           - jdks

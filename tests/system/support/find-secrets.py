@@ -63,9 +63,12 @@ def main():
             if not found:
                 sys.exit(f"no secret was found in {where}: there is nothing to look for")
             known |= found
-    logs = [name for pattern in args.logs for name in glob.glob(pattern)]
-    if not logs:
-        sys.exit(f"no log is there: {args.logs}")
+    logs = []
+    for pattern in args.logs:
+        names = glob.glob(pattern, recursive=True)
+        if not names:
+            sys.exit(f"no log is there: {pattern}")
+        logs += names
     anything = re.compile(b"|".join(re.escape(secret) for secret in sorted(known)))
     told = 0
     for name in logs:

@@ -125,6 +125,26 @@ install_tools() {
   [ ${#missing[@]} -eq 0 ] || install_packages "${missing[@]}"
 }
 
+# Runs a command as on a desktop in another language and time zone. Turkish has translated errors, a decimal comma and a dotless i.
+# The Chatham Islands are 12:45 hours ahead of UTC, or 13:45.
+in_another_language() { # COMMAND...
+  local desktop=(env -u LANGUAGE -u LC_ALL -u LC_MESSAGES LANG=tr_TR.UTF-8 TZ=Pacific/Chatham)
+  [ -f /usr/share/i18n/locales/tr_TR ] && [ -f /usr/share/zoneinfo/Pacific/Chatham ] || install_packages locales tzdata
+  # Ubuntu keeps the C library's texts in a package of their own.
+  ! grep -qx ID=ubuntu /etc/os-release || install_packages language-pack-tr-base
+  locale -a | grep -x tr_TR.utf8 >/dev/null || as_root localedef -i tr_TR -f UTF-8 tr_TR.UTF-8
+  [[ $("${desktop[@]}" cat "$work/missing" 2>&1) != *'No such file'* ]] || without "translated errors in the tests: the C library has no Turkish texts"
+  "${desktop[@]}" "$@"
+}
+
+# Whether the output of a passing 'mvn verify' is short, and has no stack trace and no logged error.
+is_readable() { # OUTPUT
+  local lines
+  lines=$(wc -l <"$1")
+  [ "$lines" -le 800 ] || { echo "Maven has printed $lines lines (expected: at most 800)"; return 1; }
+  ! grep -m 5 -E '^\s+at [A-Za-z]|\bERROR\b' "$1" || { echo "Maven has printed these lines (expected: only in target/test-logs)"; return 1; }
+}
+
 # The same JDK on each machine, whatever its default is.
 use_oldest_jdk() {
   JAVA_HOME=$(jdks | head -n 1)
