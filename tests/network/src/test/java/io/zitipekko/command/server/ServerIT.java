@@ -576,6 +576,9 @@ class ServerIT {
         } finally {
             router.close();
         }
+        // A stopped router would keep the receipts of other tests incomplete.
+        run("edge", "delete", "edge-router", "office");
+        run("edge", "dismiss", "office");
     }
 
     private static void awaitExplained(String pattern) {
