@@ -138,11 +138,11 @@ in_another_language() { # COMMAND...
 }
 
 # Whether the output of a passing 'mvn verify' is short, and has no stack trace and no logged error.
-is_readable() { # OUTPUT
+is_readable() { # OUTPUT MOST-LINES
   local lines
   lines=$(wc -l <"$1")
-  [ "$lines" -le 800 ] || { echo "Maven has printed $lines lines (expected: at most 800)"; return 1; }
-  ! grep -m 5 -E '^\s+at [A-Za-z]|\bERROR\b' "$1" || { echo "Maven has printed these lines (expected: only in target/test-logs)"; return 1; }
+  [ "$lines" -le "$2" ] || { echo "Maven has printed $lines lines (expected: at most $2)"; return 1; }
+  ! grep -m 5 -E '^\s+at [[:alpha:]]|\[ERROR\]|[0-9] ERROR ' "$1" || { echo "Maven has printed these lines (expected: only in target/test-logs)"; return 1; }
 }
 
 # The same JDK on each machine, whatever its default is.

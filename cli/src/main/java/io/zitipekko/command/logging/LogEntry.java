@@ -50,8 +50,8 @@ record LogEntry(
             }
         }
         String message = String.valueOf(event.getFormattedMessage());
-        // Our own lines are English already, and may quote a user's text, which must stay as it is.
-        if (!event.getLoggerName().startsWith("io.zitipekko.")) {
+        // Pekko and Ratis quote the system's errors. Our own lines are English, and may quote a user's text.
+        if (event.getLoggerName().startsWith("org.apache.")) {
             message = SystemText.inEnglish(message);
         }
         return new LogEntry(

@@ -2,6 +2,7 @@ package io.zitipekko.command.logging;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -9,10 +10,12 @@ import ch.qos.logback.classic.LoggerContext;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.config.LogFormat;
+import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.logging.LogLine;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,6 +67,21 @@ final class StandardErrorAppenderTest {
                 .isEqualTo("{\"time\":\"TZ\",\"level\":\"warning\",\"msg\":\"dial refused: no policy\","
                         + "\"circuitId\":\"c1\",\"identityId\":\"i1\",\"identityName\":\"alice\",\"routerId\":\"r1\","
                         + "\"func\":\"io.zitipekko.actors.router.Example\"}");
+    }
+
+    /** The error is in the language of this run. CI runs the tests in Turkish. */
+    @Test
+    void theSystemsErrorsAreEnglishInLibrariesLinesAndStackTraces() {
+        Throwable refused = catchThrowable(() -> new Socket("127.0.0.1", FreePorts.neighbors(1)).close());
+        Logger own = log(LogFormat.TEXT, false);
+
+        logback.getLogger("org.apache.pekko.io.Tcp").warn("failed: {}", refused.getMessage());
+        own.warn("failed", refused);
+        own.warn("reason: {}", refused.getMessage());
+
+        assertThat(lines().get(0)).contains("failed: Connection refused");
+        assertThat(lines().get(2)).contains("ConnectException: Connection refused");
+        assertThat(lines()).last().asString().as("a user's text").endsWith("reason: " + refused.getMessage());
     }
 
     @Test

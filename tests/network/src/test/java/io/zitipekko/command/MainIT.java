@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -56,9 +57,27 @@ class MainIT {
                         assertThat(help).containsPattern("(?m)(^  |, )" + command.getCommandName() + "( {2}|,|$)"));
     }
 
+    /** The other tests of this JVM go on in the system's language. */
+    private static Locale localeAfterMain() {
+        Locale usual = Locale.getDefault();
+        Locale format = Locale.getDefault(Locale.Category.FORMAT);
+        try {
+            Main.main(new String[] {"--version"});
+            return Locale.getDefault(Locale.Category.FORMAT);
+        } finally {
+            Locale.setDefault(usual);
+            Locale.setDefault(Locale.Category.FORMAT, format);
+        }
+    }
+
+    @Test
+    void librariesWriteEnglishNumbersInEachLanguage() {
+        assertThat(localeAfterMain()).isEqualTo(Locale.ENGLISH);
+    }
+
     @Test
     void aNameLeadsToItsNewAddressWithinASecond() {
-        Main.main(new String[] {"--version"});
+        localeAfterMain();
 
         assertThat(Security.getProperty("networkaddress.cache.ttl")).isEqualTo("1");
         assertThat(Security.getProperty("networkaddress.cache.negative.ttl")).isEqualTo("1");
