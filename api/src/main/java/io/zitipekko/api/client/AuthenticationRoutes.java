@@ -24,6 +24,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -33,8 +34,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Log-in, log-out and the current API session (protocol/05 section 5). */
 final class AuthenticationRoutes {
-    private static final DateTimeFormatter EXPIRES_AT =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SS '+0000 UTC'").withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter EXPIRES_AT = DateTimeFormatter.ofPattern(
+                    "yyyy-MM-dd HH:mm:ss.SS '+0000 UTC'", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
 
     /** Enrollments and administrators create such names, too. OpenZiti refuses their log-in. */
     private static final int SHORTEST_USERNAME = 1;

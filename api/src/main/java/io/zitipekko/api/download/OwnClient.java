@@ -11,6 +11,7 @@ import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.zip.GZIPOutputStream;
 
 /**
@@ -75,12 +76,15 @@ public record OwnClient(Path root, String version, String platform, Path archive
         put(header, 0, NAME, name.substring(slash + 1));
         put(header, 100, 8, facts.permissions().contains(PosixFilePermission.OWNER_EXECUTE) ? "0000755" : "0000644");
         put(header, 108, 16, "0000000\0" + "0000000");
-        put(header, 124, 12, "%011o".formatted(size));
+        put(header, 124, 12, String.format(Locale.ROOT, "%011o", size));
         put(
                 header,
                 136,
                 12,
-                "%011o".formatted(facts.lastModifiedTime().toInstant().getEpochSecond()));
+                String.format(
+                        Locale.ROOT,
+                        "%011o",
+                        facts.lastModifiedTime().toInstant().getEpochSecond()));
         put(header, 156, 1, link ? "2" : "0");
         put(header, 157, NAME, link ? Files.readSymbolicLink(file).toString() : "");
         put(header, 257, 8, "ustar\0" + "00");
@@ -90,7 +94,7 @@ public record OwnClient(Path root, String version, String platform, Path archive
         for (byte each : header) {
             sum += each & 0xff;
         }
-        put(header, 148, 7, "%06o\0".formatted(sum));
+        put(header, 148, 7, String.format(Locale.ROOT, "%06o\0", sum));
         tar.write(header);
         if (!link && Files.copy(file, tar) != size) {
             throw new IOException(file + " has changed");

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.nimbusds.jwt.SignedJWT;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
 import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.Enrollment;
 import io.zitipekko.actors.model.entity.PolicyType;
@@ -15,6 +16,7 @@ import io.zitipekko.actors.model.id.ConfigId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.Authenticators;
+import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.api.client.ClientWorld.Answer;
 import io.zitipekko.api.client.ClientWorld.Client;
 import io.zitipekko.transport.identity.CertificateNames;
@@ -853,6 +855,8 @@ class ClientApiTest {
                 .as("the certificate was replaced by the renewal")
                 .isEqualTo(401);
         assertThat(nobody.post("/enroll/extend/router", "{}").code()).isEqualTo("COULD_NOT_VALIDATE");
+        // Other tests count the enrolled routers.
+        world.put(Samples.delete(EdgeRouters.TYPE, "joining"));
     }
 
     @Test

@@ -80,7 +80,7 @@ final class GatewayNetwork implements AutoCloseable {
         Files.delete(folder.resolve(SERVER + ".log"));
         Files.writeString(
                 folder.resolve("home/controller.yml"),
-                "public: {address: '%s:%d', cert: '%s', key: '%3$s'}\n".formatted(NAME, port, certificate),
+                "public: {address: '%s:%s', cert: '%s', key: '%3$s'}\n".formatted(NAME, port, certificate),
                 StandardOpenOption.APPEND);
         RunningProcess server = serve(SERVER, "The server is running", command);
         command("sso", "add", "bench", "--issuer", provider.issuer(), "--client-id", "ziti", "--anyone", "--no-trial");

@@ -108,8 +108,8 @@ final class Office implements AutoCloseable {
         List<RunningProcess> both = new ArrayList<>();
         for (String own : List.of(HOST, LAPTOP)) {
             String proxy = own.equals(HOST)
-                    ? "listen p%1$d\n bind :%2$d ssl crt host.pem\n server s 127.0.0.1:%1$d\n"
-                    : "listen p%1$d\n bind 127.0.0.1:%1$d\n server s " + address(HOST, 0) + ":%2$d ssl verify none\n";
+                    ? "listen p%1$s\n bind :%2$s ssl crt host.pem\n server s 127.0.0.1:%1$s\n"
+                    : "listen p%1$s\n bind 127.0.0.1:%1$s\n server s " + address(HOST, 0) + ":%2$s ssl verify none\n";
             Path file = Files.writeString(
                     folder.resolve(own + ".cfg"),
                     config

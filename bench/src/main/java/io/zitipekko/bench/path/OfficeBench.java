@@ -17,6 +17,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
@@ -69,7 +70,7 @@ public final class OfficeBench implements Bench {
             RunningProcess host = office.join(server.admin(), Office.HOST);
             RunningProcess laptop = office.join(server.admin(), Office.LAPTOP);
             RunningProcess routed = office.join(server.admin(), Office.ROUTED, "--no-direct");
-            String expose = "expose work --on host --to 127.0.0.1:%d,%d --name %s --allow laptop --allow routed";
+            String expose = "expose work --on host --to 127.0.0.1:%s,%s --name %s --allow laptop --allow routed";
             server.admin()
                     .start(
                             "cli",
@@ -161,9 +162,12 @@ public final class OfficeBench implements Bench {
                     && (way.name().equals("routed")
                             ? Math.min(ofStream, ofEchoes) < 0.9
                             : ofStream > 0.2 || ofEchoes > 0.5)) {
-                throw new BenchException(
-                        "'%s' took another path: the server received %.0f%% of the stream's bytes, and %.0f%% of the echoes' packets"
-                                .formatted(way.name(), 100 * ofStream, 100 * ofEchoes));
+                throw new BenchException(String.format(
+                        Locale.ROOT,
+                        "'%s' took another path: the server received %.0f%% of the stream's bytes, and %.0f%% of the echoes' packets",
+                        way.name(),
+                        100 * ofStream,
+                        100 * ofEchoes));
             }
         }
     }

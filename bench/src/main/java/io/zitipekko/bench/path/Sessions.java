@@ -39,8 +39,8 @@ final class Sessions implements AutoCloseable {
             + " -o ListenAddress=127.0.0.1 -o StrictModes=no -o PidFile=none"
             + " -o AuthorizedKeysFile=/run/sessions/key.pub";
     private static final String SSH = "exec ssh -F /dev/null -i /run/sessions/key -o BatchMode=yes"
-            + " -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null %s -p %d cat";
-    private static final String PSQL = "exec psql -XAtq -v ON_ERROR_STOP=1 -h %s -U bench -d postgres -p %d";
+            + " -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null %s -p %s cat";
+    private static final String PSQL = "exec psql -XAtq -v ON_ERROR_STOP=1 -h %s -U bench -d postgres -p %s";
 
     private final Launcher shell;
     private final List<RunningProcess> servers = new ArrayList<>();

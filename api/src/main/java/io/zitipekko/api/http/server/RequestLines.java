@@ -70,7 +70,8 @@ final class RequestLines {
             } else if (part == Part.LINE && (in[at] < 0 || in[at] == '%' && digits(in, at) < DIGITS)) {
                 out = out == null ? new ByteArrayOutputStream(in.length + 64) : out;
                 out.write(in, copied, at - copied);
-                out.writeBytes(String.format("%%%02X", in[at] & 0xff).getBytes(StandardCharsets.US_ASCII));
+                out.writeBytes(
+                        String.format(Locale.ROOT, "%%%02X", in[at] & 0xff).getBytes(StandardCharsets.US_ASCII));
                 copied = at + 1;
                 previous = 0;
             } else {

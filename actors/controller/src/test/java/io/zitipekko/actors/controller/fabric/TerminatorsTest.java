@@ -319,6 +319,7 @@ class TerminatorsTest {
         Route route = router.expect(ControlContentType.ROUTE, Route.parser(), any -> true);
 
         announce("t1", "", 0);
+        router.silent = false;
         router.channel()
                 .receive(RouteResult.failure(route.getCircuitId(), 0, RouteErrorCode.INVALID_TERMINATOR, "not hosted")
                         .toMessage());

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
@@ -42,7 +43,7 @@ record Caller(long blocked, long ignored, long openFiles, List<Integer> descript
 
     /** The inverse of {@link #parse}. */
     String text() {
-        StringBuilder text = new StringBuilder("%x %x ".formatted(blocked, ignored) + openFiles);
+        StringBuilder text = new StringBuilder(String.format(Locale.ROOT, "%x %x ", blocked, ignored) + openFiles);
         descriptors.forEach(descriptor -> text.append(' ').append(descriptor));
         return text.toString();
     }

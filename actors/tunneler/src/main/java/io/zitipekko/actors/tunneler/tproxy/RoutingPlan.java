@@ -37,10 +37,10 @@ final class RoutingPlan {
             } >/dev/null 2>&1
             unroute() {
               for family in -4 -6; do
-                for mark in %2$d %2$d/%6$d; do
+                for mark in %2$s %2$s/%6$s; do
                   while "$1" $family rule del fwmark $mark; do :; done
                 done
-                for table in %7$d %3$d %4$d %5$d; do
+                for table in %7$s %3$s %4$s %5$s; do
                   while echo rule del table $table; do :; done | "$1" $family -batch -
                   "$1" $family route flush table $table
                 done
