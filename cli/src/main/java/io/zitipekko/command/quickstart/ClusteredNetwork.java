@@ -14,6 +14,7 @@ import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.text.Cause;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -175,7 +176,7 @@ final class ClusteredNetwork implements AutoCloseable, NetworkNodes {
                     api.management().list("edge-routers", "limit 100").path("data");
             return routers.size() >= home.routers()
                     && all(routers, "isOnline")
-                    && api.management().links().size() >= links;
+                    && Collections.frequency(api.management().links().findValuesAsText("state"), "Connected") >= links;
         });
     }
 

@@ -3,6 +3,7 @@ package io.zitipekko.local;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.config.RouterConfigReader;
 import io.zitipekko.management.ManagementClient;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -177,9 +179,18 @@ public final class LocalNetwork implements AutoCloseable, NetworkNodes {
                         && controllerSees(routers.size()));
     }
 
+    /** A controller also lists failed links for a while, and two routers may have dialed each other. */
+    static long linkedPairs(List<LinkStatus> links) {
+        return links.stream()
+                .filter(link -> link.state() == LinkStatus.State.CONNECTED)
+                .map(link -> Set.of(link.source(), link.dest()))
+                .distinct()
+                .count();
+    }
+
     private boolean controllerSees(int expected) {
         return controller != null
-                && controller.context().fabric().links().size() >= expected * (expected - 1) / 2
+                && linkedPairs(controller.context().fabric().links()) >= expected * (expected - 1) / 2
                 && controller.context().model().view().all(io.zitipekko.actors.model.type.EdgeRouters.TYPE).stream()
                                 .filter(r -> controller
                                         .context()

@@ -7,12 +7,14 @@ import static org.awaitility.Awaitility.await;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Main;
 import io.zitipekko.command.edge.login.SavedLogin;
+import io.zitipekko.transport.address.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 
 /**
  * Runs commands in this JVM, as one user whose logins are in this folder. Each command has its own streams, so any number
@@ -68,8 +70,13 @@ public record Commands(Path logins, InputStream input) {
 
     /** Starts {@code server}; {@link Background#serving} waits for it. */
     public Background server(Path home, String... options) {
-        return start(Stream.concat(Stream.of("server", "--home", home.toString()), Stream.of(options))
-                .toArray(String[]::new));
+        List<String> words = new ArrayList<>(List.of("server", "--home", home.toString()));
+        words.addAll(List.of(options));
+        // Another test, or a real server of this machine, may have the router's default port.
+        if (words.contains("--address") && !words.contains("--router-port")) {
+            words.addAll(List.of("--router-port", Integer.toString(FreePorts.neighbors(1))));
+        }
+        return start(words.toArray(String[]::new));
     }
 
     /** The login that the next command uses. */
@@ -134,11 +141,17 @@ public record Commands(Path logins, InputStream input) {
         }
 
         public Background awaitOutput(String text) {
-            await().atMost(MiniOverlay.PATIENCE).until(() -> !thread.isAlive() || out().contains(text));
+            await().atMost(MiniOverlay.PATIENCE)
+                    .failFast(this::assertRuns)
+                    .untilAsserted(() -> assertThat(out()).as(this::err).contains(text));
+            assertRuns();
+            return this;
+        }
+
+        private void assertRuns() {
             assertThat(thread.isAlive())
                     .as(() -> "'" + thread.getName() + "' runs; it said:\n" + out() + err())
                     .isTrue();
-            return this;
         }
 
         /** Waits until a {@code server} has printed its last line. */

@@ -94,7 +94,11 @@ public final class TestToken implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
-        Awaitility.await().atMost(Duration.ofSeconds(60)).ignoreExceptions().untilAsserted(this::wrongPinsAtTpm);
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
+                .failFast("swtpm has exited", () -> !tpm.isAlive())
+                .ignoreExceptions()
+                .untilAsserted(this::wrongPinsAtTpm);
     }
 
     /** Without a slot, so for the first token. */

@@ -17,10 +17,14 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands for network files, as a person types them, at a controller with a router. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class NetworkFileIT {
     @TempDir
     static Path folder;
@@ -165,8 +169,12 @@ class NetworkFileIT {
         assertThat(cli.refusal("expose", "web", "--to", "80")).contains("--on is required");
     }
 
-    /** Without compression, its change would not fit into a Raft entry, nor its file into a request. */
+    /**
+     * Without compression, its change would not fit into a Raft entry, nor its file into a request. It comes last, because
+     * the router would get the next test's changes only after its 20,000 deletions.
+     */
     @Test
+    @Order(Integer.MAX_VALUE)
     void aLargeFileIsAppliedWholeAndSummarized() throws IOException {
         StringBuilder text = new StringBuilder("name: large\nidentities:\n");
         IntStream.range(0, 2500).forEach(i -> text.append("  user-%s: {roleAttributes: [many]}\n".formatted(i)));
