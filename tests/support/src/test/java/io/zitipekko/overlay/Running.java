@@ -170,7 +170,7 @@ public final class Running implements AutoCloseable {
         long left = deadline - System.nanoTime();
         if (ended || left <= 0) {
             String words = String.join(" ", command).replaceAll("-cp \\S+", "-cp ...");
-            throw new AssertionError(words + " " + problem + ":\n" + output());
+            throw new AssertionError("a program " + problem + ": " + words + "\n" + output());
         }
         try {
             TimeUnit.NANOSECONDS.timedWait(this, left);
