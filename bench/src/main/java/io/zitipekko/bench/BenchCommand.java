@@ -214,7 +214,7 @@ public final class BenchCommand implements Callable<Integer> {
             }
             bench.run(setting);
         } catch (Exception e) {
-            why = e instanceof BenchException ? String.valueOf(e.getMessage()) : Explanation.of(Cause.of(e));
+            why = e instanceof BenchException ? Cause.text(e) : Explanation.of(Cause.of(e));
             setting.progress().say("%s: FAILED: %s", bench.name(), why);
             if (System.getenv("ZITI_PEKKO_DEBUG") != null) {
                 throw new IllegalStateException(e);
@@ -265,7 +265,7 @@ public final class BenchCommand implements Callable<Integer> {
                 }
             });
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot remove " + folder + ": " + e.getMessage(), e);
+            throw new UncheckedIOException("cannot remove " + folder + ": " + Cause.text(e), e);
         }
     }
 
@@ -281,7 +281,7 @@ public final class BenchCommand implements Callable<Integer> {
         // These are JMH's own options.
         Objects.requireNonNull(line.getSubcommands().get("jmh")).setUnmatchedOptionsArePositionalParams(true);
         line.setExecutionExceptionHandler((e, command, parsed) -> {
-            System.err.println("ziti-pekko: " + e.getMessage());
+            System.err.println("ziti-pekko: " + Cause.text(e));
             return 2;
         });
         System.exit(line.execute(args));

@@ -7,6 +7,7 @@ import io.zitipekko.bench.report.Figure;
 import io.zitipekko.bench.report.Progress;
 import io.zitipekko.bench.report.Report;
 import io.zitipekko.bench.report.Warmup;
+import io.zitipekko.transport.text.Cause;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
@@ -117,7 +118,7 @@ public final class Setting implements AutoCloseable {
                 network = BenchNetwork.start(
                         launcher, folder.resolve(networks == 1 ? "network" : "network-" + networks), portBase);
             } catch (RuntimeException e) {
-                networkFailure = e.getMessage();
+                networkFailure = Cause.text(e);
                 throw e;
             }
             StringBuilder pids = new StringBuilder();

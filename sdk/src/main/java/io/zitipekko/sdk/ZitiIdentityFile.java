@@ -12,6 +12,7 @@ import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.identity.pem.WholeFile;
+import io.zitipekko.transport.system.SystemText;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
 import java.io.IOException;
@@ -74,16 +75,24 @@ public record ZitiIdentityFile(
      * @throws IllegalArgumentException when the file is not an identity file; the message has the reason
      */
     public static ZitiIdentityFile read(Path file) throws IOException {
-        if (IdentityKeyStore.is(file)) {
-            throw new IllegalArgumentException("identity file " + file
-                    + " is a key store: read it with ZitiIdentityFile.read(file, password), and write it"
-                    + " as an identity file");
-        }
-        String text = SavedText.read(file, IdentityJson.MAX_BYTES);
+        String text = text(file);
         try {
             return parse(text);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("identity file " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static String text(Path file) throws IOException {
+        try {
+            if (IdentityKeyStore.is(file)) {
+                throw new IllegalArgumentException("identity file " + file
+                        + " is a key store: read it with ZitiIdentityFile.read(file, password), and write it"
+                        + " as an identity file");
+            }
+            return SavedText.read(file, IdentityJson.MAX_BYTES);
+        } catch (IOException e) {
+            throw SystemText.inEnglish(e);
         }
     }
 
@@ -95,7 +104,11 @@ public record ZitiIdentityFile(
      * @throws IllegalArgumentException when the key store has no identity; the message has the reason
      */
     public static ZitiIdentityFile read(Path keyStore, char[] password) throws IOException {
-        return IdentityKeyStore.read(keyStore, password);
+        try {
+            return IdentityKeyStore.read(keyStore, password);
+        } catch (IOException e) {
+            throw SystemText.inEnglish(e);
+        }
     }
 
     /**
@@ -211,7 +224,11 @@ public record ZitiIdentityFile(
      * @throws IOException when the file cannot be written
      */
     public void write(Path file) throws IOException {
-        WholeFile.replace(file, toJson(), PosixFilePermissions.fromString("rw-------"));
+        try {
+            WholeFile.replace(file, toJson(), PosixFilePermissions.fromString("rw-------"));
+        } catch (IOException e) {
+            throw SystemText.inEnglish(e);
+        }
     }
 
     /** Leaves out the key. */

@@ -8,12 +8,16 @@ import io.zitipekko.transport.identity.pem.Pem;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,6 +64,20 @@ class ZitiIdentityFileTest {
                 "{\"ztAPIs\":[\"https://c:1/edge/client/v1\"],\"id\":{\"cert\":\"pem:C\",\"key\":\"pem:K\",\"ca\":\"pem:A\"}}");
 
         assertThat(ZitiIdentityFile.parse(file.toJson())).isEqualTo(file);
+    }
+
+    /** The errors are in the language of this run. CI runs the tests in Turkish. */
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void anApplicationGetsTheErrorsOfFilesInEnglish(@TempDir Path folder) throws Exception {
+        Path belowAFile = Files.createFile(folder.resolve("file")).resolve("alice.json");
+
+        assertThatThrownBy(() -> ZitiIdentityFile.read(folder)).hasMessageContaining("Is a directory");
+        assertThatThrownBy(() -> ZitiIdentityFile.read(belowAFile, new char[0]))
+                .isInstanceOf(FileSystemException.class)
+                .hasMessage(belowAFile + ": Not a directory");
+        assertThatThrownBy(() -> ZitiIdentityFile.read(folder.resolve("missing")))
+                .isInstanceOf(NoSuchFileException.class);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.zitipekko.bench.agent;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.transport.text.Cause;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -91,7 +92,7 @@ public final class FloorTasks {
                     Socket socket = listener.accept();
                     threads.execute(() -> handle(socket, service));
                 } catch (IOException e) {
-                    LOG.warn("accept loop stopped: {}", e.getMessage());
+                    LOG.warn("accept loop stopped: {}", Cause.text(e));
                     return;
                 }
             }
@@ -104,7 +105,7 @@ public final class FloorTasks {
             socket.setTcpNoDelay(true);
             service.serve(socket);
         } catch (IOException e) {
-            LOG.debug("a connection closed: {}", e.getMessage());
+            LOG.debug("a connection closed: {}", Cause.text(e));
         }
     }
 

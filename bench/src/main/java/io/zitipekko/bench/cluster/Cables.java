@@ -1,6 +1,7 @@
 package io.zitipekko.bench.cluster;
 
 import io.zitipekko.bench.BenchException;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -42,7 +43,7 @@ final class Cables implements AutoCloseable {
             }
         } catch (IOException e) {
             close();
-            throw new BenchException("cannot connect the controllers: " + e.getMessage(), e);
+            throw new BenchException("cannot connect the controllers: " + Cause.text(e), e);
         }
     }
 
@@ -94,7 +95,7 @@ final class Cables implements AutoCloseable {
             try {
                 door.close();
             } catch (IOException e) {
-                throw new BenchException("cannot close a port: " + e.getMessage(), e);
+                throw new BenchException("cannot close a port: " + Cause.text(e), e);
             }
         }
     }

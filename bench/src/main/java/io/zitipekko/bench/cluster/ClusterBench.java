@@ -16,6 +16,7 @@ import io.zitipekko.bench.report.Rounds;
 import io.zitipekko.local.NetworkHome;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.tls.SslContexts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -266,7 +267,7 @@ public final class ClusterBench implements Bench {
                     sum += Long.parseLong(lines.group(1));
                 }
             } catch (IOException e) {
-                throw new BenchException("a controller's log cannot be read: " + e.getMessage(), e);
+                throw new BenchException("a controller's log cannot be read: " + Cause.text(e), e);
             }
         }
         return sum;

@@ -14,6 +14,7 @@ import io.zitipekko.node.agent.AgentSocket;
 import io.zitipekko.node.cluster.MemberCall;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.transport.address.FreePorts;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -361,7 +362,7 @@ public final class ClusterNetwork implements AutoCloseable {
             try {
                 other.close();
             } catch (Exception e) {
-                throw new BenchException("a process did not exit: " + e.getMessage(), e);
+                throw new BenchException("a process did not exit: " + Cause.text(e), e);
             }
         }
         for (RunningProcess controller : controllers) {

@@ -5,6 +5,7 @@ import io.zitipekko.bench.BenchException;
 import io.zitipekko.bench.Setting;
 import io.zitipekko.bench.report.Progress;
 import io.zitipekko.bench.report.Rounds;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.util.List;
 
@@ -64,7 +65,7 @@ public final class FaultBench implements Bench {
                         rounds.add("faults.equal", "s", outcome.equal());
                     } catch (BenchException | IOException e) {
                         failures++;
-                        String failed = named + " of --seed " + setting.seed() + ": " + e.getMessage();
+                        String failed = named + " of --seed " + setting.seed() + ": " + Cause.text(e);
                         first = first.isEmpty() ? failed : first;
                         progress.say("FAILED: %s", failed);
                         break;

@@ -3,6 +3,7 @@ package io.zitipekko.bench.control;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.bench.BenchException;
+import io.zitipekko.transport.text.Cause;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -52,7 +53,7 @@ public final class ApiConnection implements AutoCloseable {
             this.socket = open(tls, port);
             this.in = buffered(socket);
         } catch (IOException e) {
-            throw new BenchException("the controller cannot be reached: " + e.getMessage(), e);
+            throw new BenchException("the controller cannot be reached: " + Cause.text(e), e);
         }
     }
 
@@ -111,7 +112,7 @@ public final class ApiConnection implements AutoCloseable {
         try {
             return JSON.readTree(body);
         } catch (IOException e) {
-            throw new BenchException("the response is not JSON: " + e.getMessage(), e);
+            throw new BenchException("the response is not JSON: " + Cause.text(e), e);
         }
     }
 
@@ -183,7 +184,7 @@ public final class ApiConnection implements AutoCloseable {
             }
             return new Answer(status, location, answer);
         } catch (IOException e) {
-            throw new BenchException(method + " " + path + ": " + e.getMessage(), e);
+            throw new BenchException(method + " " + path + ": " + Cause.text(e), e);
         }
     }
 
@@ -205,7 +206,7 @@ public final class ApiConnection implements AutoCloseable {
         try {
             socket.close();
         } catch (IOException e) {
-            throw new BenchException("closing a connection: " + e.getMessage(), e);
+            throw new BenchException("closing a connection: " + Cause.text(e), e);
         }
     }
 }

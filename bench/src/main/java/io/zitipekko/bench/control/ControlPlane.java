@@ -12,6 +12,7 @@ import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.tls.SslContexts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -97,7 +98,7 @@ public final class ControlPlane {
                     .path("totalCount")
                     .asInt();
         } catch (IOException e) {
-            throw new BenchException(collection + " cannot be counted: " + e.getMessage(), e);
+            throw new BenchException(collection + " cannot be counted: " + Cause.text(e), e);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.zitipekko.bench.control;
 
 import io.zitipekko.bench.BenchException;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +42,7 @@ final class OidcLogin {
         try {
             return ControlPlane.JSON.readTree(answer).path("refresh_token").asText();
         } catch (IOException e) {
-            throw new BenchException("the response is not JSON: " + e.getMessage(), e);
+            throw new BenchException("the response is not JSON: " + Cause.text(e), e);
         }
     }
 

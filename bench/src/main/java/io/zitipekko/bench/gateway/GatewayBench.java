@@ -8,6 +8,7 @@ import io.zitipekko.bench.process.HeapMeter;
 import io.zitipekko.bench.process.RunningProcess;
 import io.zitipekko.bench.report.Figure;
 import io.zitipekko.bench.report.Rounds;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -227,7 +228,7 @@ public final class GatewayBench implements Bench {
                             .readAllBytes(),
                     StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new BenchException("curl cannot be run: " + e.getMessage(), e);
+            throw new BenchException("curl cannot be run: " + Cause.text(e), e);
         }
     }
 

@@ -9,6 +9,7 @@ import io.zitipekko.bench.process.Nodes;
 import io.zitipekko.bench.process.PeerNetwork;
 import io.zitipekko.bench.report.Figure;
 import io.zitipekko.bench.report.Rounds;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -234,7 +235,7 @@ public final class PathsBench implements Bench {
                 step.run(sockets.get(i));
             } catch (IOException e) {
                 throw new BenchException(
-                        "connection " + (i + 1) + " of " + sockets.size() + " was lost: " + e.getMessage(), e);
+                        "connection " + (i + 1) + " of " + sockets.size() + " was lost: " + Cause.text(e), e);
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.zitipekko.bench.path;
 
 import io.zitipekko.bench.BenchException;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ final class SystemCommand {
             return said;
         } catch (IOException e) {
             throw new BenchException(
-                    "'" + line.get(0) + "' cannot be run: " + e.getMessage() + " (expected: iproute2)", e);
+                    "'" + line.get(0) + "' cannot be run: " + Cause.text(e) + " (expected: iproute2)", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new BenchException("interrupted", e);

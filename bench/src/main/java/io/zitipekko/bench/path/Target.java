@@ -2,6 +2,7 @@ package io.zitipekko.bench.path;
 
 import io.zitipekko.bench.BenchException;
 import io.zitipekko.local.LocalNetwork;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -35,7 +36,7 @@ final class Target {
                 Machine.daemon("target", () -> serve(socket)).start();
             }
         } catch (IOException e) {
-            throw new BenchException("the target cannot accept: " + e.getMessage(), e);
+            throw new BenchException("the target cannot accept: " + Cause.text(e), e);
         }
     }
 

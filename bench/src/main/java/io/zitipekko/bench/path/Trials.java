@@ -6,6 +6,7 @@ import io.zitipekko.bench.process.Nodes;
 import io.zitipekko.bench.process.RunningProcess;
 import io.zitipekko.bench.report.Figure;
 import io.zitipekko.bench.report.Rounds;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -87,7 +88,7 @@ final class Trials implements AutoCloseable {
         try {
             trial.run();
         } catch (IOException | BenchException e) {
-            String why = String.valueOf(e.getMessage());
+            String why = Cause.text(e);
             setting.progress().say("%s: FAILED: %s", name, why);
             failures.put(name, why);
         }

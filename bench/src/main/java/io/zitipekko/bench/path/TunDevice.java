@@ -5,6 +5,7 @@ import com.sun.jna.Memory;
 import com.sun.jna.Native;
 import com.sun.jna.Pointer;
 import io.zitipekko.bench.BenchException;
+import io.zitipekko.transport.text.Cause;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -41,7 +42,7 @@ final class TunDevice implements AutoCloseable {
             ioctl(descriptor, TUNSETIFF, request);
         } catch (LastErrorException e) {
             throw new BenchException(
-                    "no TUN device: " + e.getMessage() + " (expected: root on Linux, with /dev/net/tun)", e);
+                    "no TUN device: " + Cause.text(e) + " (expected: root on Linux, with /dev/net/tun)", e);
         }
     }
 
@@ -72,7 +73,7 @@ final class TunDevice implements AutoCloseable {
             ioctl(descriptor, TUNSETOFFLOAD, later ? CHECKSUM | SEGMENTATION : 0);
         } catch (LastErrorException e) {
             throw new BenchException(
-                    "TUN device " + name + " does not support segmentation offload: " + e.getMessage()
+                    "TUN device " + name + " does not support segmentation offload: " + Cause.text(e)
                             + " (expected: a kernel with TUNSETOFFLOAD)",
                     e);
         }

@@ -1,6 +1,7 @@
 package io.zitipekko.bench.process;
 
 import io.zitipekko.bench.BenchException;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,7 +33,7 @@ public final class HeapMeter {
             }
             return Long.parseLong(total.group(1));
         } catch (IOException e) {
-            throw new BenchException("jcmd cannot be run: " + e.getMessage(), e);
+            throw new BenchException("jcmd cannot be run: " + Cause.text(e), e);
         }
     }
 }

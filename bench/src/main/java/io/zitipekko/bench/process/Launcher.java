@@ -1,6 +1,7 @@
 package io.zitipekko.bench.process;
 
 import io.zitipekko.bench.BenchException;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,7 +109,7 @@ public record Launcher(
             Files.createDirectories(logs);
             return builder.start();
         } catch (IOException e) {
-            throw new BenchException(role + " cannot be started: " + e.getMessage(), e);
+            throw new BenchException(role + " cannot be started: " + Cause.text(e), e);
         }
     }
 }

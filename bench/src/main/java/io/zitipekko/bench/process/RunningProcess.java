@@ -1,6 +1,7 @@
 package io.zitipekko.bench.process;
 
 import io.zitipekko.bench.BenchException;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -135,7 +136,7 @@ public final class RunningProcess implements AutoCloseable {
             List<String> lines = Files.readAllLines(log);
             return (lines.isEmpty() ? "it logged nothing" : lines.get(lines.size() - 1)) + " (" + log + ")";
         } catch (IOException e) {
-            return "its log " + log + " cannot be read: " + e.getMessage();
+            return "its log " + log + " cannot be read: " + Cause.text(e);
         }
     }
 
@@ -153,7 +154,8 @@ public final class RunningProcess implements AutoCloseable {
 
     private void signal(String name) {
         try {
-            int code = new ProcessBuilder("kill", name, Long.toString(process.pid()))
+            // In Turkish, the kill of procps does not know CONT.
+            int code = new ProcessBuilder("env", "LC_ALL=C", "kill", name, Long.toString(process.pid()))
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start()
                     .waitFor();
@@ -161,7 +163,7 @@ public final class RunningProcess implements AutoCloseable {
                 throw new BenchException("'kill " + name + "' of " + role + " failed with code " + code);
             }
         } catch (IOException e) {
-            throw new BenchException("'kill " + name + "' cannot be run: " + e.getMessage(), e);
+            throw new BenchException("'kill " + name + "' cannot be run: " + Cause.text(e), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new BenchException("interrupted", e);

@@ -3,6 +3,7 @@ package io.zitipekko.bench.report;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -103,7 +104,7 @@ public final class Report {
             figures.values().forEach(figure -> lines.add(line(figure)));
             Files.write(file, lines);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
+            throw new UncheckedIOException("cannot write " + file + ": " + Cause.text(e), e);
         }
     }
 
@@ -124,7 +125,7 @@ public final class Report {
             }
         } catch (IOException e) {
             throw new IllegalArgumentException(
-                    "cannot compare with " + file + ": " + e.getMessage() + " (expected: the output of --json)", e);
+                    "cannot compare with " + file + ": " + Cause.text(e) + " (expected: the output of --json)", e);
         }
         if (medians.isEmpty()) {
             throw new IllegalArgumentException(file + " contains no figures (expected: the output of --json)");

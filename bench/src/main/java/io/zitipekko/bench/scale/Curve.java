@@ -1,6 +1,7 @@
 package io.zitipekko.bench.scale;
 
 import io.zitipekko.bench.BenchException;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -63,7 +64,7 @@ final class Curve {
             Files.writeString(
                     file, FRACTIONS.matcher(Files.readString(file)).replaceAll(number -> twoPlaces(number.group())));
         } catch (IOException e) {
-            throw new BenchException("the chart cannot be written to " + file + ": " + e.getMessage(), e);
+            throw new BenchException("the chart cannot be written to " + file + ": " + Cause.text(e), e);
         }
     }
 

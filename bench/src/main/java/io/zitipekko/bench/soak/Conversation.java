@@ -1,6 +1,7 @@
 package io.zitipekko.bench.soak;
 
 import io.zitipekko.bench.path.Machine;
+import io.zitipekko.transport.text.Cause;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.Socket;
@@ -177,7 +178,7 @@ final class Conversation {
     /** A connection that never reached its server is a failed dial, which no promise rules out. */
     void failed(String end, Exception cause) {
         if (!broken.getAndSet(true) && isEstablished()) {
-            judge.lost(this, route, established.get(), "its " + end + " saw " + cause.getMessage() + state());
+            judge.lost(this, route, established.get(), "its " + end + " saw " + Cause.text(cause) + state());
         }
     }
 

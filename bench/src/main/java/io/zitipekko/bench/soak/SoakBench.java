@@ -7,6 +7,7 @@ import io.zitipekko.bench.path.Machine;
 import io.zitipekko.bench.process.Namespaces;
 import io.zitipekko.bench.report.Progress;
 import io.zitipekko.bench.report.Rounds;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.LocalTime;
@@ -98,7 +99,7 @@ public final class SoakBench implements Bench {
             growth.report(judge).forEach(line -> progress.say("%s", line));
             note(setting, stage, judge, harm);
         } catch (RuntimeException e) {
-            judge.fault("the bench", "cannot go on: " + e.getMessage());
+            judge.fault("the bench", "cannot go on: " + Cause.text(e));
             note(setting, stage, judge, harm);
         }
         if (!harm.isEmpty()) {

@@ -1,6 +1,7 @@
 package io.zitipekko.bench.tunnel;
 
 import io.zitipekko.bench.BenchException;
+import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -55,7 +56,7 @@ final class Echo {
         try {
             socket.close();
         } catch (IOException e) {
-            throw new BenchException("closing a connection: " + e.getMessage(), e);
+            throw new BenchException("closing a connection: " + Cause.text(e), e);
         }
     }
 

@@ -3,6 +3,7 @@ package io.zitipekko.bench.tunnel;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.bench.BenchException;
+import io.zitipekko.transport.text.Cause;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -61,7 +62,7 @@ public record Iperf(double megabytes, double seconds) {
                     received.path("bytes").asLong() / 1e6,
                     received.path("seconds").asDouble());
         } catch (IOException e) {
-            throw new BenchException("the output of iperf3 cannot be read: " + e.getMessage(), e);
+            throw new BenchException("the output of iperf3 cannot be read: " + Cause.text(e), e);
         } finally {
             server.destroyForcibly().onExit().join();
         }
@@ -76,7 +77,7 @@ public record Iperf(double megabytes, double seconds) {
                     .execute(process::destroyForcibly);
             return process;
         } catch (IOException e) {
-            throw new BenchException("iperf3 cannot be run: install it (" + e.getMessage() + ")", e);
+            throw new BenchException("iperf3 cannot be run: install it (" + Cause.text(e) + ")", e);
         }
     }
 

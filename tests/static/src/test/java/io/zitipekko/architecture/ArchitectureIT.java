@@ -23,6 +23,7 @@ import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.zitipekko.transport.identity.trust.LeafVerifier;
 import io.zitipekko.transport.identity.trust.PeerIdentity;
 import io.zitipekko.transport.system.SystemError;
+import io.zitipekko.transport.system.SystemText;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.ConnectionFailure;
 import io.zitipekko.transport.text.Explanation;
@@ -199,7 +200,8 @@ final class ArchitectureIT {
     @ArchTest
     static final ArchRule theSystemsTextsAreReadInOnePlace = noClasses()
             .that()
-            .doNotBelongToAnyOf(SystemError.class, Cause.class, Explanation.class, ConnectionFailure.class)
+            .doNotBelongToAnyOf(
+                    SystemError.class, SystemText.class, Cause.class, Explanation.class, ConnectionFailure.class)
             .should()
             .accessTargetWhere(DescribedPredicate.describe(
                     "the message of an exception that may come from the system",

@@ -1,5 +1,7 @@
 package io.zitipekko.transport.system;
 
+import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -30,6 +32,20 @@ public final class SystemText {
     /** The message of an exception, or a stack trace, with each of the system's texts in English. */
     public static String inEnglish(String message) {
         return OfThisProcess.TEXT.translate(message);
+    }
+
+    /** For an application, which gets the exception itself. One that is English already is returned as it is. */
+    public static IOException inEnglish(IOException failure) {
+        String message = String.valueOf(failure.getMessage());
+        String english = inEnglish(message);
+        if (english.equals(message)) {
+            return failure;
+        }
+        IOException translated = failure instanceof FileSystemException named && named.getReason() != null
+                ? new FileSystemException(named.getFile(), named.getOtherFile(), inEnglish(named.getReason()))
+                : new IOException(english);
+        translated.setStackTrace(failure.getStackTrace());
+        return translated;
     }
 
     String translate(String message) {
