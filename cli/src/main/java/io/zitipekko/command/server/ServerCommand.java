@@ -228,7 +228,7 @@ public final class ServerCommand implements Callable<Integer> {
         }
         FreePorts.obstacle(port).ifPresent(reason -> {
             throw new CommandFailure(
-                    "port " + port + " is unavailable (" + reason + "): free it, or choose another with " + option);
+                    "port " + port + " is unavailable (" + reason + "): " + option + " chooses another");
         });
     }
 

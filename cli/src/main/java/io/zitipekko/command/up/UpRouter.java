@@ -137,8 +137,8 @@ record UpRouter(
                     + ": pass an --address that they can reach, or none for a router that only dials out");
         }
         FreePorts.obstacle(own.port()).ifPresent(reason -> {
-            throw new CommandFailure("port " + own.port() + " is unavailable (" + reason
-                    + "): free it, or choose another with --address HOST:PORT");
+            throw new CommandFailure(
+                    "port " + own.port() + " is unavailable (" + reason + "): --address HOST:PORT chooses another");
         });
         return MinimalConfigs.router(certificates, own, controller, true);
     }

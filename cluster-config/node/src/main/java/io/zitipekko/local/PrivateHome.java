@@ -9,6 +9,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -43,7 +44,8 @@ public final class PrivateHome {
         } catch (IOException e) {
             throw new NodeException(
                     "cannot write to " + folder + ": " + Explanation.of(e)
-                            + ": run as its owner, or choose another --home",
+                            + (e instanceof AccessDeniedException ? ": run as its owner, or" : ":")
+                            + " choose another --home",
                     e);
         }
     }
