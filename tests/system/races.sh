@@ -14,6 +14,7 @@ touch "$kept/failures.tsv"
 round() { # MAVEN-OPTION...
   local status=0 tests
   say "the order $seed"
+  # Maven goes on after a failure, and so may end with BUILD SUCCESS.
   (cd "$work/sources" && mvn verify "-Dziti.order=$seed" -Dmaven.test.failure.ignore --fail-at-end "$@") >"$work/round.out" 2>&1 </dev/null || status=$?
   tests=$(sed -n 's/^FAILED: //p' "$work/round.out" | sort -u)
   grep '^Tests: [1-9]' "$work/round.out" && [ $status = 0 ] || tests=${tests:-the build}
@@ -24,11 +25,11 @@ round() { # MAVEN-OPTION...
   failed=yes
   rm -rf "${kept:?}/$seed"
   mkdir "$kept/$seed"
-  cp "$work/round.out" "$kept/$seed"
+  # The copy of the sources is deleted at the end.
+  sed "s|$work/sources/target/|target/races/$seed/|" "$work/round.out" >"$kept/$seed/output.txt"
   [ ! -d "$work/sources/target/test-logs" ] || cp -R "$work/sources/target/test-logs" "$kept/$seed"
   awk -v where="$commit\t$seed" '{ print $0 "\t" where }' <<<"$tests" >>"$kept/failures.tsv"
-  sed -n '/^FAILED: /,$p' "$work/round.out" | grep -v '^  Its log: ' || tail -n 30 "$work/round.out"
-  echo "The logs are in $kept/$seed"
+  sed -n '/^FAILED: /,$p' "$kept/$seed/output.txt" | grep '' || tail -n 30 "$kept/$seed/output.txt"
 }
 
 copy_sources "$work/sources"

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.Semaphore;
@@ -21,8 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PageTest {
     private static final List<Thing> HUNDREDS = IntStream.range(0, 1200)
-            .mapToObj(i ->
-                    Thing.of(String.format("%05d", i), "n" + (i * 7919) % 1200).cost(i % 10))
+            .mapToObj(i -> Thing.of(String.format(Locale.ROOT, "%05d", i), "n" + (i * 7919) % 1200)
+                    .cost(i % 10))
             .toList();
 
     @ParameterizedTest

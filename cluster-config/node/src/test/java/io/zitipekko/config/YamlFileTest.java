@@ -88,7 +88,7 @@ final class YamlFileTest {
     void refusesRecursiveAndHugeAliases() {
         StringBuilder bomb = new StringBuilder("a0: &a0 [x, x, x, x]\n");
         for (int i = 1; i < 12; i++) {
-            bomb.append("a%1$d: &a%1$d [*a%2$d, *a%2$d, *a%2$d, *a%2$d]\n".formatted(i, i - 1));
+            bomb.append("a%1$s: &a%1$s [*a%2$s, *a%2$s, *a%2$s, *a%2$s]\n".formatted(i, i - 1));
         }
 
         refused(() -> load("a: &a [*a]"), "alias");

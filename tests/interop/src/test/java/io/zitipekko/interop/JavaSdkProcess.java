@@ -2,6 +2,7 @@ package io.zitipekko.interop;
 
 import static org.awaitility.Awaitility.await;
 
+import io.zitipekko.overlay.Running;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -123,21 +124,12 @@ final class JavaSdkProcess implements AutoCloseable {
     }
 
     /** Stops the process for the time of {@code meanwhile}, as a long pause of its JVM does. */
-    void whileFrozen(Runnable meanwhile) throws IOException, InterruptedException {
-        signal("-STOP");
+    void whileFrozen(Runnable meanwhile) {
+        Running.signal(process.toHandle(), "STOP");
         try {
             meanwhile.run();
         } finally {
-            signal("-CONT");
-        }
-    }
-
-    private void signal(String name) throws IOException, InterruptedException {
-        int code = new ProcessBuilder("kill", name, String.valueOf(process.pid()))
-                .start()
-                .waitFor();
-        if (code != 0) {
-            throw new AssertionError("kill " + name + " " + process.pid() + " ended with " + code);
+            Running.signal(process.toHandle(), "CONT");
         }
     }
 

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -151,7 +152,8 @@ final class ProcessFaultsIT {
         Path ipv6 = Path.of("/proc/net/tcp6");
         String sockets =
                 Files.readString(Path.of("/proc/net/tcp")) + (Files.exists(ipv6) ? Files.readString(ipv6) : "");
-        Matcher timer = Pattern.compile(String.format(":%04X [0-9A-F]+:%04X 01 \\S+ 02:0*([0-9A-F]+) ", port, client))
+        Matcher timer = Pattern.compile(
+                        String.format(Locale.ROOT, ":%04X [0-9A-F]+:%04X 01 \\S+ 02:0*([0-9A-F]+) ", port, client))
                 .matcher(sockets);
         return timer.find() ? Integer.parseInt(timer.group(1), 16) : -1;
     }

@@ -144,11 +144,17 @@ public final class Running implements AutoCloseable {
 
     /** Suspends it until {@link #thaw}. */
     public void freeze() {
-        start(List.of("kill", "-STOP", Long.toString(handle().pid()))).end(0);
+        signal(handle(), "STOP");
     }
 
     public void thaw() {
-        start(List.of("kill", "-CONT", Long.toString(handle().pid()))).end(0);
+        signal(handle(), "CONT");
+    }
+
+    public static void signal(ProcessHandle process, String name) {
+        // In Turkish, the kill of procps does not know CONT.
+        start(Map.of("LC_ALL", "C"), List.of("kill", "-" + name, Long.toString(process.pid())))
+                .end(0);
     }
 
     /** Ends its input, and waits until it has exited and its children have closed the output. */

@@ -28,6 +28,7 @@ import org.junit.platform.launcher.TestPlan;
 /** Records one run of JUnit in the files that {@link TestReport} reads, and prints one line about it. Thread-safe. */
 final class TestRecorder implements TestExecutionListener {
     private static final int LINES_OF_A_FAILURE = 12;
+    private static final int FRAMES_OF_A_FAILURE = 3;
     private static final int LONGEST_LINE = 400;
 
     /**
@@ -144,8 +145,9 @@ final class TestRecorder implements TestExecutionListener {
                 .map(line -> line.length() > LONGEST_LINE ? line.substring(0, LONGEST_LINE) + "..." : line);
         Stream<String> place = Stream.of(failure.getStackTrace())
                 .filter(frame -> frame.getClassName().startsWith(testClass))
-                .limit(1)
-                .map(frame -> "(" + frame.getFileName() + ":" + frame.getLineNumber() + ")");
+                .limit(FRAMES_OF_A_FAILURE)
+                .map(frame ->
+                        "in " + frame.getMethodName() + " (" + frame.getFileName() + ":" + frame.getLineNumber() + ")");
         return Stream.concat(text, place).collect(Collectors.joining("\n"));
     }
 

@@ -85,7 +85,7 @@ class TestRecorderTest {
                         "FAILED: TestRecorderTest$Sample.addsUp",
                         "[the sum]",
                         "expected: 3",
-                        "(TestRecorderTest.java:",
+                        "in addsUp (TestRecorderTest.java:",
                         "Its log: " + log)
                 .containsOnlyOnce("FAILED")
                 .endsWith("mvn verify -pl tests/network -am -Dit.test=TestRecorderTest$Sample -Dziti.order=7\n");

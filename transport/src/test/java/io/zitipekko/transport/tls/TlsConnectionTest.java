@@ -27,6 +27,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -180,7 +181,8 @@ class TlsConnectionTest {
     private static int hundredthsUntilQuestion(int local, int remote) throws IOException {
         Path v6 = Path.of("/proc/net/tcp6");
         String sockets = Files.readString(Path.of("/proc/net/tcp")) + (Files.exists(v6) ? Files.readString(v6) : "");
-        Matcher found = Pattern.compile(String.format(":%04X [0-9A-F]+:%04X 01 \\S+ 02:([0-9A-F]+) ", local, remote))
+        Matcher found = Pattern.compile(
+                        String.format(Locale.ROOT, ":%04X [0-9A-F]+:%04X 01 \\S+ 02:([0-9A-F]+) ", local, remote))
                 .matcher(sockets);
         return found.find() ? Integer.parseInt(found.group(1), 16) : 0;
     }

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.Test;
 
@@ -21,9 +22,10 @@ class ClientFramesTest {
 
     /** A masked frame, with the mask 01 02 03 04. */
     private static String masked(int first, String content) {
-        StringBuilder out = new StringBuilder(String.format("%02x%02x01020304", first, 0x80 | content.length()));
+        StringBuilder out =
+                new StringBuilder(String.format(Locale.ROOT, "%02x%02x01020304", first, 0x80 | content.length()));
         for (int i = 0; i < content.length(); i++) {
-            out.append(String.format("%02x", content.charAt(i) ^ (i % 4 + 1)));
+            out.append(String.format(Locale.ROOT, "%02x", content.charAt(i) ^ (i % 4 + 1)));
         }
         return out.toString();
     }

@@ -27,6 +27,7 @@ import io.zitipekko.transport.pki.KeyPairs;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
@@ -275,7 +276,7 @@ class ThirdPartyEnrollmentsTest {
     void veryManyNamesakesEnrollToo() {
         ForeignCa authority = authority(BY_ITSELF.naming("[commonName]"));
         world.put(IntStream.rangeClosed(0, MANY)
-                .mapToObj(i -> i == 0 ? "sensor" : String.format("sensor%06d", i))
+                .mapToObj(i -> i == 0 ? "sensor" : String.format(Locale.ROOT, "sensor%06d", i))
                 .map(name -> Samples.put(Samples.identity(name)))
                 .toArray(Change[]::new));
 

@@ -24,6 +24,7 @@ import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -83,7 +84,8 @@ class RetiredKeysTest {
         commit(IntStream.range(0, Retirements.MAX_KEYS)
                 .mapToObj(i -> Samples.put(
                         RetiredKeys.TYPE,
-                        new RetiredKey(new RetiredKeyId("%064x".formatted(i)), Samples.META, "", "cn=x")))
+                        new RetiredKey(
+                                new RetiredKeyId(String.format(Locale.ROOT, "%064x", i)), Samples.META, "", "cn=x")))
                 .toArray(Change[]::new));
         commit(IntStream.range(0, Retirements.MAX_ROUTERS)
                 .mapToObj(i -> Samples.put(

@@ -49,6 +49,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -254,8 +255,8 @@ final class TunnelerTest {
         try (Socket client = connect();
                 Socket accepted = server.accept()) {
             // The keep-alive timer of the router's socket, in hundredths of a second.
-            Pattern timer = Pattern.compile(
-                    String.format(":%04X [0-9A-F]+:%04X 01 \\S+ 02:0*([0-9A-F]+) ", port, client.getLocalPort()));
+            Pattern timer = Pattern.compile(String.format(
+                    Locale.ROOT, ":%04X [0-9A-F]+:%04X 01 \\S+ 02:0*([0-9A-F]+) ", port, client.getLocalPort()));
             await().untilAsserted(() -> {
                 String sockets = Files.readString(Path.of("/proc/net/tcp"))
                         + (Files.exists(Path.of("/proc/net/tcp6")) ? Files.readString(Path.of("/proc/net/tcp6")) : "");
