@@ -137,11 +137,12 @@ in_another_language() { # COMMAND...
   "${desktop[@]}" "$@"
 }
 
-# Whether the output of a passing 'mvn verify' is short, and has no stack trace and no logged error.
+# Whether the output of a passing 'mvn verify' is short, ends with the tests' report, and has no stack trace and no logged error.
 is_readable() { # OUTPUT MOST-LINES
   local lines
   lines=$(wc -l <"$1")
   [ "$lines" -le "$2" ] || { echo "Maven has printed $lines lines (expected: at most $2)"; return 1; }
+  grep -q '^Tests: [1-9]' "$1" || { echo "Maven's output has no report of the tests (expected: a line 'Tests: N passed')"; return 1; }
   ! grep -m 5 -E '^\s+at [[:alpha:]]|\[ERROR\]|[0-9] ERROR ' "$1" || { echo "Maven has printed these lines (expected: only in target/test-logs)"; return 1; }
 }
 

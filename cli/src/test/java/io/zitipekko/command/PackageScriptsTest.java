@@ -3,6 +3,7 @@ package io.zitipekko.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -59,9 +60,11 @@ class PackageScriptsTest {
     }
 
     private void execute(List<String> command) throws Exception {
-        ProcessBuilder start = new ProcessBuilder(command).inheritIO();
+        ProcessBuilder start = new ProcessBuilder(command).redirectErrorStream(true);
         start.environment().putAll(Map.of("PATH", system + ":" + System.getenv("PATH")));
-        assertThat(start.start().waitFor()).isZero();
+        Process process = start.start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
     }
 
     @Test
