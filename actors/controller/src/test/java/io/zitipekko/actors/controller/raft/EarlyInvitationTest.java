@@ -30,7 +30,7 @@ class EarlyInvitationTest {
     void waitsUntilTheControllerCanTakeIt() {
         ArteryPeers peers = new ArteryPeers(
                 system,
-                RaftSettings.joining(data, "n2"),
+                TestControllers.untimed(RaftSettings.joining(data, "n2")),
                 new KnownControllers(() -> ModelState.begin("history")),
                 system.executionContext()::execute);
         String own = peers.address("n2").orElseThrow();

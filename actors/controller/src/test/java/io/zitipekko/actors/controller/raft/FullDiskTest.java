@@ -118,7 +118,7 @@ class FullDiskTest {
         try {
             ArteryPeers peers = new ArteryPeers(
                     other,
-                    RaftSettings.joining(folder, "n2"),
+                    TestControllers.untimed(RaftSettings.joining(folder, "n2")),
                     new KnownControllers(() -> ModelState.begin("history")),
                     other.executionContext()::execute);
 

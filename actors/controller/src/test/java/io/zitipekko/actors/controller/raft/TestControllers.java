@@ -340,6 +340,13 @@ final class TestControllers implements AutoCloseable {
         return future.orTimeout(60, TimeUnit.SECONDS).join();
     }
 
+    /** For a caller whose requests must not time out, because its test is not about time. */
+    static RaftSettings untimed(RaftSettings settings) {
+        Timing usual = settings.timing();
+        return settings.withTiming(
+                new Timing(usual.electionMin(), usual.electionMax(), Duration.ofHours(1), usual.proposal()));
+    }
+
     @Override
     public void close() {
         nodes().forEach(this::stop);
