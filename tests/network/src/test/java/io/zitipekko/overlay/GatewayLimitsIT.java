@@ -2,6 +2,7 @@ package io.zitipekko.overlay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -172,5 +173,15 @@ final class GatewayLimitsIT {
         assertThat(fay.get(wiki).status())
                 .as("a longer period brings no session back")
                 .isEqualTo(401);
+    }
+
+    @Test
+    @Order(5)
+    void aLoginThatTakesLongerThanWriteTimeoutGets503() {
+        net.overlay.network().stopController();
+        MiniOverlay.setWriteTimeout(net.overlay.network().home(), "1ns");
+        net.overlay.network().startController();
+
+        assertThatThrownBy(() -> net.portalSession("gus", "staff")).hasMessageContainingAll("503", "TIMEOUT");
     }
 }

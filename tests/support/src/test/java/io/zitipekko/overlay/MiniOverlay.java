@@ -13,6 +13,9 @@ import io.zitipekko.sdk.host.ServiceBinding;
 import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.provider.NativeCryptography;
 import io.zitipekko.transport.text.Cause;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,11 +128,27 @@ public final class MiniOverlay implements AutoCloseable {
 
     private void startController(Consumer<NetworkHome> files) {
         network.home().prepare();
+        // No answer may become a 503 because the machine is busy.
+        setWriteTimeout(network.home(), PATIENCE.toSeconds() + "s");
         files.accept(network.home());
         network.startNewController(USER, PASSWORD);
         secrets.add(PASSWORD);
         secrets.watch(network.controller().context().model());
         network.login(USER, PASSWORD);
+    }
+
+    /** Sets how long the controller may take for an answer. */
+    static void setWriteTimeout(NetworkHome home, String timeout) {
+        try {
+            String file = Files.readString(home.controllerFile());
+            Files.writeString(
+                    home.controllerFile(),
+                    file.replaceFirst(
+                            "(?m)^( +options: \\{writeTimeout: .*\n)?( +)apis:$",
+                            "$2options: {writeTimeout: " + timeout + "}\n$2apis:"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void setUp(int routers) {

@@ -500,7 +500,7 @@ public final class ControllerNode {
                                 web.timeouts().read(),
                                 web.timeouts().read().multipliedBy(2),
                                 web.timeouts().idle(),
-                                HttpLimits.DEFAULT.handlerTimeout()),
+                                web.timeouts().write()),
                         newAddresses(web),
                         settings.publicName()),
                 c.model(),
