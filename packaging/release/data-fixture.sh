@@ -162,6 +162,11 @@ as_server() { # PATH CURL_OPTION...
 }
 as_server ssh/host -o /dev/null -H "zt-session: $(as_server 'authenticate?method=cert' -d '{}' | jq -er .data.token)" \
   -d '{"users":["deploy"],"key":"ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIHIo/SpnkznGvRK/8EyE5BcM00BOJTbg5m1ctdWayTGy"}'
+# Stores: ssh-commands
+as_server ssh/commands -o /dev/null -H "zt-session: $(as_server 'authenticate?method=cert' -d '{}' | jq -er .data.token)" -d '{"identityIds":[]}'
+# Stores: logouts
+"$ziti" invite logged-out >/dev/null 2>&1
+"$ziti" revoke --logins logged-out >/dev/null
 # Stores: former-names
 "$ziti" invite --person dave >/dev/null 2>&1
 "$ziti" delete person dave >/dev/null

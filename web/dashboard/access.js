@@ -40,7 +40,7 @@ const WHY = ['Why', (row) => lines(
   row.routed ? '' : state('warn', 'The router policies leave no router'))];
 
 /** @type {Column<Access>} */
-const EXPLAIN = ['Check', ({ who, service }) => link('Explain', 'explain', { identity: `${who.kind === 'person' ? 'person:' : ''}${who.name}`, service }), 'end'];
+const EXPLAIN = ['Check', ({ who, service }) => link('Explain', 'explain', { identity: who.kind === 'person' ? who.who : who.name, service }), 'end'];
 
 /** @type {Column<Access>[]} */
 const WHO = [['Who', ({ who }) => to(who.kind, who.name)], ['Status', ownersPresence]];
@@ -75,7 +75,7 @@ export function grants(parameters, empty) {
     ['Granted by', (row) => named(row.grantedBy)],
     ['Expires', (row) => time(row.expiresAt)],
     ...actionColumn((/** @type {Grant} */ { who, service }) => {
-      const grant = { who: `${who.kind === 'person' ? 'person' : 'name'}:${who.name}`, service };
+      const grant = { who: who.who, service };
       return actions(['Extend', 'extend', grant, `Extend: ${who.name}, ${service}`], ['End', 'end', grant, `End: ${who.name}, ${service}`]);
     }),
   ];

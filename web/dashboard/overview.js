@@ -90,6 +90,12 @@ function guide() {
 
 /** @type {Record<string, [sentence: string, page?: string]>} by the names in Gaps.java */
 const GAPS = {
+  admin: ['An administrator can log in with a password alone, past your provider.', 'settings'],
+  passwords: ['Passwords may be shorter than 15 characters.'],
+  twins: ['Somebody is two people, and one of them needs no SSO login.', 'people'],
+  unbound: ['A foreign network could use a person’s login to add a device.', 'settings'],
+  leavers: ['Somebody who leaves keeps their access until their next login is due.', 'settings'],
+  expired: ['Expired certificates can still log in.'],
   strict: ['Strict mode is off, so a stolen router could do more harm.'],
   names: ['Some routers could pose as a controller to OpenZiti’s apps.'],
   unconfirmed: ['A removed router has not confirmed that it has stopped.', 'network'],
@@ -108,13 +114,13 @@ function security() {
   async function refresh() {
     // The controller looks at all policies for this.
     if (Date.now() - asked < GAPS_MILLIS) return;
-    /** @type {{open: {name: string, text: string}[]}} */
+    /** @type {{open: {name: string, text: string, cost: string}[]}} */
     const { open } = await data('gaps', {});
     asked = Date.now();
-    const rows = open.map(({ name, text }) => {
+    const rows = open.map(({ name, text, cost }) => {
       const [summary, page] = GAPS[name] ?? [label(`${name} ${text}`)];
       return el('li', {}, el('details', {}, el('summary', {}, summary),
-        el('p', { class: 'muted' }, 'As ', el('code', {}, 'ziti-pekko status'), ` puts it: ${name} ${text}. `, page ? link(`Open ${page}`, page) : '')));
+        el('p', { class: 'muted' }, 'As ', el('code', {}, 'ziti-pekko status'), ` puts it: ${name} ${text}. Closing it costs: ${cost}. `, page ? link(`Open ${page}`, page) : '')));
     });
     const next = rows.length > 0 ? [card('Security', state('warn', `${rows.length} open`), el('ul', { class: 'entries' }, ...rows))] : [];
     // An unfolded entry stays so.

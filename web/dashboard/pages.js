@@ -74,7 +74,7 @@ export function page(name, parameters) {
     case 'extend': return extend(who, service);
     case 'end': return end(who, service);
     case 'approve': case 'deny': return decide(name, id);
-    case 'revoke': case 'restore': return revoke(who, name === 'restore');
+    case 'revoke': case 'restore': return revoke(who, name === 'restore', title);
     case 'refusals': return { title: 'Refusals', tab: name, parts: [question(), refusals(), { element: el('p', {}, link('The refusals at all controllers, with those of company logins', 'activity', { result: 'refused,failed' })) }] };
     case 'explain': return { title: 'Explain', tab: 'refusals', parts: [question(identity, service), ...(identity ? [answer(identity, service)] : [])] };
     case 'network': return { title: 'Routers and controllers', tab: 'network', parts: network() };

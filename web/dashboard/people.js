@@ -2,6 +2,7 @@
 import { lines, named } from '../shared/cells.js';
 import { count, muted } from '../shared/dom.js';
 import { accessOf, grants } from './access.js';
+import { data } from './api.js';
 import { contact, linked, ownersPresence, to } from './cells.js';
 import { useOf } from './chart.js';
 import { connections } from './connections.js';
@@ -16,7 +17,7 @@ import { facts, table } from './views.js';
  * @typedef {import('../shared/table.js').Column<R>} Column
  */
 /** @typedef {import('../shared/rows.js').Names} Names */
-/** @typedef {{name: string, displayName: string, email: string, provider: string, admin: boolean, state: string, groups: Names, devices: number, online: number, contact: import('./cells.js').Contact}} Person */
+/** @typedef {{id: string, who: string, name: string, displayName: string, email: string, provider: string, admin: boolean, state: string, groups: Names, devices: number, online: number, contact: import('./cells.js').Contact}} Person */
 /** @typedef {{name: string, displayName: string, admin: boolean, people: number, services: Names}} Group */
 
 /** @type {Column<Person>[]} */
@@ -63,11 +64,23 @@ export function onePerson(person) {
     ['Full name', (row) => row.displayName && named(row.displayName)],
     ['E-mail', (row) => (row.email && row.email !== row.name ? named(row.email) : '')],
   ];
-  const who = `person:${person}`;
   /** @type {(row: Person) => HTMLElement} */
-  const changes = (row) => (row.state === 'revoked'
-    ? actions(['Undo the revocation', 'restore', { who }], ['Revoke again', 'revoke', { who }])
-    : actions(['Grant access', 'grant', { who }], ['Change groups', 'edit-groups', { name: person }], ['Invite a device', 'invite-person', { name: person }], ['Revoke', 'revoke', { who }]));
+  const changes = (row) => {
+    // A name may fit two people, so forms get the id.
+    const own = { who: `person:${row.id}`, name: person };
+    return row.state === 'revoked'
+      ? actions(['Undo the revocation', 'restore', own], ['Revoke again', 'revoke', own])
+      : actions(['Grant access', 'grant', { who: row.who }], ['Change groups', 'edit-groups', { name: person }], ['Invite a device', 'invite-person', { name: person }], ['Revoke', 'revoke', own]);
+  };
   const { dial, bind } = accessOf({ person });
-  return [facts('person', { person }, about, changes), useOf({ person }), dial, devices(person), grants({ person }), bind, connections({ person }), historyOf({ person })];
+  const byId = { person };
+  /** @type {(part: import('../shared/table.js').Part) => import('../shared/table.js').Part} */
+  const identified = (part) => ({
+    ...part,
+    async refresh() {
+      if (byId.person === person) byId.person = (await data('person', { person })).id;
+      await part.refresh?.();
+    },
+  });
+  return [facts('person', { person }, about, changes), identified(useOf(byId)), dial, devices(person), grants({ person }), bind, connections({ person }), identified(historyOf(byId))];
 }

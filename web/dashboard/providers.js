@@ -181,7 +181,7 @@ export function editProvider(existing) {
     return {
       ...effects,
       about: [
-        ...(ruled ? [p(`Who may join: ${rule(all)}.`, existing ? ' Those who are logged in keep their access until their next login, unless you revoke them.' : '')] : []),
+        ...(ruled ? [p(`Who may join: ${rule(all)}.`, existing ? ' Everybody else is logged out.' : '')] : []),
         ...(existing && given.loginPeriodSeconds ? [p(`A login will last ${hours.value} hours from its start. Devices with an older one lose their connections.`)] : []),
         ...(existing && (given.clientId ?? given.clientSecret) ? [p('Logins will use the new client ID or secret. Try one afterwards, while you are still logged in.')] : []),
         ...effects.about,

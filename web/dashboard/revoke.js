@@ -5,9 +5,10 @@ import { change, command, p } from './form.js';
 import { item, own, previewOf, section } from './preview.js';
 
 /** @typedef {{name: string, state: string, reason: string}} Confirmation */
-/** @typedef {{complete: boolean, connections: {identityDisplayName: string, service: string, closed: boolean}[], routers: Confirmation[], controllers: Confirmation[], provider?: string, person?: string}} Receipt */
+/** @typedef {{complete: boolean, connections: {identityDisplayName: string, service: string, closed: boolean}[], routers: Confirmation[], controllers: Confirmation[], sshHosts?: Confirmation[], provider?: string, person?: string}} Receipt */
 
 const MOST_CONNECTIONS = 100;
+const MOST_CREDENTIALS = 30;
 
 /** @type {(kind: string, all: Confirmation[]) => HTMLElement[]} */
 function nodes(kind, all) {
@@ -19,9 +20,9 @@ function nodes(kind, all) {
 }
 
 /** @param {Receipt} receipt */
-const shown = ({ complete, connections, routers, controllers, provider, person }) => [
+const shown = ({ complete, connections, routers, controllers, sshHosts = [], provider, person }) => [
   p(complete ? 'The revocation is in force.' : 'The revocation is stored, but unconfirmed nodes may not apply it until they catch up. Repair or stop them, then revoke again.'),
-  ...section('Receipt', [...nodes('Routers', routers), ...nodes('Controllers', controllers)]),
+  ...section('Receipt', [...nodes('Routers', routers), ...nodes('Controllers', controllers), ...nodes('SSH hosts', sshHosts)]),
   ...section('Connections', [
     ...[...connections].sort((one, other) => Number(one.closed) - Number(other.closed)).slice(0, MOST_CONNECTIONS)
       .map((each) => item(each.closed ? 'good' : 'bad', own(each.identityDisplayName), ' with ', own(each.service), each.closed ? ': closed' : ': may be open')),
@@ -33,18 +34,24 @@ const shown = ({ complete, connections, routers, controllers, provider, person }
     : []),
 ];
 
-/** @type {(who: string, undo: boolean) => import('./form.js').Page} */
-export const revoke = (who, undo) => ({
-  title: who.replace(/^(person|name):/, ''), kind: undo ? 'Undo a revocation' : 'Revoke', tab: who.startsWith('person:') ? 'people' : 'identities',
+/** @type {(credentials: {kind: string, name: string}[]) => string} */
+const returning = (credentials) => (credentials.length === 0 ? '' : `These work again: ${credentials.slice(0, MOST_CREDENTIALS).map(({ kind, name }) => `${kind} ${name}`).join('; ')}${
+  credentials.length > MOST_CREDENTIALS ? '; and more' : ''}. To leave out a thief’s, run the command with --dry-run, and then with --without ID.`);
+
+/** @type {(who: string, undo: boolean, name: string) => import('./form.js').Page} */
+export const revoke = (who, undo, name) => ({
+  title: name || who.replace(/^(person|name):/, ''), kind: undo ? 'Undo a revocation' : 'Revoke', tab: who.startsWith('person:') ? 'people' : 'identities',
   parts: [change([], async () => {
     const report = await previewOf(undo ? 'restore' : 'revoke', { who });
-    const path = report.identityId ? `identities/${encodeURIComponent(report.identityId)}/${undo ? 'enable' : 'revoke'}` : `people/${undo ? 'restore' : 'revoke'}`;
+    const path = `${report.identityId ? `identities/${encodeURIComponent(report.identityId)}` : 'people'}/${undo ? 'undo-revocation' : 'revoke'}`;
+    const body = report.identityId ? {} : { who: report.who };
+    const warning = undo ? returning((await manage('POST', path, { ...body, dryRun: true })).credentials) : '';
     return {
-      report,
+      report: warning ? { ...report, warning: `${report.warning ?? ''} ${warning}`.trim() } : report,
       command: command('revoke', [report.who], { undo }),
       urgent: !undo,
       verb: undo ? 'Undo the revocation' : 'Revoke',
-      make: () => manage('POST', path, report.identityId ? {} : { who: report.who })
+      make: () => manage('POST', path, body)
         .then((answer) => [...(undo ? [p('It is undone. Devices that were revoked by themselves stay so, and grants that the revocation has ended do not come back.')] : shown(answer)), p(link('Overview', ''))]),
     };
   })],

@@ -2,7 +2,7 @@
 import { address, el, time, update } from '../shared/dom.js';
 import { hasStatus } from '../shared/http.js';
 import { copyable, installLines } from '../shared/install.js';
-import { action, changes, primary } from './parts.js';
+import { action, changes, primary, qrCode } from './parts.js';
 import { send } from './session.js';
 
 /** @typedef {import('./session.js').Me} Me */
@@ -59,16 +59,6 @@ function withUp(me, key) {
   return { element: card(key === 'linux' ? 'With ziti-pekko' : 'With ziti-pekko (preview)', shown), refresh };
 }
 
-/** @param {string[]} rows of '1' for each dark dot */
-function qrCode(rows) {
-  const [svg, path] = ['svg', 'path'].map((tag) => document.createElementNS('http://www.w3.org/2000/svg', tag));
-  Object.entries({ 'class': 'qr', 'role': 'img', 'aria-label': 'The invitation as a QR code', 'viewBox': `0 0 ${rows.length} ${rows.length}`, 'shape-rendering': 'crispEdges' })
-    .forEach(([name, value]) => svg.setAttribute(name, value));
-  path.setAttribute('d', rows.flatMap((row, y) => [...row.matchAll(/1+/g)].map((run) => `M${run.index} ${y}h${run[0].length}v1h-${run[0].length}z`)).join(''));
-  svg.append(path);
-  return svg;
-}
-
 /**
  * The invitation that waits for its device. It outlives its page, so that coming back does not create another one.
  * @type {Invitation & {file: string} | undefined}
@@ -102,7 +92,7 @@ function withApp(key) {
     // The app for Windows names the identity after the file, and refuses a name that it has.
     // Android offers the app only for a name whose first dot is that of .jwt.
     save.download = `${location.hostname.replaceAll('.', '-')}-${open.id.slice(-6)}.jwt`;
-    shown.replaceChildren(save, qrCode(open.qr),
+    shown.replaceChildren(save, qrCode(open.qr, 'The invitation as a QR code'),
       el('p', { class: 'muted' }, 'It works once, until ', time(open.expiresAt), '. Whoever uses it joins as you, so share it with nobody.'));
   }
   show();

@@ -9,6 +9,7 @@ import { approvals, request } from './requests.js';
 import { ask, services } from './services.js';
 import { PERSON, forget, hasSession, load, open, send, share } from './session.js';
 import { machines } from './ssh.js';
+import { totp } from './totp.js';
 
 const POLL_MILLIS = 5000;
 
@@ -141,7 +142,7 @@ function show() {
     /** @type {import('./session.js').Me} */
     const me = await send('GET', 'me');
     if (asked !== parts) return;
-    const next = page(me);
+    const next = me.totpApps ? totp(me.totpApps, show) : page(me);
     replace(next.parts);
     entitle(next.title);
     update(user, me.name);

@@ -37,6 +37,19 @@ export function copyLine(text, shown = text) {
     .then(() => 'Copied', () => 'Select it instead').then((outcome) => update(copied, outcome)), `Copy ${text}`));
 }
 
+/**
+ * @param {string[]} rows of '1' for each dark dot
+ * @param {string} spoken
+ */
+export function qrCode(rows, spoken) {
+  const [svg, path] = ['svg', 'path'].map((tag) => document.createElementNS('http://www.w3.org/2000/svg', tag));
+  Object.entries({ 'class': 'qr', 'role': 'img', 'aria-label': spoken, 'viewBox': `0 0 ${rows.length} ${rows.length}`, 'shape-rendering': 'crispEdges' })
+    .forEach(([name, value]) => svg.setAttribute(name, value));
+  path.setAttribute('d', rows.flatMap((row, y) => [...row.matchAll(/1+/g)].map((run) => `M${run.index} ${y}h${run[0].length}v1h-${run[0].length}z`)).join(''));
+  svg.append(path);
+  return svg;
+}
+
 /** Runs a page's changes one at a time, and tells how each ended. */
 export function changes() {
   const done = el('p', { role: 'status', tabindex: '-1' });

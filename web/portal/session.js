@@ -2,7 +2,7 @@
 import { call } from '../shared/http.js';
 import { drop, offer, offered } from '../shared/locks.js';
 
-/** @typedef {{readOnly: string, name: string, approver: boolean, joined: boolean, url: string, signer: string, apps: boolean, ssh: boolean}} Me */
+/** @typedef {{readOnly: string, name: string, approver: boolean, joined: boolean, url: string, signer: string, apps: boolean, ssh: boolean, totpApps?: {id: string, name: string}[] | null}} Me */
 
 const KEY = 'ziti-pekko-portal';
 
@@ -32,6 +32,16 @@ export const send = (method, path, body, token = sessionStorage.getItem(KEY)) =>
 
 /** @type {(path: string, parameters: Record<string, string>) => Promise<any>} */
 export const load = (path, parameters) => send('GET', `${path}?${new URLSearchParams(parameters)}`);
+
+/**
+ * Takes the token of the same session after a TOTP code.
+ * @param {string} token
+ */
+export async function upgrade(token) {
+  forget();
+  sessionStorage.setItem(KEY, token);
+  await share();
+}
 
 /** @type {(idToken: string) => Promise<void>} */
 export async function open(idToken) {

@@ -34,7 +34,7 @@ public final class OptionGroups {
               Proxy, where interception is not possible: port password-file
               Connections: resume-timeout direct
             invite
-              Common options: person group role expires re-enroll
+              Common options: person group provider role expires re-enroll allow-target
               Many machines: uses ephemeral.*
               Routers: router address
               OpenZiti's apps: qr.* jwt-output-file

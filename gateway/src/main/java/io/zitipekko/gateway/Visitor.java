@@ -4,8 +4,7 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.ServiceId;
-import io.zitipekko.actors.model.type.Identities;
-import io.zitipekko.actors.model.type.people.LoginPeriods;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.people.TrustedNames;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiException;
@@ -139,10 +138,7 @@ final class Visitor {
     void closeIfOutdated(ModelView view, X509Certificate ca, Instant now) {
         closeIf(own -> !own.ca().equals(ca)
                 || !own.stands().test(view)
-                || view.get(Identities.TYPE, device)
-                        .filter(identity -> !identity.disabled(now))
-                        .isEmpty()
-                || LoginPeriods.isOver(view, device, now));
+                || !Verdicts.ofNextLogin(view, device, now).holds());
     }
 
     private synchronized void closeIf(Predicate<Login> outdated) {

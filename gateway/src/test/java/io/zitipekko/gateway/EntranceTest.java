@@ -62,7 +62,7 @@ final class EntranceTest {
     private final BrowserSession alice = logIn(world.browser("alice", "staff"));
 
     private BrowserSession logIn(IdentityId device) {
-        return sessions.ofPortal(sessions.begin(device, world.now, Optional.empty(), WebWorld.SOURCE)
+        return sessions.ofPortal(sessions.begin(device, world.now, false, Optional.empty(), WebWorld.SOURCE)
                         .toCompletableFuture()
                         .join())
                 .orElseThrow();

@@ -139,7 +139,12 @@ final class CurrentIdentityRoutes {
         return context.sessions()
                 .authenticatorRenewals()
                 .changePassword(
-                        authenticator, body.currentPassword(), body.username(), body.password(), request.source())
+                        authenticator,
+                        body.currentPassword(),
+                        body.username(),
+                        body.password(),
+                        request.requireCaller().apiSessionId(),
+                        request.source())
                 // Otherwise the history would record a refused enrollment.
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                         Cause.of(failure) instanceof EnrollmentException refusal ? ApiErrors.of(refusal) : failure))

@@ -3,6 +3,7 @@ package io.zitipekko.api.client;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.api.http.RequestContext;
@@ -51,7 +52,8 @@ final class OwnDevice {
 
     /** A revoked device stays, so that whoever has stolen it cannot erase it. */
     CompletionStage<?> remove(Identity device, RequestContext request) {
-        if (Devices.owner(context.view(), device.id()).isEmpty() || device.disabled(now())) {
+        if (Devices.owner(context.view(), device.id()).isEmpty()
+                || Verdicts.ofNextLogin(context.view(), device.id(), now()).isDisabled()) {
             throw ApiErrors.canNotBeUpdated("only a person's device that is not revoked can remove itself");
         }
         // The put fails if an administrator has revoked the device meanwhile, which the deletion would undo.

@@ -2,6 +2,7 @@ package io.zitipekko.api.client;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.controller.diagnosis.Postures;
 import io.zitipekko.actors.controller.login.CertificateLogin;
 import io.zitipekko.actors.controller.login.LoginCheck;
 import io.zitipekko.actors.model.Change;
@@ -11,6 +12,7 @@ import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.SshCommands;
 import io.zitipekko.actors.model.entity.SshHost;
 import io.zitipekko.actors.model.entity.SshKey;
 import io.zitipekko.actors.model.id.EntityId;
@@ -19,11 +21,17 @@ import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.policy.SshAccess;
 import io.zitipekko.actors.model.policy.SshAccess.Machine;
 import io.zitipekko.actors.model.policy.SshAccess.Offer;
+import io.zitipekko.actors.model.policy.verdict.CommandOrigin;
+import io.zitipekko.actors.model.policy.verdict.Origin;
+import io.zitipekko.actors.model.policy.verdict.Use;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.Configs;
+import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.people.DeviceNames;
 import io.zitipekko.actors.model.type.people.Devices;
+import io.zitipekko.actors.model.type.ssh.RunningCommands;
 import io.zitipekko.actors.model.type.ssh.SshHosts;
 import io.zitipekko.actors.model.type.ssh.SshKeys;
 import io.zitipekko.actors.model.type.ssh.SshService;
@@ -36,14 +44,18 @@ import io.zitipekko.api.http.answer.ApiError;
 import io.zitipekko.api.http.answer.ApiErrors;
 import io.zitipekko.api.http.answer.ApiResponse;
 import io.zitipekko.api.http.caller.Access;
+import io.zitipekko.api.management.entity.Writes;
 import io.zitipekko.transport.ssh.SshNames;
 import io.zitipekko.transport.ssh.SshPublicKey;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What {@code up} needs for SSH, as a client and as a host. These are our own operations. */
@@ -62,19 +74,26 @@ final class SshRoutes {
     /** @param users none if the owner no longer allows SSH */
     record HostBody(@Nullable String key, @Nullable List<String> users) {}
 
-    record LoginBody(@Nullable String identityId) {}
+    /** @param origin of a command that runs, as an earlier answer gave it; null for a new login */
+    record LoginBody(@Nullable String identityId, @Nullable String origin) {}
+
+    record CommandsBody(@Nullable List<String> identityIds) {}
 
     private final ClientContext context;
     private final CertificateLogin certificates;
+    private final Postures postures;
 
     SshRoutes(ClientContext context) {
         this.context = context;
+        this.postures = new Postures(
+                context.fabric(), context.sessions().identities(), context.api().clock());
         this.certificates = new CertificateLogin(context.authority());
     }
 
     void addTo(ApiRoutes.Builder routes) {
         routes.get("ssh", Access.AUTHENTICATED, ApiHandler.direct(this::list));
         routes.post("ssh/host", Access.AUTHENTICATED, this::report);
+        routes.post("ssh/commands", Access.AUTHENTICATED, this::reportCommands);
         routes.post("services/{id}/ssh-login", Access.AUTHENTICATED, this::login);
     }
 
@@ -114,7 +133,7 @@ final class SshRoutes {
     }
 
     /** Routers see the tokens of sessions. So the host must also present its certificate, or a router could plant a host key. */
-    private CompletionStage<ApiResponse> report(RequestContext request) {
+    private Identity provedHost(RequestContext request) {
         Identity identity = context.session(request).identity();
         if (!(certificates.check(request.peer().certificates(), context.view(), request.now())
                         instanceof LoginCheck.Passed passed)
@@ -124,6 +143,36 @@ final class SshRoutes {
                     403,
                     "Only a connection with the identity's certificate can report its host key");
         }
+        return identity;
+    }
+
+    /** The answer tells whether it is stored. It cannot be before the host key is, or while a controller has an older release. */
+    private CompletionStage<ApiResponse> reportCommands(RequestContext request) {
+        Identity host = provedHost(request);
+        ModelView view = context.view();
+        if (view.get(SshHosts.TYPE, host.id()).isEmpty() || !Controllers.allHave(view, RunningCommands.TYPE.since())) {
+            return CompletableFuture.completedStage(ApiResponse.ok(Json.object().put("stored", false)));
+        }
+        Set<String> clients =
+                Objects.requireNonNullElse(request.jsonAs(CommandsBody.class).identityIds(), List.<String>of()).stream()
+                        .filter(id -> EntityId.isPossible(id)
+                                && view.get(Identities.TYPE, new IdentityId(id)).isPresent())
+                        .collect(Collectors.toSet());
+        return new Writes(context.api().model())
+                .derived(Proposal.Author.CONTROLLER, newest -> {
+                    SshCommands before =
+                            newest.get(RunningCommands.TYPE, host.id()).orElse(null);
+                    SshCommands after =
+                            new SshCommands(host.id(), Entity.Meta.created(request.now(), Map.of()), clients);
+                    return before != null && before.identities().equals(clients)
+                            ? List.of()
+                            : List.of(new Change.Put<>(RunningCommands.TYPE, after, before));
+                })
+                .thenApply(done -> ApiResponse.ok(Json.object().put("stored", true)));
+    }
+
+    private CompletionStage<ApiResponse> report(RequestContext request) {
+        Identity identity = provedHost(request);
         HostBody body = request.jsonAs(HostBody.class);
         List<String> users = Objects.requireNonNullElse(body.users(), List.<String>of()).stream()
                 .map(String::valueOf)
@@ -153,53 +202,73 @@ final class SshRoutes {
     private CompletionStage<ApiResponse> login(RequestContext request) {
         Identity host = context.session(request).identity();
         ServiceId service = request.id("id", ServiceId::new);
-        String client =
-                Objects.requireNonNullElse(request.jsonAs(LoginBody.class).identityId(), "");
+        LoginBody body = request.jsonAs(LoginBody.class);
+        String client = Objects.requireNonNullElse(body.identityId(), "");
         if (!EntityId.isPossible(client)) {
             throw ApiErrors.required("identityId");
         }
         return context.sessions()
                 .peers()
-                .upToDate(() -> CompletableFuture.completedStage(allowed(host, service, new IdentityId(client))))
+                .upToDate(() -> allowed(host, service, new IdentityId(client), Optional.ofNullable(body.origin())))
                 .thenApply(login ->
                         ApiResponse.ok(login.orElseGet(() -> Json.object().put("allowed", false))));
     }
 
-    private Optional<ObjectNode> allowed(Identity host, ServiceId service, IdentityId client) {
+    private CompletionStage<Optional<ObjectNode>> allowed(
+            Identity host, ServiceId service, IdentityId client, Optional<String> running) {
         ModelView view = context.view();
-        SshAccess access = new SshAccess(view, context.api().clock().instant());
-        return view.get(Services.TYPE, service)
-                .filter(known -> view.policies().allows(host.id(), service, PolicyType.BIND))
+        Instant now = context.api().clock().instant();
+        Identity device = view.get(Identities.TYPE, client).orElse(null);
+        SshService ssh = view.get(Services.TYPE, service)
                 .flatMap(known -> SshService.of(view, known))
-                .filter(ssh -> access.allows(client, ssh))
-                .map(ssh -> {
-                    Identity device = view.get(Identities.TYPE, client).orElseThrow();
-                    Optional<Person> person = Devices.owner(view, client);
-                    ObjectNode out = Json.object()
-                            .put("allowed", true)
-                            .put("user", ssh.user())
-                            .put("person", person.map(Person::name).orElse(device.name()))
-                            .put(
-                                    "device",
-                                    person.map(owner -> DeviceNames.host(view, device, owner))
-                                            .orElse(device.name()));
-                    out.set(
-                            "keys",
-                            Shapes.texts(person.stream()
-                                    .flatMap(owner -> SshKeys.of(view, owner.id()).stream())
-                                    .map(SshKey::key)
-                                    .toList()));
-                    ArrayNode others = out.putArray("others");
-                    access.offers(device).stream()
-                            .filter(offer -> !offer.ssh().user().equals(ssh.user())
-                                    && view.policies()
-                                            .allows(
-                                                    host.id(),
-                                                    offer.ssh().service().id(),
-                                                    PolicyType.BIND))
-                            .limit(MAX_OTHER_USERS)
-                            .forEach(offer -> row(others, offer, SshAccess.address(offer.ssh(), host)));
-                    return out;
-                });
+                .orElse(null);
+        if (device == null || ssh == null) {
+            return CompletableFuture.completedStage(Optional.empty());
+        }
+        CommandOrigin origin = running.map(text -> CommandOrigin.read(client, text)
+                        .orElseThrow(
+                                () -> ApiErrors.couldNotValidate("origin", "expected that of an earlier answer", null)))
+                .orElseGet(() -> CommandOrigin.of(view, device, now));
+        boolean holds = Verdicts.of(view, origin, Use.of(service, PolicyType.DIAL), now)
+                .and(Verdicts.of(view, new Origin.NextLogin(host.id()), Use.of(service, PolicyType.BIND), now))
+                .holds();
+        if (!holds) {
+            return CompletableFuture.completedStage(Optional.empty());
+        }
+        // A router has just checked the posture of a new login. A command may have no connection left.
+        CompletionStage<Boolean> fails = running.isPresent()
+                ? postures.fails(view, device, ssh.service())
+                : CompletableFuture.completedStage(false);
+        return fails.thenApply(failed -> failed
+                ? Optional.empty()
+                : Optional.of(
+                        answer(new SshAccess(view, now), host, device, ssh).put("origin", origin.text())));
+    }
+
+    private static ObjectNode answer(SshAccess access, Identity host, Identity device, SshService ssh) {
+        ModelView view = access.view();
+        Optional<Person> person = Devices.owner(view, device.id());
+        ObjectNode out = Json.object()
+                .put("allowed", true)
+                .put("user", ssh.user())
+                .put("person", person.map(Person::name).orElse(device.name()))
+                .put(
+                        "device",
+                        person.map(owner -> DeviceNames.host(view, device, owner))
+                                .orElse(device.name()));
+        out.set(
+                "keys",
+                Shapes.texts(person.stream()
+                        .flatMap(owner -> SshKeys.of(view, owner.id()).stream())
+                        .map(SshKey::key)
+                        .toList()));
+        ArrayNode others = out.putArray("others");
+        access.offers(device).stream()
+                .filter(offer -> !offer.ssh().user().equals(ssh.user())
+                        && view.policies()
+                                .allows(host.id(), offer.ssh().service().id(), PolicyType.BIND))
+                .limit(MAX_OTHER_USERS)
+                .forEach(offer -> row(others, offer, SshAccess.address(offer.ssh(), host)));
+        return out;
     }
 }

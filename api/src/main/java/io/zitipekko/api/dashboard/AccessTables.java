@@ -15,6 +15,7 @@ import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.PostureChecks;
 import io.zitipekko.actors.model.type.RequestPolicies;
 import io.zitipekko.actors.model.type.ServicePolicies;
@@ -146,7 +147,9 @@ record AccessTables(Snapshot network, Instant now) {
 
     private GrantRow row(Grant grant) {
         return new GrantRow(
-                new Owner.Ref(grant.personId() == null ? "identity" : "person", Grants.holderName(network.view, grant)),
+                grant.personId() == null
+                        ? Owner.Ref.ofIdentity(Grants.holderName(network.view, grant))
+                        : Owner.Ref.ofPerson(network.view, Grants.holderName(network.view, grant)),
                 grant.personId() == null
                         ? network.displayName(grant.holder().value())
                         : Grants.holderName(network.view, grant),
@@ -182,8 +185,8 @@ record AccessTables(Snapshot network, Instant now) {
         ModelView view = next.map(device -> Draft.having(network.view, device)).orElse(network.view);
         Predicate<Identity> may = identity -> view.policies().allows(identity.id(), service.id(), type);
         List<Identity> stored = owner.identities().stream().filter(may).toList();
-        Optional<Identity> needed =
-                next.filter(may).filter(any -> stored.stream().allMatch(identity -> identity.disabled(now)));
+        Optional<Identity> needed = next.filter(may)
+                .filter(any -> stored.stream().allMatch(identity -> Verdicts.isDisabled(network.view, identity, now)));
         List<Identity> allowed = needed.map(List::of).orElse(stored);
         List<ServicePolicy> policies = allowed.stream()
                 .flatMap(identity -> view.policies().grants(identity.id(), service.id(), type).stream())
@@ -191,7 +194,7 @@ record AccessTables(Snapshot network, Instant now) {
                 .flatMap(id -> view.get(ServicePolicies.TYPE, id).stream())
                 .toList();
         return new AccessRow(
-                owner.ref(),
+                owner.ref(network.view),
                 network.state(owner, now),
                 service.name(),
                 Names.of(network.addresses(service).dialed().stream(), Names.FEW),

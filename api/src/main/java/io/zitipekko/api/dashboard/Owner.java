@@ -1,7 +1,11 @@
 package io.zitipekko.api.dashboard;
 
+import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.type.people.People;
+import io.zitipekko.actors.model.type.people.PersonNames;
+import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.actors.model.type.people.Subject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,8 +17,22 @@ import org.jspecify.annotations.Nullable;
  */
 record Owner(String name, @Nullable Person person, List<Identity> identities) {
 
-    /** @param kind {@code person} or {@code identity}, which is also the name of its page */
-    record Ref(String kind, String name) {}
+    /**
+     * @param kind {@code person} or {@code identity}, which is also the name of its page
+     * @param who what forms pass on. It has a person's id if the name may mean somebody else too
+     */
+    record Ref(String kind, String name, String who) {
+        static Ref ofIdentity(String name) {
+            return new Ref("identity", name, "name:" + name);
+        }
+
+        static Ref ofPerson(Entities entities, String name) {
+            String unique = People.byName(entities, name)
+                    .map(person -> PersonNames.unique(entities, person))
+                    .orElse(name);
+            return new Ref("person", name, ReservedAttributes.PERSON + unique);
+        }
+    }
 
     static Owner of(Identity identity) {
         return new Owner(identity.name(), null, List.of(identity));
@@ -24,7 +42,7 @@ record Owner(String name, @Nullable Person person, List<Identity> identities) {
         return new Owner(subject.name(), subject.person(), subject.identities());
     }
 
-    Ref ref() {
-        return new Ref(person == null ? "identity" : "person", name);
+    Ref ref(Entities entities) {
+        return person == null ? Ref.ofIdentity(name) : Ref.ofPerson(entities, name);
     }
 }

@@ -8,6 +8,7 @@ import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.SsoProvider;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Enrollments;
 import io.zitipekko.actors.model.type.Identities;
@@ -45,6 +46,7 @@ record PeopleTables(Snapshot network, Contacts contacts, Instant now) {
     /** @param provider empty for a local person */
     record PersonRow(
             String id,
+            String who,
             String name,
             String displayName,
             String email,
@@ -146,6 +148,7 @@ record PeopleTables(Snapshot network, Contacts contacts, Instant now) {
         Person person = Objects.requireNonNull(owner.person());
         return new PersonRow(
                 person.id().value(),
+                Owner.Ref.ofPerson(network.view, person.name()).who(),
                 person.name(),
                 Objects.toString(person.displayName(), ""),
                 Objects.toString(person.email(), ""),
@@ -177,7 +180,7 @@ record PeopleTables(Snapshot network, Contacts contacts, Instant now) {
                                 .sorted(),
                         mostNames),
                 Names.of(roles(identity), mostNames),
-                identity.admin() && !identity.disabled(now),
+                identity.admin() && !Verdicts.isDisabled(network.view, identity, now),
                 identity.defaultAdmin(),
                 enrollment(identity),
                 network.state(Owner.of(identity), now),

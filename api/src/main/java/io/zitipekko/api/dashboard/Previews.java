@@ -28,6 +28,7 @@ import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.GroupNames;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.PersonNames;
+import io.zitipekko.actors.model.type.people.PreparedPeople;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.actors.model.type.people.Subject;
 import io.zitipekko.actors.model.type.people.Suggestions;
@@ -350,10 +351,8 @@ final class Previews {
     private Holder invite() {
         String name = text("name");
         Person before = PersonResource.invited(view, name).orElse(null);
-        Person person = before != null
-                ? before
-                : People.create(view, new PersonId(IMAGINED), name, request.now())
-                        .withName(name);
+        Person person =
+                before != null ? before : PreparedPeople.create(view, new PersonId(IMAGINED), name, "", request.now());
         List<String> groups = request.parameters("group");
         if (!groups.isEmpty()) {
             person = PersonResource.inGroups(person, groups, view);
@@ -371,6 +370,8 @@ final class Previews {
                                     ? ""
                                     : " These groups replace those that an administrator has given them before: "
                                             + given + "."));
+        } else {
+            PreparedPeople.notice(view, person).ifPresent(notice -> out.put("warning", "Note that " + notice + "."));
         }
         return new Holder(person, null);
     }

@@ -37,8 +37,8 @@ public record RequestRow(
         return new RequestRow(
                 request.id().value(),
                 request.forPerson()
-                        ? new Owner.Ref("person", AccessRequests.personName(view, request))
-                        : new Owner.Ref("identity", identity),
+                        ? Owner.Ref.ofPerson(view, AccessRequests.personName(view, request))
+                        : Owner.Ref.ofIdentity(identity),
                 request.forPerson()
                         ? Optional.ofNullable(request.identityId())
                                 .flatMap(id -> view.get(Identities.TYPE, id))

@@ -10,6 +10,7 @@ import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.SsoProvider;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.people.People;
@@ -72,7 +73,7 @@ record Settings(ModelView view, Instant now) {
                 .map(person -> new Administrator(person.id().value(), person.name(), "sso", false));
         Stream<Administrator> identities = view.all(Identities.TYPE).stream()
                 .filter(each -> each.admin() || each.permissions().contains("admin_readonly"))
-                .filter(each -> !SsoAdministrators.isOne(each) && !each.disabled(now))
+                .filter(each -> !SsoAdministrators.isOne(each) && !Verdicts.isDisabled(view, each, now))
                 .map(each -> new Administrator(
                         each.id().value(), each.name(), hasPassword(each) ? "password" : "other", !each.admin()));
         return Stream.concat(people, identities)
@@ -82,13 +83,13 @@ record Settings(ModelView view, Instant now) {
 
     /** Whether the person can log in as an administrator now. A local group counts like one of their provider's. */
     boolean administers(Person person) {
-        return !person.blocked()
+        return Verdicts.of(person).holds()
                 && SsoProviders.of(view, person)
                         .filter(provider -> SsoAdministrators.includes(view, provider, person)
                                 && SsoProviders.mayJoin(view, provider, person))
                         .isPresent()
                 && SsoAdministrators.identityOf(view, person.id())
-                        .filter(identity -> identity.disabled(now))
+                        .filter(identity -> Verdicts.isDisabled(view, identity, now))
                         .isEmpty();
     }
 

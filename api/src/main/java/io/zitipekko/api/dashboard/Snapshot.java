@@ -21,6 +21,8 @@ import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.policy.verdict.EndCause;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Configs;
 import io.zitipekko.actors.model.type.EdgeRouters;
@@ -365,11 +367,11 @@ final class Snapshot {
 
     String state(Owner owner, Instant now) {
         Person person = owner.person();
-        if (person != null && person.blocked()) {
-            return person.revokedAt() != null ? "revoked" : "deactivated";
+        if (person != null && !Verdicts.of(person).holds()) {
+            return Verdicts.of(person).endedBy(EndCause.PERSON_REVOKED) ? "revoked" : "deactivated";
         }
         List<Identity> all = owner.identities();
-        if (!all.isEmpty() && all.stream().allMatch(identity -> identity.disabled(now))) {
+        if (!all.isEmpty() && all.stream().allMatch(identity -> Verdicts.isDisabled(view, identity, now))) {
             return "disabled";
         }
         return all.stream().anyMatch(this::isOnline) ? "online" : "offline";

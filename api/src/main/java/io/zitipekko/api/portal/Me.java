@@ -9,6 +9,8 @@ import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.api.client.ClientContext;
 import io.zitipekko.api.http.ApiSettings;
 import io.zitipekko.transport.identity.RootPins;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What each page of the portal needs to know.
@@ -19,6 +21,7 @@ import io.zitipekko.transport.identity.RootPins;
  * @param signer the provider that {@code up} must name; empty if the network has only one
  * @param apps whether their provider lets OpenZiti's apps join
  * @param ssh whether to show their SSH keys
+ * @param totpApps those that can give the TOTP code which this session lacks; null if it lacks none
  */
 record Me(
         String readOnly,
@@ -28,7 +31,8 @@ record Me(
         String url,
         String signer,
         boolean apps,
-        boolean ssh) {
+        boolean ssh,
+        @Nullable List<OwnTotp.App> totpApps) {
     static Me of(Visit visit, ClientContext context) {
         SsoProvider provider = visit.session().provider();
         return new Me(
@@ -41,7 +45,8 @@ record Me(
                 url(context),
                 visit.view().count(SsoProviders.TYPE) > 1 ? provider.name() : "",
                 provider.allowsApps(),
-                OwnSsh.concerns(visit));
+                OwnSsh.concerns(visit),
+                visit.lacksCode() ? OwnTotp.apps(visit) : null);
     }
 
     private static String url(ClientContext context) {

@@ -8,7 +8,8 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.policy.PolicyIndex;
 import io.zitipekko.actors.model.policy.UnprovenDevices;
-import io.zitipekko.actors.model.type.people.Apps;
+import io.zitipekko.actors.model.policy.verdict.EndCause;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.people.DeviceNames;
 import io.zitipekko.actors.model.type.people.Subject;
@@ -18,6 +19,7 @@ import io.zitipekko.actors.model.type.web.WebDomain;
 import io.zitipekko.actors.model.writer.Draft;
 import io.zitipekko.api.dashboard.Names;
 import io.zitipekko.api.dashboard.ServiceAddresses;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -108,7 +110,8 @@ final class OwnAccess {
                         .allowsUnchecked(device.id(), service.id(), PolicyType.DIAL)),
                 hosts(allowed.stream()
                         .filter(device -> refused.contains(device)
-                                || Apps.forbiddenBy(view, device.id()).isPresent())),
+                                || Verdicts.ofNextLogin(view, device.id(), Instant.MAX)
+                                        .endedBy(EndCause.APPS_FORBIDDEN))),
                 urls.getOrDefault(service.id(), ""),
                 SshService.of(view, service)
                         .map(ssh -> OwnSsh.login(visit, ssh))

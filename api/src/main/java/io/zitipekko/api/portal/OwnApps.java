@@ -12,7 +12,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.policy.WebAccess;
-import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.access.AccessRequests;
 import io.zitipekko.actors.model.type.access.RequestRights;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
@@ -120,14 +120,23 @@ final class OwnApps {
                             "Your provider's auth policy demands " + unmet
                                     + ", which a browser cannot show to a web app. Reach the service from a device, or ask an administrator.");
                 });
+        if (visit.lacksCode()) {
+            context.sessions()
+                    .loginReports()
+                    .portal(
+                            visit.person().id(),
+                            visit.request().peer().remoteAddress(),
+                            "no web app without a TOTP code");
+        }
+        visit.requireCode();
         WebApp app = named(visit).orElse(null);
         Instant login = visit.session().loginAt();
         IdentityId fresh = new IdentityId(ids.next());
         Optional<BrowserSession> before = session(visit.request());
         return writes.derived(visit.author(), view -> {
                     BrowserDevices.of(view, visit.person().id())
-                            .flatMap(device -> view.get(Identities.TYPE, device.id()))
-                            .filter(identity -> identity.disabled(visit.now()))
+                            .filter(device -> Verdicts.ofNextLogin(view, device.id(), visit.now())
+                                    .isDisabled())
                             .ifPresent(revoked -> {
                                 throw ApiErrors.canNotBeUpdated(
                                         "your browsers' access is revoked: ask an administrator");
@@ -144,7 +153,12 @@ final class OwnApps {
                     if (before.isEmpty() && app != null && !WebAccess.admits(view, app, device)) {
                         browsers.refused(device, app, visit.request().peer().remoteAddress());
                     }
-                    return browsers.begin(device, login, before, visit.request().source());
+                    return browsers.begin(
+                            device,
+                            login,
+                            visit.session().totp(),
+                            before,
+                            visit.request().source());
                 })
                 .thenApply(cookie -> BrowserCookie.PORTAL.set(cookie, BrowserSession.LIFETIME, false));
     }

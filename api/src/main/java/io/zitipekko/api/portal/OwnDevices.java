@@ -7,13 +7,16 @@ import io.zitipekko.actors.model.entity.Device;
 import io.zitipekko.actors.model.entity.Enrollment;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.policy.verdict.EndCause;
+import io.zitipekko.actors.model.policy.verdict.Verdict;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.Identities;
-import io.zitipekko.actors.model.type.people.Apps;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.people.DeviceInvitations;
 import io.zitipekko.actors.model.type.people.DeviceNames;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.LoginPeriods;
+import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.ReportedHost;
 import io.zitipekko.actors.model.type.people.ScimTokens;
 import io.zitipekko.api.client.ClientContext;
@@ -23,6 +26,7 @@ import io.zitipekko.api.http.answer.ApiErrors;
 import io.zitipekko.api.management.entity.Writes;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -51,6 +55,8 @@ final class OwnDevices {
     record Invitation(String id, String jwt, Instant expiresAt, List<String> qr) {}
 
     record Naming(@Nullable String name) {}
+
+    private static final String REVOKED = "revoked";
 
     private final ClientContext context;
     private final Writes writes;
@@ -90,7 +96,7 @@ final class OwnDevices {
         return new Row(
                 identity.id().value(),
                 DeviceNames.host(view, identity, visit.person()),
-                browser || identity.disabled(visit.now())
+                browser || hindrance.equals(REVOKED)
                         ? null
                         : DeviceNames.chosen(
                                 view.get(Devices.TYPE, identity.id()).orElseThrow()),
@@ -99,7 +105,9 @@ final class OwnDevices {
                         : ReportedHost.of(identity).system(),
                 !hindrance.isEmpty()
                         ? hindrance
-                        : !browser && LoginPeriods.isOver(view, identity.id(), visit.now())
+                        : !browser
+                                        && !Verdicts.ofNextLogin(view, identity.id(), visit.now())
+                                                .holds()
                                 ? "expired"
                                 : context.fabric().isOnline(identity.id()) ? "online" : "offline",
                 identity.meta().createdAt(),
@@ -109,10 +117,11 @@ final class OwnDevices {
 
     /** What keeps the device out whatever its login; empty if nothing does. */
     private static String hindrance(ModelView view, Identity identity, Instant now) {
-        if (identity.disabled(now)) {
-            return "revoked";
+        Verdict verdict = Verdicts.ofNextLogin(view, identity.id(), now);
+        if (verdict.isDisabled()) {
+            return REVOKED;
         }
-        if (Apps.forbiddenBy(view, identity.id()).isPresent()) {
+        if (verdict.endedBy(EndCause.APPS_FORBIDDEN)) {
             return "not allowed";
         }
         return DeviceInvitations.isInvited(
@@ -162,11 +171,13 @@ final class OwnDevices {
                                 "this device is " + hindrance + ", so it has no login to renew");
                     }
                     Device device = view.get(Devices.TYPE, id).orElseThrow();
-                    return device.lastLogin() != null && !device.lastLogin().isBefore(login)
+                    return device.loggedOutAt() == null
+                                    && device.lastLogin() != null
+                                    && !device.lastLogin().isBefore(login)
                             ? List.of()
                             : List.of(new Change.Put<>(
                                     Devices.TYPE,
-                                    device.withLastLogin(login)
+                                    device.loggedIn(login)
                                             .withMeta(device.meta().touched(visit.now())),
                                     device));
                 })
@@ -185,7 +196,7 @@ final class OwnDevices {
         }
         return writes.derived(visit.author(), view -> {
                     Identity identity = named(visit, view);
-                    if (identity.disabled(visit.now())) {
+                    if (Verdicts.ofNextLogin(view, identity.id(), visit.now()).isDisabled()) {
                         throw ApiErrors.canNotBeUpdated("this device is revoked, so it keeps its name");
                     }
                     Device device = view.get(Devices.TYPE, identity.id()).orElseThrow();
@@ -206,14 +217,19 @@ final class OwnDevices {
     CompletionStage<Changed> remove(Visit visit) {
         return writes.derived(visit.author(), view -> {
                     Identity identity = named(visit, view);
-                    if (identity.disabled(visit.now())) {
+                    if (Verdicts.ofNextLogin(view, identity.id(), visit.now()).isDisabled()) {
                         throw ApiErrors.canNotBeDeleted(
                                 "this device is revoked, so only an administrator can remove it");
                     }
                     // The put fails if an administrator has revoked the device meanwhile.
-                    return List.of(
+                    List<Change> changes = new ArrayList<>(List.of(
                             new Change.Put<>(Identities.TYPE, identity, identity),
-                            new Change.Delete(Identities.TYPE, identity.id()));
+                            new Change.Delete(Identities.TYPE, identity.id())));
+                    if (BrowserDevices.isOne(view, identity.id())) {
+                        // A browser with a session in the portal would come back by itself.
+                        changes.add(People.endPortalSessions(visit.person(), visit.now()));
+                    }
+                    return changes;
                 })
                 .thenApply(done -> new Changed(visit.request().variable("id")));
     }

@@ -5,6 +5,7 @@ import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.policy.SshAccess;
 import io.zitipekko.actors.model.policy.SshAccess.Machine;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
@@ -65,7 +66,8 @@ record OwnSsh(SshKeyChanges changes) {
                 ssh.user(),
                 view.policies().identities(id, PolicyType.BIND).stream()
                         .flatMap(host -> view.get(Identities.TYPE, host).stream())
-                        .anyMatch(host -> !host.disabled(visit.now())
+                        .anyMatch(host -> Verdicts.ofNextLogin(visit.view(), host.id(), visit.now())
+                                        .holds()
                                 && SshHosts.allowing(view, host.id(), ssh.user())
                                         .isPresent()),
                 ssh.perMachine()

@@ -65,12 +65,17 @@ public final class PortalRoutes {
     private ApiRoutes routes(OwnServices services) {
         OwnRequests requests = new OwnRequests(new RequestChanges(context.api().model()));
         OwnDevices devices = new OwnDevices(context);
+        OwnTotp totp = new OwnTotp(context);
         OwnSsh ssh = new OwnSsh(new SshKeyChanges(
                 new Writes(context.api().model()),
                 new TimeOrderedIds(context.api().clock())));
         return PageFiles.under(PATH)
                 .post("data/session", OWN_CHECK, this::logIn)
                 .get("data/me", OWN_CHECK, reading(visit -> Me.of(visit, context)))
+                .post("data/totp/setup", OWN_CHECK, request -> totp.setUp(limited(request))
+                        .thenApply(PortalRoutes::answer))
+                .post("data/totp", OWN_CHECK, request -> totp.check(limited(request))
+                        .thenApply(PortalRoutes::answer))
                 .get("data/services", OWN_CHECK, reading(services::all))
                 .get("data/services/{id}/machines", OWN_CHECK, reading(OwnSsh::machines))
                 .get("data/askable/{id}", OWN_CHECK, reading(OwnServices::askable))
@@ -132,6 +137,7 @@ public final class PortalRoutes {
             visit.readOnly().ifPresent(reason -> {
                 throw Visit.refusal(reason);
             });
+            visit.requireCode();
             return change.apply(visit).thenApply(PortalRoutes::answer);
         };
     }

@@ -43,6 +43,17 @@ record Visit(RequestContext request, PortalSessions.Session session, ModelView v
                         + " 'ziti-pekko approve'. For anything else, ask an administrator.");
     }
 
+    /** Whether the provider's auth policy demands a TOTP code that this session has not given. */
+    boolean lacksCode() {
+        return !session.totp() && ProviderPolicies.demandsTotp(view, session.provider());
+    }
+
+    void requireCode() {
+        if (lacksCode()) {
+            throw refusal("Your provider's auth policy demands a TOTP code: reload the page, and give one.");
+        }
+    }
+
     static ApiError refusal(String reason) {
         return ApiError.of("AUTH_POLICY_UNMET", 403, reason);
     }

@@ -12,6 +12,7 @@ import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.Groups;
 import io.zitipekko.actors.model.type.people.People;
+import io.zitipekko.actors.model.type.people.PreparedPeople;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.actors.model.type.people.SkippedPushes;
 import io.zitipekko.api.http.Json;
@@ -112,7 +113,10 @@ final class UserDirectory implements Directory<Person> {
         checkFree(id, "userName", userName, People.byUserName(scope.view(), scope.providerId(), userName));
         checkFree(id, "externalId", String.valueOf(subject), linked);
 
-        Person stored = linked.orElse(before != null && keepsPerson(scope, before, subject) ? before : null);
+        Person stored = linked.or(
+                        () -> Optional.ofNullable(before).filter(former -> keepsPerson(scope, former, subject)))
+                .or(() -> PreparedPeople.claimedBy(scope.view(), scope.provider(), userName))
+                .orElse(null);
         ObjectNode profile = attributes.deepCopy().remove(List.of("userName", "externalId"));
         if (before == null && !profile.has("active")) {
             profile.put("active", true);

@@ -111,10 +111,10 @@ final class ServicesAndPeopleTest {
         assertThat(access.to(snapshot.service("db"), PolicyType.DIAL, ALL).rows())
                 .extracting(AccessRow::who, AccessRow::allowed, AccessRow::devices, ServicesAndPeopleTest::why)
                 .containsExactly(
-                        tuple(new Owner.Ref("person", "alice"), 2, 2, "a [group:staff, person:alice]"),
-                        tuple(new Owner.Ref("identity", "backup"), 1, 1, "b [#jobs and #night]"),
-                        tuple(new Owner.Ref("person", "bob"), 1, 2, "a [@bob on bob-phone]"),
-                        tuple(new Owner.Ref("identity", "ci"), 1, 1, "b [@ci]"));
+                        tuple(new Owner.Ref("person", "alice", "person:alice"), 2, 2, "a [group:staff, person:alice]"),
+                        tuple(Owner.Ref.ofIdentity("backup"), 1, 1, "b [#jobs and #night]"),
+                        tuple(new Owner.Ref("person", "bob", "person:bob"), 1, 2, "a [@bob on bob-phone]"),
+                        tuple(Owner.Ref.ofIdentity("ci"), 1, 1, "b [@ci]"));
         assertThat(access.of(snapshot.person("bob"), PolicyType.DIAL, ALL).rows())
                 .extracting(AccessRow::service, AccessRow::routed)
                 .containsExactly(tuple("db", false));
@@ -154,7 +154,12 @@ final class ServicesAndPeopleTest {
         Snapshot snapshot = network.snapshot();
         AccessTables access = new AccessTables(snapshot, NOW);
         GrantRow grant = new GrantRow(
-                new Owner.Ref("person", "alice"), "alice", "db", NOW.plusSeconds(1), "incident 412", "admin");
+                new Owner.Ref("person", "alice", "person:alice"),
+                "alice",
+                "db",
+                NOW.plusSeconds(1),
+                "incident 412",
+                "admin");
 
         assertThat(access.grants(Optional.of(snapshot.person("alice")), ALL).rows())
                 .containsExactly(grant);

@@ -146,7 +146,8 @@ public final class ManagementWorld implements AutoCloseable {
                         new KeyFetch(KeyFetchSettings.DEFAULT, host -> List.of(), SystemRoots::trust, address -> {
                             throw new IOException("a test must not connect to " + address);
                         }),
-                        Duration.ofHours(24)),
+                        Duration.ofHours(24),
+                        false),
                 events,
                 Clock.systemUTC());
         LeaderWork.start(kit.system(), model, cluster, sessions, Duration.ofHours(24), Clock.systemUTC());

@@ -167,7 +167,7 @@ public final class StubFabric implements FabricDirectory {
             Function<ModelView, Set<IdentityId>> identities,
             Supplier<CompletionStage<Void>> disable,
             Duration timeout) {
-        return disable.get().thenApply(done -> new RevocationReceipt(0, List.of(), List.of(), List.of()));
+        return disable.get().thenApply(done -> new RevocationReceipt(0, List.of(), List.of(), List.of(), List.of()));
     }
 
     @Override

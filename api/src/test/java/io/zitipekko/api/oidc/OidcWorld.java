@@ -152,7 +152,8 @@ final class OidcWorld implements AutoCloseable {
                 new EnrollmentSettings(Duration.ofHours(3), Duration.ofHours(3), () -> List.of("tls:localhost:6262")),
                 ControllerSettings.DEFAULT_TOTP_ISSUER,
                 KeyFetch.by(KeyFetchSettings.DEFAULT),
-                Duration.ofHours(24));
+                Duration.ofHours(24),
+                false);
         ControllerCluster cluster = ControllerCluster.alone("test");
         sessions = SessionServices.start(kit.system(), timed, cluster, settings, events, clock);
         LeaderWork.start(kit.system(), timed, cluster, sessions, settings.longestToken(), clock);

@@ -516,7 +516,12 @@ final class OwnPageTest {
         Tab tab = new Tab(provider, "una");
         App app = tab.addApp();
 
-        net.world.add(ScimTokens.TYPE, new ScimToken(new SsoProviderId(provider.id), META, "sha256:x"));
+        net.world.add(
+                ScimTokens.TYPE,
+                new ScimToken(
+                        new SsoProviderId(provider.id),
+                        Entity.Meta.created(Instant.now().plus(net.world.ahead), Map.of()),
+                        "sha256:x"));
 
         assertThat(refusal(tab.send("POST", app.path() + "/renew", "{}"))).contains("has not provisioned");
         assertThat(refusal(tab.send("POST", "devices", "{}"))).contains("has not provisioned");

@@ -3,6 +3,7 @@ package io.zitipekko.api.oidc;
 import static io.zitipekko.api.oidc.SsoNetwork.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.event.Event;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
@@ -169,7 +170,7 @@ final class ProviderPolicyTest {
     }
 
     @Test
-    void underTotpThePortalChangesNothingAndSaysWhatToDo() {
+    void underTotpThePortalChangesNothingBeforeACode() {
         Provider company = company();
         Laptop laptop = new Laptop(net, company, "dora");
         String earlier = portalSession(company);
@@ -187,10 +188,50 @@ final class ProviderPolicyTest {
                             "ssh-keys"))
                     .allSatisfy(path -> assertThat(refusal(portal(session, "POST", path)))
                             .startsWith("403")
-                            .contains("TOTP", "ziti-pekko approve"));
-            assertThat(portal(session, "GET", "me").json().at("/data/readOnly").asText())
-                    .contains("TOTP");
+                            .contains("TOTP", "give one"));
+            assertThat(portal(session, "GET", "me").json().at("/data/totpApps").isArray())
+                    .isTrue();
         }
+    }
+
+    @Test
+    void aPersonSetsUpOneAppInThePortalAndGivesItsCodeAtEachLogin() {
+        Provider company = company();
+        give(company, totp());
+        net.idp.logins.user = claims -> claims.subject("ida");
+        String first = portalSession(company);
+        JsonNode setup = portal(first, "POST", "totp/setup").json().path("data");
+        String code = new TotpApp(setup.path("secret").asText()).code(Instant.now());
+
+        assertThat(refusal(giveCode(first, setup, "000000"))).contains("wrong");
+        String passed = giveCode(first, setup, code).json().at("/data/token").asText();
+        assertThat(portal(passed, "GET", "me").json().at("/data/totpApps").isArray())
+                .isFalse();
+        assertThat(refusal(portal(passed, "POST", "devices"))).isEmpty();
+
+        String thief = portalSession(company);
+        assertThat(refusal(portal(thief, "POST", "totp/setup"))).contains("no further TOTP app");
+        assertThat(refusal(giveCode(thief, setup, code)))
+                .as("the same code again")
+                .contains("wrong");
+        assertThat(refusal(portal(thief, "POST", "devices"))).contains("TOTP");
+        assertThat(refusal(giveCode(thief, setup, setup.at("/recoveryCodes/0").asText())))
+                .isEmpty();
+    }
+
+    private Answer giveCode(String session, JsonNode app, String code) {
+        String body = Json.object()
+                .put("id", app.path("id").asText())
+                .put("code", code)
+                .toString();
+        return net.nobody.call(
+                "POST",
+                "/portal/data/totp",
+                body,
+                "authorization",
+                "Bearer " + session,
+                "content-type",
+                "application/json");
     }
 
     @Test

@@ -42,7 +42,7 @@ public final class DirectCommand implements Runnable {
 
     private static String describe(JsonNode state) {
         if (state.path("strict").asBoolean()) {
-            return "off, because the network is strict.";
+            return "off, because the network is strict. 'direct on' turns them on anyway.";
         }
         return state.path("enabled").asBoolean()
                 ? "on. New connections between verified ends look for one."

@@ -87,9 +87,14 @@ record Invitations(ManagementClient client, Consumer<String> note) {
      * The token of a person's new device.
      *
      * @param groups null keeps the person's
+     * @param provider null lets the controller choose by the address
      */
-    String device(String person, String label, @Nullable List<String> groups, Invitation wanted) {
+    String device(
+            String person, String label, @Nullable List<String> groups, @Nullable String provider, Invitation wanted) {
         ObjectNode body = roles(wanted).put("name", person).put("host", label).put("expiresAt", wanted.expiresAt());
+        if (provider != null) {
+            body.put("provider", provider);
+        }
         JsonNode device = client.network(
                         "POST", "people/invite", groups == null ? body : LocalGroups.addTo(body, groups))
                 .orElseThrow(
@@ -97,6 +102,9 @@ record Invitations(ManagementClient client, Consumer<String> note) {
         JsonNode owner = device.path("person");
         note.accept(LocalGroups.describe(owner) + "; this token is for device number "
                 + owner.path("devices").size());
+        if (device.hasNonNull("notice")) {
+            note.accept(device.path("notice").asText());
+        }
         return device.path("jwt").asText();
     }
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -85,6 +86,21 @@ public final class InviteCommand implements Runnable {
             description = "Like --ephemeral, with another time; at least 10m.")
     String ephemeralTimeout = "";
 
+    @Option(
+            names = "--allow-target",
+            paramLabel = "TARGET",
+            description =
+                    "Put this option of 'up' into the printed line, so that the machine hosts only this target, such as 127.0.0.1:5432. Repeatable.")
+    List<String> targets = List.of();
+
+    @Option(
+            names = "--provider",
+            paramLabel = "NAME",
+            description =
+                    "With --person and a new address: the SSO provider whose first login claims the person, or none (default: the one that has the address's domain).")
+    @Nullable
+    String provider;
+
     @Option(names = "--router", description = "Invite a router. Without --address it only dials out, as behind NAT.")
     boolean router;
 
@@ -128,11 +144,14 @@ public final class InviteCommand implements Runnable {
             forApps.write(arguments(wanted()), InviteCommand::note);
         } else {
             // The line is for another machine, where the program is installed.
-            String arguments = arguments(wanted());
+            String limits = targets.stream()
+                    .map(target -> " --allow-target " + Launcher.quoted(target))
+                    .collect(Collectors.joining());
+            String arguments = arguments(wanted()) + limits;
             Invocation.out().println("ziti-pekko up " + arguments);
             if (!router) {
                 // Standard error often ends in a log, unless it is a terminal.
-                noteInstallLines(Invocation.console() == null ? "TOKEN" : arguments);
+                noteInstallLines(Invocation.console() == null ? "TOKEN" + limits : arguments);
             }
         }
     }
@@ -161,6 +180,10 @@ public final class InviteCommand implements Runnable {
         refuse(
                 forApps.isRequested() && (list || revoke || router),
                 "-o, --qr and --qr-file are for the token of an identity: leave out --list, --revoke and --router");
+        refuse(
+                !targets.isEmpty() && (list || revoke || forApps.isRequested()),
+                "--allow-target is for the printed line: leave out --list, --revoke, -o and --qr");
+        refuse(person == null && provider != null, "--provider needs --person");
         refuse(person == null && groups != null, "--group needs --person: give other identities a --role");
         refuse(
                 person != null && (ofIdentities || router || reEnroll || list || revoke),
@@ -209,7 +232,7 @@ public final class InviteCommand implements Runnable {
                     + Launcher.quoted(own.hostAndPort());
         }
         if (person != null) {
-            return invitations().device(person.strip(), name, groups, wanted);
+            return invitations().device(person.strip(), name, groups, provider, wanted);
         }
         if (uses == null) {
             return invitations().identity(name, wanted);

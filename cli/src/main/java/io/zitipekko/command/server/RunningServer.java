@@ -1,5 +1,6 @@
 package io.zitipekko.command.server;
 
+import io.zitipekko.actors.controller.ControllerContext;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.Proposal;
@@ -74,6 +75,7 @@ final class RunningServer {
     private final ListenerLimits limits;
     private final @Nullable Integer routerPort;
     private final StrictOption strict;
+    private final boolean hardened;
     private final RouterRun router;
     private final ControllerRun controller;
     private final CompletableFuture<Integer> exit = new CompletableFuture<>();
@@ -83,10 +85,16 @@ final class RunningServer {
     private volatile @Nullable Controller running;
 
     /** @param routerPort the port that the user expects; null for any */
-    RunningServer(ServerHome home, ControllerConfig config, @Nullable Integer routerPort, StrictOption strict) {
+    RunningServer(
+            ServerHome home,
+            ControllerConfig config,
+            @Nullable Integer routerPort,
+            StrictOption strict,
+            boolean hardened) {
         this.sharedAddresses = home.sharedAddresses(config);
         this.limits = config.settings().listenerLimits();
         this.strict = strict;
+        this.hardened = hardened;
         this.home = home;
         this.routerPort = routerPort;
         this.router = new RouterRun(home.routerFile());
@@ -133,7 +141,8 @@ final class RunningServer {
         SetupSteps steps = new SetupSteps(exit);
         if (!steps.run("set the strict mode", () -> strict.apply(latest().node()))
                 || !steps.run("create the administrator", this::createAdministrator)
-                || !steps.run("create the local administrator", () -> keepAdministrator(latest()))) {
+                || !steps.run("create the local administrator", () -> keepAdministrator(latest()))
+                || !steps.run("harden the network", this::harden)) {
             return false;
         }
         Controller started = latest();
@@ -161,13 +170,23 @@ final class RunningServer {
             routerAddresses = awaitConnected(listening.get());
         }
         ServiceManager.ready();
-        new ServerGuide(home, started.config(), routerAddresses)
+        new ServerGuide(home, started.config(), routerAddresses, hardened)
                 .print(first, loggedIn ? ServerGuide.Login.SAVED : ServerGuide.Login.NONE);
         return true;
     }
 
     private Controller latest() {
         return Objects.requireNonNull(running);
+    }
+
+    private void harden() {
+        ControllerContext context = latest().node().context();
+        List<Change> changes = hardened
+                ? Hardening.changes(context.model().view(), context.clock().instant())
+                : List.of();
+        if (!changes.isEmpty()) {
+            Foreground.await(context.model().propose(new Proposal(changes, Proposal.Author.commandLine("--hardened"))));
+        }
     }
 
     private void createAdministrator() {

@@ -116,6 +116,12 @@ public final class ServerCommand implements Callable<Integer> {
     @Mixin
     StrictOption strict = new StrictOption();
 
+    @Option(
+            names = "--hardened",
+            description =
+                    "Once, make the network strict but keep its direct paths, demand passwords of 15 characters, and refuse the password of 'admin'. Administrators then log in on a server, or by SSO.")
+    boolean hardened;
+
     @Mixin
     LogOptions log = new LogOptions(this::logConfig);
 
@@ -170,7 +176,7 @@ public final class ServerCommand implements Callable<Integer> {
                 requireRouterPort(files);
                 return 0;
             }
-            return new RunningServer(files, config, routerPort, strict).run();
+            return new RunningServer(files, config, routerPort, strict, hardened).run();
         } catch (ConfigException e) {
             // Another start would fail in the same way.
             Invocation.err().println("ziti-pekko: " + e.getMessage());

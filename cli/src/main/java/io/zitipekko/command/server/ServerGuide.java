@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  *
  * @param router the addresses that the router advertises
  */
-record ServerGuide(ServerHome home, ControllerConfig controller, List<TransportAddress> router) {
+record ServerGuide(ServerHome home, ControllerConfig controller, List<TransportAddress> router, boolean hardened) {
     /** How the reader's next commands log in. */
     enum Login {
         NONE("Next, in another terminal:"),
@@ -50,7 +50,8 @@ record ServerGuide(ServerHome home, ControllerConfig controller, List<TransportA
                 ControllerConfigReader.readOnce(home.controllerFile()),
                 Files.exists(home.routerFile())
                         ? advertised(RouterConfigReader.readForRun(home.routerFile(), new ArrayList<>()))
-                        : List.of());
+                        : List.of(),
+                false);
     }
 
     static List<TransportAddress> advertised(RouterSettings settings) {
@@ -98,8 +99,11 @@ record ServerGuide(ServerHome home, ControllerConfig controller, List<TransportA
         lines.add(step("back up", "controller backup " + quoted(home.folder()) + " backup.zip"));
         if (first && Files.exists(home.passwordFile())) {
             lines.add("");
-            lines.add("At the dashboard or from elsewhere, log in as '" + RunningServer.ADMINISTRATOR
-                    + "' with the password in " + home.passwordFile() + ".");
+            lines.add(
+                    hardened
+                            ? "The dashboard and other machines need an SSO login: add a provider with 'sso add --admin-group'."
+                            : "At the dashboard or from elsewhere, log in as '" + RunningServer.ADMINISTRATOR
+                                    + "' with the password in " + home.passwordFile() + ".");
             lines.add("Move " + home.folder().resolve("pki/root-ca/keys") + " offline: no node needs the root key.");
         }
         Invocation.out().println(String.join(System.lineSeparator(), lines));

@@ -31,6 +31,8 @@ import picocli.CommandLine.Parameters;
     SsoCommand.Update.class,
     SsoCommand.Test.class,
     ScimCommand.class,
+    ColleagueCommands.Prepare.class,
+    ColleagueCommands.Merge.class,
     SsoCommand.Remove.class
 })
 public final class SsoCommand {
@@ -199,13 +201,9 @@ public final class SsoCommand {
             options.checkKnown(changed);
             Invocation.out()
                     .println("Changed provider " + name + "."
-                            + (options.hasRule()
-                                    ? " Who may join, from each next login: " + TerminalText.line(rule(changed)) + "."
-                                    : ""));
+                            + (options.hasRule() ? " Who may join: " + TerminalText.line(rule(changed)) + "." : ""));
             if (options.hasRule() && !changed.path("anyone").asBoolean()) {
-                Invocation.out()
-                        .println("Devices and browsers that are logged in keep their access until then. To end it now,"
-                                + " run 'revoke person:NAME' for each person who may no longer join.");
+                Invocation.out().println("The devices and browsers of everybody else are logged out.");
             }
             if (body.has("loginPeriodSeconds")) {
                 Invocation.out()
@@ -223,11 +221,6 @@ public final class SsoCommand {
             }
             if (options.apps != null || options.appGrants != null) {
                 printApps(changed);
-            }
-            if (Boolean.FALSE.equals(options.appGrants) && allowsApps(changed)) {
-                Invocation.out()
-                        .println("A connection that is already open stays until its grant ends. To close it now:\n  "
-                                + ProgramName.typed() + " grant WHO SERVICE --end");
             }
         }
     }
@@ -268,8 +261,8 @@ public final class SsoCommand {
             int people = provider.path("people").asInt();
             String count = people + (people == 1 ? " person" : " people");
             String returning =
-                    " Whoever returns gets a new id, which web apps see as 'sub'. Revoked devices and deactivations"
-                            + " by SCIM are forgotten: only a person's revocation holds.";
+                    " Whoever returns gets a new id, which web apps see as 'sub'. Revocations hold, and so do"
+                            + " deactivations by SCIM, which become revocations.";
             if (people > 0 && !withPeople) {
                 throw new CommandFailure("provider " + name + " has " + count
                         + ": add --with-people to delete them and their devices too." + returning);

@@ -44,10 +44,10 @@ final class ProviderChangesIT {
 
     @Test
     @Order(0)
-    void aNewRuleOnWhoMayJoinSaysThatPresentLoginsLastAndHowToEndThem() {
+    void aNewRuleOnWhoMayJoinSaysThatOthersAreLoggedOut() {
         assertThat(net.cli.run("sso", "update", "company", "--domain", "example.com"))
-                .contains("from each next login", "Devices and browsers", "revoke person:NAME");
-        assertThat(net.cli.run("sso", "update", "company", "--anyone")).doesNotContain("revoke");
+                .contains("Who may join", "are logged out");
+        assertThat(net.cli.run("sso", "update", "company", "--anyone")).doesNotContain("logged out");
     }
 
     @Test
@@ -70,7 +70,7 @@ final class ProviderChangesIT {
                                 "Content-Type: application/json",
                                 "Sec-Fetch-Site: same-origin")
                         .body())
-                .contains("TOTP", "a browser cannot");
+                .contains("demands a TOTP code");
 
         net.cli.run("sso", "update", "company", "--auth-policy", "Default");
         assertThat(browser.get(net.origin("wiki") + "/").status()).isEqualTo(401);
@@ -98,11 +98,9 @@ final class ProviderChangesIT {
         net.portalSession("cem");
         net.cli.run("revoke", "person:cem@example.com");
 
-        assertThat(net.cli.run("sso", "update", "company", "--apps", "--no-app-grants"))
-                .contains("A connection that is already open stays");
-        assertThat(net.cli.refusal("sso", "remove", "company")).contains("a new id", "Revoked devices");
+        assertThat(net.cli.refusal("sso", "remove", "company")).contains("a new id", "Revocations hold");
         assertThat(net.cli.attempt("sso", "remove", "company", "--with-people").out())
-                .contains("a new id", "Revoked devices")
+                .contains("a new id", "Revocations hold")
                 .contains("Revoked accounts at its issuer: 1");
 
         assertThat(net.cli.attempt("list", "revoked-accounts").out()).contains("cem@example.com");

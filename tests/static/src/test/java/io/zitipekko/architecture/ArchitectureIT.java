@@ -31,6 +31,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpClient;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
@@ -39,6 +40,57 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 /** The arrows of design/architecture.md and rules that a compiler cannot check. */
 @AnalyzeClasses(packages = "io.zitipekko", importOptions = ProductOnly.class)
 final class ArchitectureIT {
+    private static final Set<String> CAUSES = Set.of(
+            "entity.Identity.disabled",
+            "entity.Identity.disabledAt",
+            "entity.Person.blocked",
+            "entity.Person.revokedAt",
+            "entity.Device.loggedOutAt",
+            "entity.Revocation.ends",
+            "entity.Logout.at",
+            "type.ApiSessions.admitted",
+            "type.people.LoginPeriods.end",
+            "type.people.Apps.forbiddenBy",
+            "type.people.SsoProviders.mayJoin",
+            "type.people.Leavers.includes",
+            "policy.verdict.TokenOrigin.isRevoked");
+
+    private static final List<String> KEEP_OR_SHOW_CAUSES = List.of(
+            // These set or end a revocation, a lockout or a login period.
+            "IdentityActions",
+            "IdentityResource",
+            "PeopleActions",
+            "UserDirectory",
+            "PasswordAccount",
+            "PasswordReset",
+            "SessionSweeper",
+            "SsoLogins",
+            "BrowserSessions",
+            "OwnDevices",
+            // These tell routers, or find what must be judged again.
+            "DataModelEvents",
+            "ShortenedLogins",
+            "ApiSessionPublisher",
+            "LostAccess",
+            // These judge one token of a login: that of a service session, or a refresh token that was replaced.
+            "NamedSession",
+            "PresentedTokens",
+            // These show a field, or compare two states of the model.
+            "IdentityJson",
+            "PersonResource",
+            "EntityStates",
+            "Changes",
+            "Effects",
+            "ModelAudit",
+            "LoginSteps",
+            "SsoRoutes",
+            "PeopleTables",
+            "Settings",
+            "SideEffects",
+            "ChangeList",
+            "FileTests",
+            "Warnings");
+
     @ArchTest
     static final ArchRule transportUsesNeitherHttpNorTypedActors = noClasses()
             .that()
@@ -95,6 +147,26 @@ final class ArchitectureIT {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.zitipekko.actors.controller..");
+
+    /**
+     * Only {@code Verdicts} decides whether access has ended. Beside it, the model's own rules keep these fields. To enforce or predict
+     * access, ask for a verdict instead of adding a name to the list.
+     */
+    @ArchTest
+    static final ArchRule oneFunctionDecidesWhenAccessEnds = noClasses()
+            .that()
+            .resideOutsideOfPackages(
+                    "io.zitipekko.actors.model.policy.verdict",
+                    "io.zitipekko.actors.model.type..",
+                    "io.zitipekko.actors.model.entity")
+            .and()
+            .haveNameNotMatching(".*\\.(" + String.join("|", KEEP_OR_SHOW_CAUSES) + ")(\\$.*)?")
+            .should()
+            .accessTargetWhere(DescribedPredicate.describe(
+                    "reads a cause of the end of access",
+                    access ->
+                            CAUSES.contains(access.getTargetOwner().getName().replace("io.zitipekko.actors.model.", "")
+                                    + "." + access.getName())));
 
     /** At every depth. A package and its own subpackages count as one part: it may hold their shared types and wire them. */
     @ArchTest

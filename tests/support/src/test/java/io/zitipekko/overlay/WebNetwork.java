@@ -138,6 +138,10 @@ final class WebNetwork implements AutoCloseable {
     }
 
     String portalSession(WebClient browser, String user, String... groups) throws IOException {
+        return portalSessionAt("company", browser, user, groups);
+    }
+
+    String portalSessionAt(String issuer, WebClient browser, String user, String... groups) throws IOException {
         String nonce = LoginNonce.of(
                         LoginNonce.Purpose.PORTAL,
                         NetworkCa.of(overlay.network().controller().context().settings())
@@ -145,7 +149,7 @@ final class WebNetwork implements AutoCloseable {
                         Optional.empty())
                 .fresh();
         String token =
-                provider.sign(provider.claims("company", user, overlay.clock().instant())
+                provider.sign(provider.claims(issuer, user, overlay.clock().instant())
                         .claim("groups", List.of(groups))
                         .claim("nonce", nonce));
         return "Authorization: Bearer "

@@ -303,6 +303,7 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
                         new ControlAddresses(settings.control().advertise().toString(), model)),
                 settings.totpIssuer(),
                 KeyFetch.by(settings.keyFetch()),
-                settings.tokens().longest());
+                settings.tokens().longest(),
+                settings.slowDownGuessing());
     }
 }

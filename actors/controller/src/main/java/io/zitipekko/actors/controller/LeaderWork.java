@@ -72,6 +72,7 @@ public final class LeaderWork extends AbstractBehavior<LeaderWork.Command> {
                 Map.entry("logins", ExpiryReaper.ofLogins(model, clock)),
                 Map.entry("shortened-logins", ExpiryReaper.ofShortenedLogins(model, longestToken, clock)),
                 Map.entry("lax-policies", ExpiryReaper.ofLaxPolicies(model, clock)),
+                Map.entry("leavers", ExpiryReaper.ofLeavers(model, clock)),
                 Map.entry("orphans", OrphanReaper.create(model)),
                 Map.entry("browsers", ExpiryReaper.ofBrowserCertificates(model, clock)));
         system.systemActorOf(create(cluster, work), "ziti-leader-work", Props.empty());

@@ -3,10 +3,10 @@ package io.zitipekko.api.fabric.ws;
 import io.zitipekko.actors.controller.login.AuthQuery;
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
 import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.api.http.caller.Caller;
 import io.zitipekko.api.management.entity.ManagementContext;
-import java.time.Instant;
 import java.util.Optional;
 
 /** The session behind a management channel. The channel may live no longer than the session does. */
@@ -25,7 +25,7 @@ final class OperatorSession {
      */
     boolean stands() {
         ModelView view = context.model().view();
-        Instant now = context.api().clock().instant();
+
         Optional<AuthenticatedSession> session;
         if (caller.byToken().isPresent()) {
             session = context.tokenSessions().confirm(caller.byToken().get());
@@ -36,7 +36,7 @@ final class OperatorSession {
         // Tokens of external signers came with the request that opened the channel.
         return session.filter(found -> found.authQueries().stream().allMatch(AuthQuery.ExternalToken.class::isInstance))
                 .flatMap(found -> view.get(Identities.TYPE, found.identity().id()))
-                .filter(identity -> identity.admin() && !identity.disabled(now))
+                .filter(Identity::admin)
                 .isPresent();
     }
 }

@@ -2,11 +2,12 @@ package io.zitipekko.api.http.caller;
 
 import io.zitipekko.actors.controller.login.AuthQuery;
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
-import io.zitipekko.actors.model.Entities;
+import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.policy.ReservedAccess;
 import io.zitipekko.actors.model.type.RequestPolicies;
 import io.zitipekko.actors.model.type.people.Devices;
 import java.util.List;
@@ -58,7 +59,7 @@ public record Caller(
      * @param identity need not be stored
      * @return continues a sentence that starts with the identity
      */
-    public Optional<String> barredFrom(Identity identity, Entities entities) {
+    public Optional<String> barredFrom(Identity identity, ModelView entities) {
         if (admin) {
             return Optional.empty();
         }
@@ -67,6 +68,9 @@ public record Caller(
         }
         if (Devices.owner(entities, identity.id()).isPresent()) {
             return Optional.of("is a person's device");
+        }
+        if (ReservedAccess.isHeldBy(entities, identity.id())) {
+            return Optional.of("has an SSH service or a web app's secret header");
         }
         return RequestPolicies.isApprover(entities, identity)
                 ? Optional.of("approves access requests")

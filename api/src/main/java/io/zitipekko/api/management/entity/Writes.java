@@ -5,6 +5,12 @@ import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.policy.ReservedAccess;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.writer.Draft;
+import io.zitipekko.api.http.answer.ApiError;
 import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.text.Cause;
 import java.time.Duration;
@@ -14,12 +20,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * Changes the model for a request. A change is derived from a state of the model, which is read without a lock. If another change comes first, the
  * change is derived again from the new state.
  */
 public final class Writes {
+    private static final Pattern ADMINISTRATIVE = Pattern.compile("\\S+ /(edge/management|fabric)/");
     private static final int ATTEMPTS = 25;
     private static final Backoff.Policy RETRY = Backoff.Policy.doubling(Duration.ofMillis(4), Duration.ofMillis(100));
 
@@ -31,7 +39,33 @@ public final class Writes {
 
     /** Proposes changes that do not depend on the current state. */
     public CompletionStage<Model.Commit> put(Proposal.Author author, List<Change> changes) {
-        return model.propose(new Proposal(changes, author));
+        return CompletableFuture.completedStage(model.view()).thenCompose(view -> {
+            refuseReservedAccess(author, changes, view);
+            return model.propose(new Proposal(changes, author));
+        });
+    }
+
+    /** It is here so that no route can forget it. An approver's grant comes through the client API. */
+    private static void refuseReservedAccess(Proposal.Author author, List<Change> changes, ModelView view) {
+        Proposal.Source source = author.source();
+        if (source == null
+                || !ADMINISTRATIVE.matcher(source.method()).lookingAt()
+                || !author.type().equals("identity")
+                || view.get(Identities.TYPE, new IdentityId(author.id()))
+                        .filter(Identity::admin)
+                        .isPresent()
+                || !ReservedAccess.exists(view)) {
+            return;
+        }
+        Draft draft = new Draft(view);
+        changes.forEach(draft::add);
+        ReservedAccess.widenedBy(draft.outcomes(), view, draft.view()).ifPresent(service -> {
+            throw ApiError.of(
+                    "ADMINISTRATOR_REQUIRED",
+                    403,
+                    "This change may give somebody the shell or the secret header of service '" + service
+                            + "': ask an administrator");
+        });
     }
 
     /**

@@ -42,8 +42,11 @@ import java.util.concurrent.CompletionStage;
 public final class AuthenticatorResource extends EntityResource<Authenticator> {
     private static final String COLLECTION = "authenticators";
 
-    private static final SymbolTable<Authenticator> SYMBOLS =
-            PublicSymbols.authenticators().build();
+    private static final SymbolTable<Authenticator> SYMBOLS = PublicSymbols.authenticators()
+            .string(
+                    "username",
+                    each -> each.credential() instanceof Authenticator.Password password ? password.username() : null)
+            .build();
 
     public AuthenticatorResource(ManagementContext context) {
         super(context, COLLECTION, "authenticator", Authenticators.TYPE, SYMBOLS, List.of());
@@ -206,7 +209,9 @@ public final class AuthenticatorResource extends EntityResource<Authenticator> {
                                     now.id(),
                                     meta,
                                     now.identityId(),
-                                    made.orElseGet(() -> new Authenticator.Password(username, was.salt(), was.hash()))),
+                                    made.map(fresh -> fresh.withSetBy(
+                                                    request.requireCaller().apiSessionId()))
+                                            .orElseGet(() -> was.withUsername(username))),
                             now));
                 }))
                 .thenApply(commit -> ApiResponse.empty());
@@ -264,8 +269,8 @@ public final class AuthenticatorResource extends EntityResource<Authenticator> {
                 .put(
                         request.author(),
                         List.of(
-                                new Change.Delete(Authenticators.TYPE, before.id()),
-                                new Change.Put<>(Enrollments.TYPE, enrollment, null)))
+                                new Change.Put<>(Enrollments.TYPE, enrollment, null),
+                                new Change.Delete(Authenticators.TYPE, before.id())))
                 .thenApply(commit ->
                         ApiResponse.created("enrollments", enrollment.id().value()));
     }

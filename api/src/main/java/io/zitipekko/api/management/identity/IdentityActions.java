@@ -8,6 +8,7 @@ import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Logout;
 import io.zitipekko.actors.model.entity.Mfa;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
@@ -68,6 +69,8 @@ public final class IdentityActions {
         routes.post(IDENTITY + "disable", UPDATE, this::disable)
                 // The receipt names services, routers and other identities.
                 .post(IDENTITY + "revoke", Access.ADMIN, this::revoke)
+                .post(IDENTITY + "logout", Access.ADMIN, this::logOut)
+                .post(IDENTITY + "undo-revocation", Access.ADMIN, this::restore)
                 .post(IDENTITY + "enable", UPDATE, this::enable)
                 .get(
                         IDENTITY + "policy-advice/{serviceId}",
@@ -99,6 +102,53 @@ public final class IdentityActions {
                 .thenApply(receipt -> ApiResponse.ok(json(receipt).setAll(summary(identity))));
     }
 
+    /** It also works for the default administrator, who cannot be disabled. */
+    private CompletionStage<ApiResponse> logOut(RequestContext request) {
+        Identity identity = administered(request);
+        return context.fabric()
+                .revoke(
+                        view -> Set.of(identity.id()),
+                        () -> context.writes()
+                                .derived(
+                                        request.author(),
+                                        view -> loggingOut(
+                                                view,
+                                                IdentityLookup.existing(
+                                                        view, identity.id().value()),
+                                                request.now())),
+                        CONFIRMED_WITHIN)
+                .thenApply(receipt -> ApiResponse.ok(json(receipt).setAll(summary(identity))));
+    }
+
+    static List<Change> loggingOut(ModelView view, Identity identity, Instant now) {
+        List<Change> changes = new ArrayList<>(Devices.logOut(identity, Logout.Reason.ORDERED, now, view));
+        changes.addAll(firstSessions(view, identity));
+        return changes;
+    }
+
+    /** The deletions of up to {@value #ENDED_AT_ONCE} API sessions. The controller refuses the others, and deletes them later in small batches. */
+    private static List<Change> firstSessions(ModelView view, Identity identity) {
+        return view.findAll(ApiSessions.TYPE, ApiSessions.BY_IDENTITY, identity.id()).stream()
+                .limit(ENDED_AT_ONCE)
+                .<Change>map(session -> new Change.Delete(ApiSessions.TYPE, session.id()))
+                .toList();
+    }
+
+    /** Enables an identity, and lists the credentials that work again. */
+    private CompletionStage<ApiResponse> restore(RequestContext request) {
+        Identity identity = administered(request);
+        return Restoration.of(request)
+                .run(
+                        context,
+                        request,
+                        view -> Credentials.ofIdentity(
+                                view,
+                                IdentityLookup.existing(view, identity.id().value()),
+                                request.now()),
+                        view -> enabling(view, request))
+                .thenApply(answer -> ApiResponse.ok(answer.setAll(summary(identity))));
+    }
+
     /** Names the provider of a device, because a session there can enroll another one. */
     private ObjectNode summary(Identity identity) {
         ModelView view = context.model().view();
@@ -116,6 +166,7 @@ public final class IdentityActions {
         out.set("connections", Json.tree(receipt.connections()));
         out.set("routers", json(receipt.routers()));
         out.set("controllers", json(receipt.controllers()));
+        out.set("sshHosts", json(receipt.sshHosts()));
         return out;
     }
 
@@ -129,10 +180,6 @@ public final class IdentityActions {
         return out;
     }
 
-    /**
-     * Disables the identity and deletes its API sessions in the same change, up to {@value #ENDED_AT_ONCE} of them. The controller refuses the others
-     * from then on, and deletes them later in small batches.
-     */
     private List<Change> disabling(ModelView view, RequestContext request, @Nullable Instant until) {
         Identity before = IdentityLookup.existing(view, request.variable("id"));
         // An earlier end enables the identity sooner.
@@ -140,32 +187,31 @@ public final class IdentityActions {
             IdentityResource.checkMayActAs(before, request, view);
         }
         if (before.defaultAdmin()) {
-            throw ApiErrors.canNotBeUpdated("the default administrator cannot be disabled");
+            throw ApiErrors.canNotBeUpdated(
+                    "the default administrator cannot be disabled: change its password, and end its logins with 'revoke --logins'");
         }
         List<Change> changes = new ArrayList<>();
         changes.addAll(Devices.disable(before, request.now(), until, view));
-        view.findAll(ApiSessions.TYPE, ApiSessions.BY_IDENTITY, before.id().value()).stream()
-                .limit(ENDED_AT_ONCE)
-                .forEach(session -> changes.add(new Change.Delete(ApiSessions.TYPE, session.id())));
+        changes.addAll(firstSessions(view, before));
         return changes;
     }
 
     /** Enables an identity again, also after too many wrong passwords or codes. */
     private CompletionStage<ApiResponse> enable(RequestContext request) {
         return context.writes()
-                .derived(request.author(), view -> {
-                    Identity before = administered(request);
-                    List<Change> changes = new ArrayList<>();
-                    changes.add(new Change.Put<>(Identities.TYPE, before.withDisabled(null, null), before));
-                    mfa(view, before)
-                            .filter(mfa -> mfa.wrongCodes() > 0)
-                            .ifPresent(mfa -> changes.add(new Change.Put<>(
-                                    Mfas.TYPE,
-                                    mfa.with().wrongCodes(0).pausedUntil(null).build(),
-                                    mfa)));
-                    return changes;
-                })
+                .derived(request.author(), view -> enabling(view, request))
                 .thenApply(commit -> ApiResponse.empty());
+    }
+
+    private List<Change> enabling(ModelView view, RequestContext request) {
+        Identity before = administered(request);
+        List<Change> changes = new ArrayList<>();
+        changes.add(new Change.Put<>(Identities.TYPE, before.withDisabled(null, null), before));
+        mfa(view, before)
+                .filter(mfa -> mfa.wrongCodes() > 0)
+                .ifPresent(mfa -> changes.add(new Change.Put<>(
+                        Mfas.TYPE, mfa.with().wrongCodes(0).pausedUntil(null).build(), mfa)));
+        return changes;
     }
 
     private Identity administered(RequestContext request) {

@@ -3,7 +3,7 @@ package io.zitipekko.api.management.identity;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.model.Change;
-import io.zitipekko.actors.model.Entities;
+import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.IdentityBuilder;
 import io.zitipekko.actors.model.entity.Precedence;
@@ -217,7 +217,7 @@ public final class IdentityResource extends EntityResource<Identity> {
     }
 
     /** @throws ApiError 401 if the caller may not */
-    static void checkMayActAs(Identity identity, RequestContext request, Entities entities) {
+    static void checkMayActAs(Identity identity, RequestContext request, ModelView entities) {
         request.requireCaller().barredFrom(identity, entities).ifPresent(reason -> {
             throw ApiErrors.unauthorized().because("UNHANDLED", "this identity " + reason + ": ask an administrator");
         });

@@ -3,11 +3,13 @@ package io.zitipekko.api.management.identity;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.RevokedAccount;
 import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.RevokedAccounts;
 import io.zitipekko.actors.model.type.people.Selection;
@@ -28,10 +30,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Revokes a person or the present members of a group, and undoes that. The body's {@code who} names them. */
+/** Revokes a person or the present members of a group, undoes that, or logs them out. The body's {@code who} names them. */
 public final class PeopleActions {
 
     /** Names the group with which a person was revoked, so that undoing it leaves the others revoked. */
@@ -45,7 +48,10 @@ public final class PeopleActions {
 
     public void addTo(ApiRoutes.Builder routes) {
         routes.post(PersonResource.COLLECTION + "/revoke", Access.ADMIN, this::revoke)
-                .post(PersonResource.COLLECTION + "/restore", Access.ADMIN, this::restore);
+                .post(PersonResource.COLLECTION + "/logout", Access.ADMIN, this::logOut)
+                .post(PersonResource.COLLECTION + "/restore", Access.ADMIN, this::restore)
+                // An older controller would ignore the options at the path above, and let every credential back in.
+                .post(PersonResource.COLLECTION + "/undo-revocation", Access.ADMIN, this::restore);
     }
 
     private static String who(RequestContext request) {
@@ -87,6 +93,31 @@ public final class PeopleActions {
                         receipt -> ApiResponse.ok(IdentityActions.json(receipt).setAll(summary(who))));
     }
 
+    private CompletionStage<ApiResponse> logOut(RequestContext request) {
+        Selection who = selection(request, false);
+        return context.fabric()
+                .revoke(
+                        view -> identities(who, view).map(Identity::id).collect(Collectors.toSet()),
+                        () -> context.writes().derived(request.author(), view -> Stream.concat(
+                                        who.people(view).stream()
+                                                .map(person -> People.endPortalSessions(person, request.now())),
+                                        identities(who, view)
+                                                .flatMap(device ->
+                                                        IdentityActions.loggingOut(view, device, request.now())
+                                                                .stream()))
+                                .toList()),
+                        IdentityActions.CONFIRMED_WITHIN)
+                .thenApply(
+                        receipt -> ApiResponse.ok(IdentityActions.json(receipt).setAll(summary(who))));
+    }
+
+    /** With those of administrators' logins. */
+    private static Stream<Identity> identities(Selection who, ModelView view) {
+        return who.people(view).stream()
+                .flatMap(person -> Devices.of(view, person.id()).stream())
+                .flatMap(device -> view.get(Identities.TYPE, device.id()).stream());
+    }
+
     private static Person revoked(Person person, Selection who, Instant now) {
         Map<String, Object> tags = new HashMap<>(person.meta().tags());
         if (!(who instanceof Selection.OfGroup group)) {
@@ -101,28 +132,41 @@ public final class PeopleActions {
     private CompletionStage<ApiResponse> restore(RequestContext request) {
         RevokedAccount account =
                 RevokedAccounts.named(context.model().view(), who(request)).orElse(null);
+        Restoration restoration = Restoration.of(request);
         if (account != null) {
-            return context.writes()
-                    .put(request.author(), List.of(new Change.Delete(RevokedAccounts.TYPE, account.id())))
-                    .thenApply(done -> ApiResponse.ok(
-                            summary("deleted person '" + account.name() + "'", null, List.of(), Set.of())));
+            return restoration
+                    .run(
+                            context,
+                            request,
+                            view -> List.of(),
+                            view -> List.of(new Change.Delete(RevokedAccounts.TYPE, account.id())))
+                    .thenApply(answer -> ApiResponse.ok(answer.setAll(
+                            summary("deleted person '" + account.name() + "'", null, List.of(), Set.of()))));
         }
         Selection who = selection(request, true);
-        return context.writes()
-                .derived(request.author(), view -> Stream.concat(
-                                deleted(who, view).stream()
-                                        .map(gone -> new Change.Delete(RevokedAccounts.TYPE, gone.id())),
-                                who.people(view).stream()
-                                        .filter(person -> who instanceof Selection.OfGroup group
-                                                ? group.key()
-                                                        .equals(person.meta()
-                                                                .tags()
-                                                                .get(REVOKED_WITH))
-                                                : person.revokedAt() != null)
-                                        .<Change>map(person ->
-                                                new Change.Put<>(People.TYPE, restored(person, request.now()), person)))
-                        .toList())
-                .thenApply(done -> ApiResponse.ok(summary(who)));
+        return restoration
+                .run(
+                        context,
+                        request,
+                        view -> revokedAs(who, view)
+                                .flatMap(person -> Credentials.ofPerson(view, person, request.now()).stream())
+                                .toList(),
+                        view -> Stream.concat(
+                                        deleted(who, view).stream()
+                                                .map(gone -> new Change.Delete(RevokedAccounts.TYPE, gone.id())),
+                                        revokedAs(who, view)
+                                                .<Change>map(person -> new Change.Put<>(
+                                                        People.TYPE, restored(person, request.now()), person)))
+                                .toList())
+                .thenApply(answer -> ApiResponse.ok(answer.setAll(summary(who))));
+    }
+
+    /** Members of a group who were revoked by themselves stay so. */
+    private static Stream<Person> revokedAs(Selection who, ModelView view) {
+        return who.people(view).stream()
+                .filter(person -> who instanceof Selection.OfGroup group
+                        ? group.key().equals(person.meta().tags().get(REVOKED_WITH))
+                        : person.revokedAt() != null);
     }
 
     private static Person restored(Person person, Instant now) {

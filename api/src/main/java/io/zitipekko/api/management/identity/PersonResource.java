@@ -14,18 +14,22 @@ import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.SsoProviderId;
+import io.zitipekko.actors.model.policy.verdict.Verdict;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.people.DeviceInvitations;
 import io.zitipekko.actors.model.type.people.DeviceNames;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.GroupNames;
 import io.zitipekko.actors.model.type.people.Groups;
-import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.actors.model.type.people.People;
+import io.zitipekko.actors.model.type.people.PersonNames;
+import io.zitipekko.actors.model.type.people.PreparedPeople;
 import io.zitipekko.actors.model.type.people.ReportedHost;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.actors.model.type.people.RevokedAccounts;
 import io.zitipekko.actors.model.type.people.SsoProviders;
+import io.zitipekko.actors.model.type.people.Twins;
 import io.zitipekko.actors.model.type.people.Written;
 import io.zitipekko.api.entity.Lists;
 import io.zitipekko.api.entity.Shapes;
@@ -42,6 +46,7 @@ import io.zitipekko.api.management.entity.Fields;
 import io.zitipekko.api.management.entity.ManagementContext;
 import io.zitipekko.api.management.entity.Reading;
 import io.zitipekko.api.query.SymbolTable;
+import io.zitipekko.transport.refusal.PlainText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,6 +102,8 @@ public final class PersonResource extends EntityResource<Person> {
     public void addTo(ApiRoutes.Builder routes) {
         addReadsTo(routes);
         routes.post(COLLECTION + "/invite", Access.ADMIN, this::invite)
+                .post(COLLECTION + "/prepare", Access.ADMIN, this::prepare)
+                .post(COLLECTION + "/merge", Access.ADMIN, this::merge)
                 .patch(COLLECTION + "/{id}", Access.ADMIN, this::patch)
                 .delete(COLLECTION + "/{id}", Access.ADMIN, this::delete)
                 .get("named-people", READ, ApiHandler.direct(this::named))
@@ -149,7 +156,8 @@ public final class PersonResource extends EntityResource<Person> {
                 .put("providerId", person.providerId())
                 .put("provider", providerName(view, person.providerId()))
                 .put("subject", person.subject())
-                .put("provisioned", person.provisioned());
+                .put("provisioned", person.provisioned())
+                .put("prepared", person.isPrepared());
         out.set("groups", Shapes.texts(person.groups()));
         out.set("localGroups", Shapes.texts(person.localGroups()));
         ArrayNode devices = out.putArray("devices");
@@ -176,13 +184,14 @@ public final class PersonResource extends EntityResource<Person> {
     }
 
     private static String state(Device device, Identity identity, Reading reading) {
-        if (identity.disabled(reading.now())) {
+        Verdict verdict = Verdicts.ofNextLogin(reading.view(), identity.id(), reading.now());
+        if (verdict.isDisabled()) {
             return "disabled";
         }
         if (DeviceInvitations.isInvited(reading.view(), device)) {
             return "invited";
         }
-        if (LoginPeriods.isOver(reading.view(), device.id(), reading.now())) {
+        if (!verdict.holds()) {
             return "expired";
         }
         return reading.fabric().isOnline(device.id()) ? "online" : "offline";
@@ -222,7 +231,7 @@ public final class PersonResource extends EntityResource<Person> {
         return change(request, before -> List.of(new Change.Put<>(People.TYPE, patched(before, request), before)));
     }
 
-    /** Creates a device with an enrollment token, and its local person if there is none of this name. */
+    /** Creates a device with an enrollment token, and its person if there is none of this name. */
     private CompletionStage<ApiResponse> invite(RequestContext request) {
         Fields<Identity> fields = Fields.create(request.jsonObject());
         String name = fields.requiredText("name", Identity::name);
@@ -234,16 +243,7 @@ public final class PersonResource extends EntityResource<Person> {
         return context.writes()
                 .derived(request.author(), view -> {
                     Person before = invited(view, name).orElse(null);
-                    Person person = patched(
-                            before != null
-                                    ? before
-                                    : People.create(
-                                                    view,
-                                                    new PersonId(context.ids().next()),
-                                                    name,
-                                                    request.now())
-                                            .withName(name),
-                            request);
+                    Person person = patched(before != null ? before : added(view, name, request), request);
                     List<Change> changes = new ArrayList<>(lapsed(view, person, request.now()));
                     // A change would end the person's session in the portal.
                     if (before == null || !before.localGroups().equals(person.localGroups())) {
@@ -262,9 +262,64 @@ public final class PersonResource extends EntityResource<Person> {
                 .thenApply(done -> {
                     Reading reading = context.reading(request);
                     ObjectNode out = Json.object().put("id", device.value()).put("jwt", enrollment.jwt());
-                    Devices.owner(reading.view(), device).ifPresent(person -> out.set("person", json(person, reading)));
+                    Devices.owner(reading.view(), device).ifPresent(person -> out.setAll(told(person, reading)));
                     return ApiResponse.ok(out).withStatus(201);
                 });
+    }
+
+    private Person added(ModelView view, String name, RequestContext request) {
+        String provider = Fields.<Person>create(request.jsonObject()).text("provider", Person::name, "");
+        return PreparedPeople.create(view, new PersonId(context.ids().next()), name, provider, request.now());
+    }
+
+    private ObjectNode told(Person person, Reading reading) {
+        ObjectNode out = Json.object()
+                .put("notice", PreparedPeople.notice(reading.view(), person).orElse(null));
+        return out.set("person", json(person, reading));
+    }
+
+    /** Adds a colleague and their groups, without a device. */
+    private CompletionStage<ApiResponse> prepare(RequestContext request) {
+        String name = Fields.<Person>create(request.jsonObject()).requiredText("name", Person::name);
+        ModelView view = context.model().view();
+        if (PersonNames.fitsAnybody(view, name)) {
+            throw ApiErrors.couldNotValidate(
+                    "name", "'" + PlainText.of(name) + "' exists: change their groups with 'edge update person'", name);
+        }
+        Person person = patched(added(view, name, request), request);
+        if (!person.isPrepared()) {
+            throw ApiErrors.couldNotValidate(
+                    "name",
+                    "no SSO provider has the domain of '" + PlainText.of(name)
+                            + "': give an e-mail address, and name its provider with --provider",
+                    name);
+        }
+        return context.writes()
+                .put(request.author(), List.of(new Change.Put<>(People.TYPE, person, null)))
+                .thenApply(done ->
+                        ApiResponse.ok(told(person, context.reading(request))).withStatus(201));
+    }
+
+    private CompletionStage<ApiResponse> merge(RequestContext request) {
+        Person invited = meant(request, "invited");
+        Person known = meant(request, "into");
+        return context.writes()
+                .put(request.author(), Twins.merge(context.model().view(), invited, known, request.now()))
+                .thenApply(commit -> ApiResponse.ok(
+                        json(commit.after().get(People.TYPE, known.id()).orElseThrow(), context.reading(request))));
+    }
+
+    /** Twins share their address, so an exact name counts even if it could mean both. */
+    private Person meant(RequestContext request, String field) {
+        String text = Fields.<Person>create(request.jsonObject())
+                .requiredText(field, Person::name)
+                .replaceFirst("^person:", "");
+        ModelView view = context.model().view();
+        return People.byId(view, text)
+                .or(() -> People.byName(view, text))
+                .or(() -> People.byIdOrName(view, text))
+                .orElseThrow(() -> ApiErrors.couldNotValidate(
+                        field, "'" + PlainText.of(text) + "' is no person: see 'list people'", text));
     }
 
     /** The person whom an invitation of this name is for; empty if it creates one. */

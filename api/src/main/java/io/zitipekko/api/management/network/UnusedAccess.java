@@ -12,6 +12,7 @@ import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.people.Subject;
 import io.zitipekko.api.entity.Shapes;
@@ -105,7 +106,7 @@ final class UnusedAccess {
         int unknown = 0;
         for (Subject subject : Subject.all(view).toList()) {
             List<Identity> enabled = subject.identities().stream()
-                    .filter(identity -> !identity.disabled(network.now()))
+                    .filter(identity -> !Verdicts.isDisabled(view, identity, network.now()))
                     .toList();
             if (network.gapAfter(subject.id(), since).isPresent()) {
                 unknown++;

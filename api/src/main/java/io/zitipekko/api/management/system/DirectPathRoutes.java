@@ -2,6 +2,7 @@ package io.zitipekko.api.management.system;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.DirectModes;
 import io.zitipekko.actors.model.type.StrictModes;
 import io.zitipekko.api.http.ApiHandler;
@@ -12,6 +13,7 @@ import io.zitipekko.api.http.answer.ApiErrors;
 import io.zitipekko.api.http.answer.ApiResponse;
 import io.zitipekko.api.http.caller.Access;
 import io.zitipekko.api.management.entity.ManagementContext;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.util.concurrent.CompletionStage;
 
 /** The network's switch for direct paths. OpenZiti has no such operations. */
@@ -25,8 +27,9 @@ public record DirectPathRoutes(ManagementContext context) {
 
     private ApiResponse state() {
         ModelView view = context.model().view();
-        return ApiResponse.ok(
-                Json.object().put("enabled", DirectModes.isOn(view)).put("strict", StrictModes.isOn(view)));
+        return ApiResponse.ok(Json.object()
+                .put("enabled", DirectModes.isOn(view))
+                .put("strict", StrictModes.isOn(view) && !DirectModes.isOnDespiteStrict(view)));
     }
 
     private CompletionStage<ApiResponse> turn(RequestContext request) {
@@ -34,9 +37,12 @@ public record DirectPathRoutes(ManagementContext context) {
         if (!enabled.isBoolean()) {
             throw ApiErrors.couldNotValidate("enabled", "expected true or false", enabled.asText());
         }
-        if (enabled.asBoolean() && StrictModes.isOn(context.model().view())) {
+        ModelView known = context.model().view();
+        if (enabled.asBoolean() && StrictModes.isOn(known) && !Controllers.allHave(known, CapabilityLevel.LOGOUTS)) {
             throw ApiErrors.couldNotValidate(
-                    "enabled", "a strict network has no direct paths: start a server once with --no-strict", "true");
+                    "enabled",
+                    "a controller allows no direct paths in a strict network: upgrade all controllers first",
+                    "true");
         }
         return context.writes()
                 .derived(request.author(), view -> DirectModes.turn(enabled.asBoolean(), view, request.now()))

@@ -112,7 +112,7 @@ final class AccessTest {
                 Samples.identity("root").withAdmin(true));
 
         assertThat(others.stream().map(other -> caller(false, "identity", List.of())
-                        .barredFrom(other, model.entities())
+                        .barredFrom(other, model.view())
                         .orElse("")))
                 .containsExactly(
                         "",
@@ -120,7 +120,7 @@ final class AccessTest {
                         "approves access requests",
                         "has permissions that the caller lacks");
         assertThat(others).allMatch(other -> caller(true, "identity", List.of())
-                .barredFrom(other, model.entities())
+                .barredFrom(other, model.view())
                 .isEmpty());
     }
 

@@ -1,5 +1,7 @@
 package io.zitipekko.command.edge.access;
 
+import static io.zitipekko.management.ManagementClient.quoted;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -30,7 +32,10 @@ import picocli.CommandLine.Parameters;
             "Disable an identity, a person or a group's members, and wait until every router has closed their connections.",
             "Run it again for a new receipt."
         },
-        footer = {"", "Exits with 1 if a router or controller has not confirmed. The revocation stays in force."})
+        footer = {
+            "",
+            "Exits with 1 if a router, controller or SSH host has not confirmed. The revocation stays in force."
+        })
 public final class RevokeCommand implements Callable<Integer> {
 
     @Parameters(paramLabel = "WHO", description = "Name or id of an identity or person, person:NAME, or group:NAME.")
@@ -38,30 +43,81 @@ public final class RevokeCommand implements Callable<Integer> {
 
     @Option(
             names = "--undo",
-            description = "Undo the revocation. Devices and people that were revoked by themselves stay so.")
+            description =
+                    "Undo the revocation, and list the credentials that work again. Devices and people that were revoked by themselves stay so.")
     boolean undo;
+
+    @Option(
+            names = "--without",
+            paramLabel = "ID",
+            split = ",",
+            description = "With --undo: delete this credential first, or keep this device revoked. Repeatable.")
+    List<String> without = List.of();
+
+    @Option(names = "--dry-run", description = "With --undo: only list the credentials that would work again.")
+    boolean dryRun;
+
+    @Option(
+            names = "--logins",
+            description =
+                    "Only end all logins, everywhere. WHO stays enabled, and may also be a user name such as admin.")
+    boolean logins;
 
     @Mixin
     JsonOutput json = new JsonOutput();
 
     @Override
     public Integer call() {
+        if (undo && logins) {
+            throw new CommandFailure("logins that have ended stay ended: leave out --undo or --logins");
+        }
+        if (!undo && (dryRun || !without.isEmpty())) {
+            throw new CommandFailure("--without and --dry-run need --undo");
+        }
         ManagementClient client = SavedLogin.load().client();
-        Optional<String> identity = identity(client)
+        Optional<String> identity = userName(client)
+                .or(() -> identity(client))
                 .map(id -> "identities/"
                         + URLEncoder.encode(id, StandardCharsets.UTF_8).replace("+", "%20"));
+        if (undo) {
+            new UndoRevocation(client, who, without, dryRun, json).run(identity);
+            return 0;
+        }
         ObjectNode body = JsonNodeFactory.instance.objectNode();
-        JsonNode answer = identity.isPresent()
-                ? client.create(identity.get() + (undo ? "/enable" : "/revoke"), body)
-                : client.create(undo ? "people/restore" : "people/revoke", body.put("who", who));
+        String path = identity.orElse("people");
+        if (identity.isEmpty()) {
+            body.put("who", who);
+        }
+        JsonNode answer = logins
+                ? client.network("POST", path + "/logout", body)
+                        .orElseThrow(() -> new CommandFailure(
+                                "this controller cannot end logins: upgrade it, or leave out --logins"))
+                : client.create(path + "/revoke", body);
         if (json.isRequested()) {
             json.printData(answer);
-        } else if (undo) {
-            say(identity.isPresent() ? "Identity '" + who + "' is enabled." : restored(answer));
         } else {
             print(answer);
         }
-        return undo || answer.path("complete").asBoolean() ? 0 : 1;
+        return answer.path("complete").asBoolean() ? 0 : 1;
+    }
+
+    /** The identity with this user name, unless the text means somebody else too. The default administrator is known by no other. */
+    private Optional<String> userName(ManagementClient client) {
+        if (!logins
+                || ReservedAttributes.isReserved(who)
+                || client.find("identities", who).isPresent()) {
+            return Optional.empty();
+        }
+        Optional<String> id = client.list("authenticators", "username=" + quoted(who))
+                .path("data")
+                .valueStream()
+                .map(authenticator -> authenticator.path("identityId").asText())
+                .findFirst();
+        if (id.isPresent() && client.find("people", who).isPresent()) {
+            throw new CommandFailure("'" + who + "' is a user name and a person, so nothing was changed: write 'id:"
+                    + id.get() + "' for the user, or 'person:" + who + "'");
+        }
+        return id;
     }
 
     /** Empty for a person or a group. */
@@ -84,17 +140,13 @@ public final class RevokeCommand implements Callable<Integer> {
         return id.isEmpty() && who.startsWith("name:") ? Optional.of(client.resolve("identities", who)) : id;
     }
 
-    private static String restored(JsonNode answer) {
-        int blocked = answer.path("blockedPeople").asInt();
-        int devices = answer.path("devices").asInt();
-        return "Undid the revocation of " + answer.path("who").asText() + ". Devices enabled: "
-                + (devices - answer.path("disabledDevices").asInt()) + " of " + devices + "."
-                + (blocked == 0 ? "" : " People who stay revoked or deactivated: " + blocked + "; see 'list people'.");
-    }
-
-    private static void print(JsonNode receipt) {
+    private void print(JsonNode receipt) {
         boolean people = receipt.has("who");
-        if (!people) {
+        if (logins) {
+            say("Ended all logins of "
+                    + (people ? receipt.path("who").asText() : "identity '" + shown(receipt, "identity") + "'")
+                    + ". Passwords and keys can log in again, and SSO needs a new login at the provider.");
+        } else if (!people) {
             say("Identity '" + shown(receipt, "identity") + "' is disabled.");
         } else {
             String who = receipt.path("who").asText();
@@ -110,11 +162,14 @@ public final class RevokeCommand implements Callable<Integer> {
         printConnections(receipt.path("connections"), people);
         printNodes("Router", receipt.path("routers"));
         printNodes("Controller", receipt.path("controllers"));
+        if (!receipt.path("sshHosts").isEmpty()) {
+            printNodes("SSH host", receipt.path("sshHosts"));
+        }
         if (!receipt.path("complete").asBoolean()) {
             say("Unconfirmed nodes may still serve " + (people ? "these devices" : "this identity")
                     + " until they catch up. Repair or stop them, then run" + " this command again.");
         }
-        if (!people && receipt.hasNonNull("provider")) {
+        if (!logins && !people && receipt.hasNonNull("provider")) {
             printRecipe(receipt);
         }
     }
@@ -127,8 +182,9 @@ public final class RevokeCommand implements Callable<Integer> {
                 + receipt.path("provider").asText() + "' can join again.");
         say("  1. " + Launcher.typed() + " revoke " + person);
         say("  2. At the provider, end the owner's sessions and reset their password.");
-        say("  3. Revoke each device in 'list people' that the owner does not have.");
-        say("  4. 15 minutes after step 2: " + Launcher.typed() + " revoke --undo " + person);
+        say("  3. List what would work again: " + Launcher.typed() + " revoke --undo --dry-run " + person);
+        say("  4. 15 minutes after step 2: " + Launcher.typed() + " revoke --undo " + person
+                + " --without ID, for each that is not the owner's");
     }
 
     private static void printConnections(JsonNode connections, boolean people) {

@@ -121,5 +121,8 @@ public final class StatusCommand implements Callable<Integer> {
     private static void printItem(JsonNode item) {
         Invocation.out()
                 .println("           " + Terminal.text(item.path("name")) + " " + Terminal.text(item.path("text")));
+        if (item.hasNonNull("cost")) {
+            Invocation.out().println("             Closing it costs: " + Terminal.text(item.path("cost")));
+        }
     }
 }

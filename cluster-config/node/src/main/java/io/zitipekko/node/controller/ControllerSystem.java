@@ -164,10 +164,12 @@ final class ControllerSystem {
                                                 former,
                                                 question(s, door, file),
                                                 aborted)
-                                        .thenApply(m -> {
+                                        .thenCompose(m -> {
                                             model.complete(m);
                                             certificates.open();
-                                            return new ControllerGuardian.OpenModel(m, m.cluster());
+                                            return m.endRestoredLogins(clock.instant())
+                                                    .thenApply(
+                                                            ended -> new ControllerGuardian.OpenModel(m, m.cluster()));
                                         }),
                                 signingKeys,
                                 clock,

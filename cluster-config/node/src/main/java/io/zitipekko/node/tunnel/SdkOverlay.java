@@ -19,6 +19,7 @@ import io.zitipekko.actors.tunneler.overlay.Terminator;
 import io.zitipekko.sdk.TunnelerView;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiException;
+import io.zitipekko.sdk.auth.ApiAnswers;
 import io.zitipekko.sdk.auth.ApiException;
 import io.zitipekko.sdk.auth.ServiceDetail;
 import io.zitipekko.sdk.dial.DialOptions;
@@ -27,6 +28,7 @@ import io.zitipekko.sdk.watch.IdentityDetail;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.dial.HttpProxy;
+import io.zitipekko.transport.identity.LoginRefusal;
 import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.refusal.RefusalLimiter;
 import io.zitipekko.transport.resume.WaitingConnections;
@@ -34,6 +36,7 @@ import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -55,6 +58,12 @@ import org.slf4j.LoggerFactory;
 
 /** The network as an identity sees it through the SDK. It ends with its {@link ZitiContext}, which the caller closes. */
 public final class SdkOverlay implements Overlay {
+    private static final Set<LoginRefusal.Reason> LOCKOUTS = Set.of(
+            LoginRefusal.Reason.IDENTITY_DISABLED,
+            LoginRefusal.Reason.IDENTITY_DELETED,
+            LoginRefusal.Reason.PERSON_REVOKED,
+            LoginRefusal.Reason.PERSON_DEACTIVATED);
+
     private static final Logger LOG = LoggerFactory.getLogger(SdkOverlay.class);
     private static final ObjectMapper JSON = new ObjectMapper();
     /** The SDK fails a circuit for a longer one, which IPv6 allows. */
@@ -197,6 +206,13 @@ public final class SdkOverlay implements Overlay {
                         ZitiException.unwrapped(failure) instanceof ApiException refusal && refusal.status() == 404
                                 ? CompletableFuture.completedStage(JSON.missingNode())
                                 : CompletableFuture.failedStage(failure));
+    }
+
+    @Override
+    public boolean isLockout(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .flatMap(cause -> ApiAnswers.loginRefusal(cause).stream())
+                .anyMatch(refusal -> LOCKOUTS.contains(refusal.reason()));
     }
 
     @Override

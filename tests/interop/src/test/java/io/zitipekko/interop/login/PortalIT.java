@@ -26,6 +26,7 @@ import io.zitipekko.actors.model.id.GrantId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.RequestPolicyId;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.Companies;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.RequestPolicies;
@@ -33,7 +34,6 @@ import io.zitipekko.actors.model.type.access.AccessRequests;
 import io.zitipekko.actors.model.type.access.Decider;
 import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.people.Devices;
-import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.ssh.SshHosts;
 import io.zitipekko.actors.model.type.ssh.SshKeys;
@@ -442,7 +442,8 @@ final class PortalIT {
         fine("Name imgsrcxonerror", "System " + HOSTILE.substring(0, 20), "Renew only a device that you still have");
         browser.tabTo("Renew login", Browser.ENTER);
         fine("The login is renewed", "State Offline");
-        assertThat(LoginPeriods.isOver(model.view(), id, Instant.now())).isFalse();
+        assertThat(Verdicts.ofNextLogin(model.view(), id, Instant.now()).holds())
+                .isTrue();
 
         browser.tabTo("Name this device", "lena@example.com" + Browser.ENTER);
         fine("letters from a to z");

@@ -51,7 +51,12 @@ public enum CapabilityLevel {
     /** A controller decides about direct paths. A router passes that on, and counts their bytes and leases. */
     DIRECT(12),
     /** Release 0.5.0. A controller knows the SSH keys of hosts and people, the options and secrets of web apps, the company's name, and stored webhooks. */
-    SSH(13);
+    SSH(13),
+    /**
+     * A controller knows logouts, the cost of a password's hash, people who are prepared, and whose commands run on an SSH host. A
+     * router confirms a logout, and spares the login that has changed a password.
+     */
+    LOGOUTS(14);
 
     /** The level of this build. */
     public static final CapabilityLevel CURRENT = values()[values().length - 1];

@@ -11,6 +11,7 @@ import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.access.JobIdentities;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.people.DeviceInvitations;
+import io.zitipekko.actors.model.type.people.Leavers;
 import io.zitipekko.actors.model.type.people.LoginWarnings;
 import io.zitipekko.actors.model.type.people.ProviderPolicies;
 import io.zitipekko.actors.model.type.trust.SpentTokens;
@@ -148,6 +149,17 @@ public final class ExpiryReaper extends AbstractBehavior<ExpiryReaper.Command> {
                 Proposal.Author.CONTROLLER,
                 Duration.ofSeconds(10),
                 ProviderPolicies::due);
+    }
+
+    /** Logs out the devices of people who may no longer join. */
+    public static Behavior<Command> ofLeavers(Model model, InstantSource clock) {
+        return create(
+                model,
+                clock,
+                "logins of people who may no longer join",
+                Proposal.Author.CONTROLLER,
+                Duration.ofMinutes(1),
+                Leavers::due);
     }
 
     /** Stores that pending access requests have expired, and later deletes them like the decided ones. */

@@ -8,6 +8,7 @@ import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.Ca;
 import io.zitipekko.actors.model.entity.Controller;
 import io.zitipekko.actors.model.entity.EdgeRouter;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Cas;
 import io.zitipekko.actors.model.type.Controllers;
@@ -103,7 +104,7 @@ final class Certificates {
         for (Authenticator authenticator : view.all(Authenticators.TYPE)) {
             if (authenticator.credential() instanceof Authenticator.Certificate stored) {
                 view.get(Identities.TYPE, authenticator.identityId())
-                        .filter(identity -> !identity.disabled(now)
+                        .filter(identity -> !Verdicts.isDisabled(view, identity, now)
                                 && !JobIdentities.has(view, identity.id())
                                 && !BrowserDevices.isOne(view, identity.id()))
                         .ifPresent(identity -> identities.add(new Dated(

@@ -38,10 +38,8 @@ import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
-import io.zitipekko.actors.model.policy.PostureAccess;
 import io.zitipekko.actors.model.policy.SshAccess;
-import io.zitipekko.actors.model.posture.DeviceReport;
-import io.zitipekko.actors.model.type.ApiSessions;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
@@ -52,8 +50,6 @@ import io.zitipekko.actors.model.type.ssh.SshService;
 import io.zitipekko.actors.model.type.web.WebApps;
 import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.refusal.PlainText;
-import io.zitipekko.transport.text.Cause;
-import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.stage.NegotiatedTls;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Duration;
@@ -83,8 +79,6 @@ public final class Diagnosis {
 
     /** Limit on the routers that one question is asked at, or finds paths from. */
     private static final int MOST_ROUTERS = 16;
-
-    private static final Duration POSTURE_TIMEOUT = Duration.ofMillis(1500);
 
     /** @param latency of the link that leads to the router; null for the first router, and before it is measured */
     public record Hop(String router, @Nullable Duration latency) {}
@@ -323,7 +317,8 @@ public final class Diagnosis {
         Optional<Service> named = service(view, asking.apply(people.standIn()));
         Optional<Step> web = named.filter(service -> WebApps.of(view, service).isPresent())
                 .flatMap(service -> web(view).step(service, who, people.standIn()));
-        if (!(who instanceof Selection.OfPerson one) || one.person().blocked()) {
+        if (!(who instanceof Selection.OfPerson one)
+                || !Verdicts.of(one.person()).holds()) {
             return explain(people, people.sample(web.isPresent()), web, asking);
         }
         List<CompletableFuture<DeviceAnswers.One>> each = people.devices(one.person(), web.isPresent()).stream()
@@ -429,7 +424,16 @@ public final class Diagnosis {
         Map<String, String> appData = DialTarget.of(view, identity, service, Optional.empty(), question.address())
                 .appData();
         LimitSteps limits = new LimitSteps(view, fabric, identities, question, service);
-        return posture(view, question, service, status, Stream.concat(connected.stream(), usable.stream()))
+        Optional<ApiSessionId> only =
+                question.ownSession().map(session -> session.session().id());
+        return new Postures(fabric, identities, clock)
+                .steps(
+                        view,
+                        identity,
+                        service,
+                        only,
+                        status.devices(),
+                        Stream.concat(connected.stream(), usable.stream()))
                 .thenCompose(posture -> {
                     steps.addAll(posture);
                     boolean mayDial = Step.Result.of(steps) == Step.Result.OK;
@@ -506,46 +510,6 @@ public final class Diagnosis {
             steps.add(next.get());
         }
         return Step.Result.of(steps) != Step.Result.FAILED;
-    }
-
-    private CompletionStage<List<Step>> posture(
-            ModelView view, Question question, Service service, IdentityStatus status, Stream<RouterId> routers) {
-        Identity identity = question.identity();
-        if (view.policies().allowsUnchecked(identity.id(), service.id(), PolicyType.DIAL)) {
-            return CompletableFuture.completedStage(
-                    List.of(Step.Kind.POSTURE.ok("no check is required").open()));
-        }
-        Optional<ApiSessionId> only =
-                question.ownSession().map(session -> session.session().id());
-        List<DeviceReport> known = new ArrayList<>();
-        view.findAll(ApiSessions.TYPE, ApiSessions.BY_IDENTITY, identity.id()).stream()
-                .filter(session -> only.map(session.id()::equals).orElse(!session.forManagement()))
-                .sorted(Comparator.comparing(identities.snapshots()::lastUsed).reversed())
-                .limit(DeviceReport.MOST)
-                .forEach(session -> known.add(new DeviceReport(true, PostureAccess.device(view, session.id()))));
-        status.devices().stream()
-                .filter(device -> only.map(device.session()::equals).orElse(true))
-                .forEach(device -> known.add(new DeviceReport(false, device.state())));
-        String name = DeviceReport.INSPECTION
-                + identity.id().value()
-                + only.map(id -> " " + id.value()).orElse("");
-        CompletionStage<List<DeviceReport>> all = CompletableFuture.completedStage(known);
-        for (RouterId router : routers.distinct().limit(MOST_ROUTERS).toList()) {
-            all = all.thenCombine(devicesAt(router, name), (some, more) -> Stream.concat(some.stream(), more.stream())
-                    .toList());
-        }
-        return all.thenApply(devices -> new PostureSteps(view, identity, service, only.isPresent(), clock.instant())
-                .of(view.policies().grants(identity.id(), service.id(), PolicyType.DIAL), devices));
-    }
-
-    /** Without a router's answer the checks stay unknown, which the steps say. */
-    private CompletionStage<List<DeviceReport>> devicesAt(RouterId router, String name) {
-        return fabric.inspect(router, List.of(name), POSTURE_TIMEOUT)
-                .thenApply(answer -> DeviceReport.read(answer.values().getOrDefault(name, "[]")))
-                .exceptionally(failure -> {
-                    LOG.debug("router {} sent no posture data: {}", router, Explanation.of(Cause.of(failure)));
-                    return List.of();
-                });
     }
 
     /** The path that a dial would take from each of the service's online routers, for the first few by name. */

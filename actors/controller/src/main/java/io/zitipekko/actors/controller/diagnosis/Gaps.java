@@ -8,9 +8,11 @@ import io.zitipekko.actors.model.type.trust.AllowedNames;
 import io.zitipekko.actors.model.type.trust.RouterExclusions;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The protections that a network does without. Older programs may need that, so a gap does not make it unhealthy.
@@ -22,19 +24,52 @@ public record Gaps(boolean strict, List<Gap> open) {
     /**
      * @param name one word for scripts, which never changes
      * @param text what is open, and how to close it. {@link Names#some} keeps a list of names short
+     * @param cost what stops working when it is closed
      */
-    public record Gap(String name, String text) {}
+    public record Gap(String name, String text, String cost) {
+        Gap(Kind kind, String text) {
+            this(kind.name().toLowerCase(Locale.ROOT), text, kind.cost);
+        }
 
-    /** One for each kind of gap, in the order of {@code status}. */
-    private static final List<Function<ModelView, Optional<Gap>>> CHECKS =
-            List.of(Gaps::strictMode, Gaps::exclusions, Gaps::routerNames);
+        private Kind kind() {
+            return Kind.valueOf(name.toUpperCase(Locale.ROOT));
+        }
+    }
+
+    /** The worst comes first: the rights of an administrator, then access that should have ended, then what a stolen part could do. */
+    enum Kind {
+        ADMIN("those administrators log in by SSO, with a TOTP code, or on a server"),
+        PASSWORDS("nothing, until somebody sets a new password"),
+        UNCONFIRMED("nothing, if those routers have stopped"),
+        TWINS("the invited devices need a login at the provider"),
+        SCIM("the work of provisioning them"),
+        SKIPPED("the work of correcting the provider's data"),
+        UNBOUND("device codes, and OpenZiti's apps that join by URL"),
+        LEAVERS("the setup of SCIM, or a login each day"),
+        VERIFICATION("OpenZiti's SDKs and apps cannot use these services"),
+        UNVERIFIED("OpenZiti's SDKs and apps cannot use these services"),
+        STRICT("logins by password or external JWT in OpenZiti's SDKs, and direct paths until you run 'direct on'"),
+        NAMES("a router's new name needs an administrator"),
+        EXPIRED("a machine that was away for longer than its certificate lasts must re-enroll"),
+        GROUPS("nothing");
+
+        private final String cost;
+
+        Kind(String cost) {
+            this.cost = cost;
+        }
+    }
 
     public static Gaps of(ModelView view, Instant now) {
         List<Gap> open = new ArrayList<>();
-        CHECKS.forEach(check -> check.apply(view).ifPresent(open::add));
+        Stream.of(strictMode(view), exclusions(view), routerNames(view))
+                .flatMap(Optional::stream)
+                .forEach(open::add);
         open.addAll(VerificationGaps.lifted(view));
         VerificationGaps.optional(view).ifPresent(open::add);
         PeopleGaps.of(view, now).forEach(open::add);
+        LoginGaps.of(view).forEach(open::add);
+        open.sort(Comparator.comparing(Gap::kind));
         return new Gaps(StrictModes.isOn(view), List.copyOf(open));
     }
 
@@ -45,7 +80,7 @@ public record Gaps(boolean strict, List<Gap> open) {
         return StrictModes.isOn(view) || routers.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Gap(
-                        "names",
+                        Kind.NAMES,
                         "are not fixed for the routers " + routers + ", so these can pose as a controller to OpenZiti's"
                                 + " clients: use --strict, or 'edge update edge-router NAME --allowed-names LIST'"));
     }
@@ -54,7 +89,7 @@ public record Gaps(boolean strict, List<Gap> open) {
         return Optional.of(RouterExclusions.unconfirmed(view))
                 .filter(routers -> !routers.isEmpty())
                 .map(routers -> new Gap(
-                        "unconfirmed",
+                        Kind.UNCONFIRMED,
                         "excluded routers may still have circuits: "
                                 + Names.some(routers.stream().map(RouterExclusions.Unconfirmed::name))
                                 + ". See 'edge dismiss'"));
@@ -65,7 +100,7 @@ public record Gaps(boolean strict, List<Gap> open) {
                 ? Optional.empty()
                 : Optional.of(
                         new Gap(
-                                "strict",
+                                Kind.STRICT,
                                 "is off, so routers may get tokens that work at the API: start a server or controller once with --strict"));
     }
 }

@@ -16,6 +16,7 @@ import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
@@ -213,7 +214,7 @@ public record Health(
 
     private static boolean isDisabledForGood(ModelView view, IdentityId id) {
         return view.get(Identities.TYPE, id)
-                .filter(host -> host.disabled(Instant.MAX))
+                .filter(host -> Verdicts.isDisabled(view, host, Instant.MAX))
                 .isPresent();
     }
 

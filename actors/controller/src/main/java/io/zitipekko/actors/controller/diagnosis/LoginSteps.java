@@ -14,9 +14,11 @@ import io.zitipekko.actors.model.entity.Enrollment;
 import io.zitipekko.actors.model.entity.ExternalJwtSigner;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Mfa;
-import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.ExternalJwtSignerId;
+import io.zitipekko.actors.model.policy.verdict.EndCause;
+import io.zitipekko.actors.model.policy.verdict.Verdict;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Cas;
@@ -24,7 +26,6 @@ import io.zitipekko.actors.model.type.Enrollments;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Mfas;
-import io.zitipekko.actors.model.type.people.Apps;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.LoginPeriods;
@@ -122,29 +123,11 @@ record LoginSteps(ModelView view, Identity identity, boolean connected, Instant 
     }
 
     private Step login() {
-        Optional<Step> blocked =
-                Devices.owner(view, identity.id()).flatMap(person -> PeopleSteps.blocked(LOGIN, person, view));
-        if (blocked.isPresent()) {
-            return blocked.get();
-        }
-        if (identity.disabled(now)) {
-            Instant until = identity.disabledUntil();
-            return LOGIN.failed(name() + " is disabled" + (until == null ? "" : " or locked out until " + until))
-                    .fix("If it should have all its access again, enable it:", fixes().enable(identity));
+        if (Verdicts.ofNextLogin(view, identity.id(), now) instanceof Verdict.Ended ended) {
+            return refusal(ended.why());
         }
         if (isRouter()) {
             return LOGIN.ok(name() + " is enabled");
-        }
-        Optional<SsoProvider> forbidding = Apps.forbiddenBy(view, identity.id());
-        if (forbidding.isPresent()) {
-            return LOGIN.failed(name() + " runs an app, which provider '"
-                            + forbidding.get().name() + "' does not allow")
-                    .fix("Let its owner join with 'up URL', or allow apps with 'sso update NAME --apps'.");
-        }
-        Optional<Instant> expired = LoginPeriods.end(view, identity.id()).filter(end -> !end.isAfter(now));
-        if (expired.isPresent()) {
-            return LOGIN.failed("the SSO login of " + name() + " expired at " + expired.get())
-                    .fix("Let its owner log in again, with 'up' on that device or in the portal.");
         }
         Optional<Step> best = authenticators().stream().map(this::login).min(Comparator.comparing(Step::result));
         if (best.filter(step -> step.result() == Step.Result.OK).isPresent()) {
@@ -155,6 +138,37 @@ record LoginSteps(ModelView view, Identity identity, boolean connected, Instant 
         }
         return best.orElseGet(() -> LOGIN.unknown(
                 name() + " is not connected, and only a login shows whether its identity provider or CA accepts it"));
+    }
+
+    private Step refusal(EndCause cause) {
+        String again = "Let its owner log in again, with 'up' on that device or in the portal.";
+        Instant until = identity.disabledUntil();
+        return switch (cause) {
+            case PERSON_REVOKED, PERSON_DEACTIVATED ->
+                Devices.owner(view, identity.id())
+                        .flatMap(person -> PeopleSteps.blocked(LOGIN, person, view))
+                        .orElseThrow();
+            case IDENTITY_DISABLED ->
+                LOGIN.failed(name() + " is disabled" + (until == null ? "" : " or locked out until " + until))
+                        .fix("If it should have all its access again, enable it:", fixes().enable(identity));
+            case APPS_FORBIDDEN ->
+                LOGIN.failed(name() + " runs an app, which provider '" + provider() + "' does not allow")
+                        .fix("Let its owner join with 'up URL', or allow apps with 'sso update NAME --apps'.");
+            case SSO_LOGIN_EXPIRED ->
+                LOGIN.failed("the SSO login of " + name() + " expired at "
+                                + LoginPeriods.end(view, identity.id()).orElseThrow())
+                        .fix(again);
+            case LOGGED_OUT -> LOGIN.failed(name() + " was logged out").fix(again);
+            case MAY_NOT_JOIN ->
+                LOGIN.failed("the owner of " + name() + " may no longer join by provider '" + provider() + "'")
+                        .fix(
+                                "Check their groups, their address and their SCIM user against 'sso list'. Then they log in again.");
+            default -> LOGIN.failed(name() + " may not log in: its " + cause.text());
+        };
+    }
+
+    private String provider() {
+        return LoginPeriods.provider(view, identity.id()).orElseThrow().name();
     }
 
     private Step login(Authenticator authenticator) {
@@ -195,15 +209,15 @@ record LoginSteps(ModelView view, Identity identity, boolean connected, Instant 
         if (isRouter()) {
             return MFA.ok("not required");
         }
+        if (BrowserDevices.isOne(view, identity.id()) && policy().secondary().totp()) {
+            return MFA.ok("the portal asks each browser for a TOTP code");
+        }
         Optional<Mfa> totp =
                 view.find(Mfas.TYPE, Mfas.BY_IDENTITY, identity.id().value()).filter(Mfa::verified);
         if (Mfas.demanded(view, identity) && totp.isEmpty()) {
             return MFA.failed("auth policy " + quoted(policy().name()) + " requires TOTP, but " + name()
                             + " has not set it up")
-                    .fix(
-                            BrowserDevices.isOne(view, identity.id())
-                                    ? "A browser cannot give a code. Demand the second factor at the provider instead."
-                                    : "Let the user set up MFA at the next login.");
+                    .fix("Let the user set up MFA at the next login.");
         }
         if (totp.filter(mfa -> mfa.paused(now)).isPresent() && !connected) {
             return MFA.failed(name() + " gave too many wrong TOTP codes, and must wait until "

@@ -9,6 +9,7 @@ import io.zitipekko.actors.model.type.people.GroupNames;
 import io.zitipekko.actors.model.type.people.ScimTokens;
 import io.zitipekko.actors.model.type.people.SkippedPushes;
 import io.zitipekko.actors.model.type.people.SsoProviders;
+import io.zitipekko.actors.model.type.people.Twins;
 import io.zitipekko.transport.refusal.PlainText;
 import java.time.Instant;
 import java.util.List;
@@ -25,8 +26,9 @@ final class PeopleGaps {
     static Stream<Gap> of(ModelView view, Instant now) {
         return Stream.of(
                         unlinked(view).stream(),
-                        gaps("skipped", skipped(view, now)),
-                        gaps("groups", Stream.concat(settings(view), policies(view))))
+                        gaps(Gaps.Kind.TWINS, twins(view)),
+                        gaps(Gaps.Kind.SKIPPED, skipped(view, now)),
+                        gaps(Gaps.Kind.GROUPS, Stream.concat(settings(view), policies(view))))
                 .flatMap(each -> each);
     }
 
@@ -36,8 +38,15 @@ final class PeopleGaps {
                 .map(Person::name));
         return people.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new Gap("scim", "would not deactivate these unlinked people: " + people + ". See 'sso scim'"));
+                : Optional.of(new Gap(
+                        Gaps.Kind.SCIM, "would not deactivate these unlinked people: " + people + ". See 'sso scim'"));
+    }
+
+    private static Stream<String> twins(ModelView view) {
+        return Twins.all(view)
+                .map(pair -> "'" + PlainText.of(pair.invited().name())
+                        + "' is two people, and the invited one needs no SSO login: run 'sso merge "
+                        + pair.invited().id() + " " + pair.known().id() + "'");
     }
 
     private static Stream<String> skipped(ModelView view, Instant now) {
@@ -68,12 +77,12 @@ final class PeopleGaps {
                         + reason);
     }
 
-    private static Stream<Gap> gaps(String name, Stream<String> texts) {
+    private static Stream<Gap> gaps(Gaps.Kind kind, Stream<String> texts) {
         List<String> all = texts.toList();
         return all.isEmpty()
                 ? Stream.of()
                 : Stream.of(new Gap(
-                        name,
+                        kind,
                         String.join("; ", all.subList(0, Math.min(MOST, all.size())))
                                 + (all.size() > MOST ? "; and " + (all.size() - MOST) + " more" : "")));
     }

@@ -10,6 +10,9 @@ import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.PersonId;
+import io.zitipekko.actors.model.policy.verdict.EndCause;
+import io.zitipekko.actors.model.policy.verdict.Verdict;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.ServicePolicies;
@@ -55,7 +58,10 @@ record PeopleSteps(ModelView view, FabricDirectory fabric, Selection who, Instan
         subject.identities().stream()
                 .filter(device -> !BrowserDevices.isOne(view, device.id()))
                 .forEach(device -> all.add(new Checked(
-                        device, Optional.of(device), isEnrolled(device) && !device.disabled(Instant.MAX), false)));
+                        device,
+                        Optional.of(device),
+                        isEnrolled(device) && !Verdicts.isDisabled(view, device, Instant.MAX),
+                        false)));
         if (all.stream().noneMatch(Checked::inUse)) {
             all.add(new Checked(Subject.newDevice(person), Optional.empty(), !ofWebApp, false));
         }
@@ -76,10 +82,11 @@ record PeopleSteps(ModelView view, FabricDirectory fabric, Selection who, Instan
 
     /** A browser whose login has expired, or has ended by the provider's auth policy, counts as a new one. */
     private boolean isReady(Identity device) {
+        Verdict verdict = Verdicts.ofNextLogin(view, device.id(), now);
         return isEnrolled(device)
-                && !device.disabled(now)
+                && !verdict.isDisabled()
                 && !(BrowserDevices.isOne(view, device.id())
-                        && (LoginPeriods.isOver(view, device.id(), now)
+                        && (!verdict.holds()
                                 || LoginPeriods.provider(view, device.id())
                                         .flatMap(provider -> ProviderPolicies.unmetInBrowser(view, provider))
                                         .isPresent()));
@@ -91,7 +98,8 @@ record PeopleSteps(ModelView view, FabricDirectory fabric, Selection who, Instan
                 .filter(id -> ofWebApp || !BrowserDevices.isOne(view, id))
                 .flatMap(id -> view.get(Identities.TYPE, id).stream())
                 .filter(this::isReady)
-                .max(Comparator.comparing((Identity device) -> !LoginPeriods.isOver(view, device.id(), now))
+                .max(Comparator.comparing((Identity device) ->
+                                Verdicts.ofNextLogin(view, device.id(), now).holds())
                         .thenComparing(device -> fabric.isOnline(device.id()))
                         .thenComparing(device -> !Apps.isOne(view, device.id()))
                         .thenComparing(device -> device.id().value()));
@@ -125,7 +133,7 @@ record PeopleSteps(ModelView view, FabricDirectory fabric, Selection who, Instan
     /** Empty unless all of the person's devices are disabled. */
     static Optional<Step> blocked(Step.Kind kind, Person person, ModelView view) {
         String name = "person " + Names.quoted(person.name());
-        if (person.revokedAt() != null) {
+        if (Verdicts.of(person).endedBy(EndCause.PERSON_REVOKED)) {
             return Optional.of(kind.failed(name + " is revoked")
                     .fix(
                             "If they should have all their access again:",
@@ -178,7 +186,7 @@ record PeopleSteps(ModelView view, FabricDirectory fabric, Selection who, Instan
                 .collect(Collectors.toSet());
         List<Person> members = who.people(view);
         List<String> names = members.stream()
-                .filter(member -> !member.blocked() && allowed.contains(member.id()))
+                .filter(member -> Verdicts.of(member).holds() && allowed.contains(member.id()))
                 .map(Person::name)
                 .toList();
         return names.isEmpty()

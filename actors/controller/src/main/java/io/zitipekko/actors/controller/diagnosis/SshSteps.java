@@ -4,9 +4,13 @@ import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.policy.SshAccess;
 import io.zitipekko.actors.model.policy.SshAccess.Machine;
+import io.zitipekko.actors.model.policy.verdict.Origin;
+import io.zitipekko.actors.model.policy.verdict.Use;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.people.Apps;
 import io.zitipekko.actors.model.type.people.Devices;
@@ -38,8 +42,12 @@ final class SshSteps {
                 ? SshService.all(access.view()).stream()
                         .filter(ssh -> ssh.user().equals(login[0])
                                 && named(access, ssh, name).isPresent())
-                        .max(Comparator.comparing(
-                                ssh -> access.allows(asked.identity().id(), ssh)))
+                        .max(Comparator.comparing(ssh -> Verdicts.of(
+                                        access.view(),
+                                        new Origin.NextLogin(asked.identity().id()),
+                                        Use.of(ssh.service().id(), PolicyType.DIAL),
+                                        access.now())
+                                .holds()))
                 : known.flatMap(service -> SshService.of(access.view(), service));
         return found.map(ssh -> asked.of(ssh.service().name(), instance(access, fabric, ssh, name)))
                 .orElse(asked);

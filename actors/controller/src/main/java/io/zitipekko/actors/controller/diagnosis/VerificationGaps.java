@@ -57,14 +57,14 @@ final class VerificationGaps {
                         .addAll(lifted)));
         List<Gap> gaps = new ArrayList<>();
         services.forEach((cause, lifted) -> gaps.add(new Gap(
-                "verification",
+                Gaps.Kind.VERIFICATION,
                 "of " + Names.some(lifted.stream()) + " is lifted by "
                         + Names.some(
                                 causes.keySet().stream().filter(name -> causes.get(name) == cause), MOST_IDENTITIES)
                         + ": " + advice(cause))));
         if (!granted.isEmpty()) {
             gaps.add(new Gap(
-                    "verification",
+                    Gaps.Kind.VERIFICATION,
                     "of " + Names.some(granted.keySet().stream()) + " is lifted by "
                             + Names.some(
                                     granted.values().stream()
@@ -73,7 +73,7 @@ final class VerificationGaps {
                                     MOST_IDENTITIES)
                             + ": each is an app with a grant, and stops lifting it when that ends. To end it sooner, use"
                             + " 'grant WHO SERVICE --end'. 'sso update NAME --no-app-grants' does so for all"
-                            + " grants, but leaves open connections until their grants end"));
+                            + " grants"));
         }
         return gaps;
     }
@@ -102,7 +102,7 @@ final class VerificationGaps {
         return services.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Gap(
-                        "unverified",
+                        Gaps.Kind.UNVERIFIED,
                         "connections are accepted by " + services + ": expose with --verified=auto, or add the tag "
                                 + AutoVerification.TAG + "=" + AutoVerification.AUTO));
     }

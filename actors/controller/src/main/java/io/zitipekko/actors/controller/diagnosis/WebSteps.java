@@ -7,6 +7,7 @@ import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.policy.WebAccess;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.people.ProviderPolicies;
@@ -120,7 +121,8 @@ record WebSteps(
                         ? BrowserDevices.of(view, one.person().id())
                         : Optional.<Device>empty())
                 .flatMap(own -> view.get(Identities.TYPE, own.id()));
-        if (device.filter(own -> own.disabled(now)).isPresent()) {
+        if (device.filter(own -> Verdicts.ofNextLogin(view, own.id(), now).isDisabled())
+                .isPresent()) {
             return Step.Kind.WEB
                     .failed("the device " + Names.quoted(view, device.get()) + " is revoked")
                     .fix(

@@ -10,6 +10,7 @@ import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.Authenticator;
+import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.access.JobIdentities;
 import io.zitipekko.transport.identity.CertificateNames;
@@ -201,13 +202,14 @@ public final class AuthenticatorRenewals {
             String currentPassword,
             @org.jspecify.annotations.Nullable String newUsername,
             @org.jspecify.annotations.Nullable String newPassword,
+            ApiSessionId session,
             Proposal.Source source) {
         if (!(authenticator.credential() instanceof Authenticator.Password stored)) {
             return CompletableFuture.failedFuture(new EnrollmentException(
                     Code.CAN_NOT_UPDATE_AUTHENTICATOR, "a certificate authenticator has no password to change"));
         }
         String username = newUsername == null ? stored.username() : newUsername;
-        String password = newPassword == null ? currentPassword : newPassword;
+
         Optional<String> broken = newPassword == null
                 ? Optional.empty()
                 : PasswordRules.broken(model.view(), authenticator.identityId(), newPassword);
@@ -217,11 +219,22 @@ public final class AuthenticatorRenewals {
         }
         return attempts.password(authenticator.id(), currentPassword)
                 .thenCompose(outcome -> outcome == LoginAttempts.Outcome.RIGHT
-                        ? passwords.hash(username, password)
+                        ? replacement(stored, username, newPassword, session)
                         : CompletableFuture.failedFuture(new EnrollmentException(
                                 Code.UNAUTHORIZED, "the current password is wrong", "currentPassword", null)))
                 .thenCompose(hash -> propose(counted(authenticator), hash, source))
                 .thenApply(commit -> null);
+    }
+
+    /** A new user name alone ends no login. */
+    private CompletionStage<Authenticator.Password> replacement(
+            Authenticator.Password stored,
+            String username,
+            @org.jspecify.annotations.Nullable String password,
+            ApiSessionId session) {
+        return password == null
+                ? CompletableFuture.completedStage(stored.withUsername(username))
+                : passwords.hash(username, password).thenApply(hashed -> hashed.withSetBy(session));
     }
 
     /** The authenticator with its newest count of wrong passwords. The right password may just have reset it. */
@@ -230,7 +243,7 @@ public final class AuthenticatorRenewals {
                 .get(Authenticators.TYPE, before.id())
                 .filter(now -> now.credential() instanceof Authenticator.Password is
                         && before.credential() instanceof Authenticator.Password was
-                        && is.hash().equals(was.hash()))
+                        && is.salt().equals(was.salt()))
                 .orElse(before);
     }
 

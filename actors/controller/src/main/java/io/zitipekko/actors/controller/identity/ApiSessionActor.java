@@ -6,6 +6,8 @@ import io.zitipekko.actors.model.entity.Session;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RevocationId;
+import io.zitipekko.actors.model.policy.verdict.StoredOrigin;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.Sessions;
 import io.zitipekko.actors.token.oidc.OidcClaims;
@@ -175,16 +177,19 @@ final class ApiSessionActor extends AbstractBehavior<ApiSessionActor.Command> {
         if (session == null || term != shared.snapshots().term().get()) {
             return;
         }
+        InstantSource clock = shared.clock();
+        BiPredicate<ModelView, ApiSession> ended =
+                (newest, known) -> !Verdicts.of(newest, new StoredOrigin(known.id()), clock.instant())
+                        .holds();
         if (state.expiredIn() == term
-                || !shared.expiry(view, session, review.countedFrom()).isAfter(review.now())) {
+                || !shared.expiry(session, review.countedFrom()).isAfter(review.now())) {
             publish(new State(state.identity(), state.lastUsed(), term, state.replaced()));
             term.close(ApiSessions.TYPE, id, (newest, expired) -> true);
-        } else if (!ApiSessions.admitted(view, session)) {
-            term.close(ApiSessions.TYPE, id, (newest, known) -> !ApiSessions.admitted(newest, known));
+        } else if (ended.test(view, session)) {
+            term.close(ApiSessions.TYPE, id, ended);
         } else {
-            InstantSource clock = shared.clock();
-            BiPredicate<ModelView, Session> lost =
-                    (newest, service) -> !clock.instant().isBefore(SessionDeadlines.ofPermission(newest, service));
+            BiPredicate<ModelView, Session> lost = (newest, service) ->
+                    !Verdicts.of(newest, service, clock.instant()).holds();
             view.findAll(Sessions.TYPE, Sessions.BY_API_SESSION, id).stream()
                     .filter(service -> lost.test(view, service))
                     .forEach(service -> term.close(Sessions.TYPE, service.id(), lost));

@@ -18,6 +18,8 @@ import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.policy.verdict.StoredOrigin;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.PostureAnswers;
@@ -307,13 +309,9 @@ final class IdentityActor extends AbstractBehavior<IdentityProtocol.Command> imp
     /** Starts no child, because there may be 30,000 sessions and none has a say. */
     private void closeSessions(LeaderTerm term) {
         InstantSource clock = shared.clock();
-        IdentityId identity = id;
-        BiPredicate<ModelView, ApiSession> lost = (view, session) -> view.get(Identities.TYPE, identity)
-                // After a lockout, the sessions from before it still block the enabling.
-                .filter(known -> known.disabled(clock.instant())
-                        || known.disabledAt() != null
-                                && !session.meta().createdAt().isAfter(known.disabledAt()))
-                .isPresent();
+        BiPredicate<ModelView, ApiSession> lost =
+                (view, session) -> !Verdicts.of(view, new StoredOrigin(session.id()), clock.instant())
+                        .holds();
         view().findAll(ApiSessions.TYPE, ApiSessions.BY_IDENTITY, id)
                 .forEach(session -> term.close(ApiSessions.TYPE, session.id(), lost));
     }

@@ -3,7 +3,6 @@ package io.zitipekko.actors.controller.identity;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.login.password.PasswordHashing;
 import io.zitipekko.actors.model.Model;
-import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.ApiSession;
 import io.zitipekko.transport.refusal.RefusalLimiter;
 import java.time.Duration;
@@ -42,12 +41,11 @@ record IdentityContext(
      *
      * @param countedFrom no session counts as unused for longer than since this time
      */
-    Instant expiry(ModelView view, ApiSession session, Instant countedFrom) {
+    Instant expiry(ApiSession session, Instant countedFrom) {
         Instant used = snapshots.lastUsed(session);
-        Instant unused = (used.isAfter(countedFrom) ? used : countedFrom)
+        return (used.isAfter(countedFrom) ? used : countedFrom)
                 .plus(timeout)
                 .plus(reportInterval())
                 .plus(usePrecision());
-        return SessionDeadlines.ofLogin(view, session).filter(unused::isAfter).orElse(unused);
     }
 }

@@ -8,6 +8,7 @@ import io.zitipekko.actors.model.entity.Mfa;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
@@ -51,7 +52,8 @@ public record IdentityStatus(
                         session -> lastUsed.put(session.id(), shared.snapshots().lastUsed(session)));
         return new IdentityStatus(
                 view.get(Identities.TYPE, id)
-                        .filter(known -> known.disabled(shared.clock().instant()))
+                        .filter(known ->
+                                Verdicts.isDisabled(view, known, shared.clock().instant()))
                         .isPresent(),
                 wrongPasswords,
                 view.find(Mfas.TYPE, Mfas.BY_IDENTITY, id.value())

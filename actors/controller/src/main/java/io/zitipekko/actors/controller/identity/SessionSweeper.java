@@ -6,12 +6,15 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.ApiSession;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Logout;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.policy.LostAccess;
+import io.zitipekko.actors.model.policy.verdict.StoredOrigin;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.PostureChecks;
@@ -25,6 +28,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
@@ -151,6 +155,9 @@ final class SessionSweeper extends AbstractBehavior<SessionSweeper.Command> {
                             || change.type() == Sessions.TYPE && after.count(PostureChecks.TYPE) > 0)) {
                 unchecked.add(change.id());
             }
+            if (change instanceof Change.Put<?> put && put.entity() instanceof Logout logout) {
+                identities.accept(logout.id(), new IdentityProtocol.CloseSessions(term));
+            }
             // A shorter login period brings the ends of sessions closer.
             if (change.type() == SsoProviders.TYPE) {
                 add(after.all(ApiSessions.TYPE));
@@ -225,12 +232,17 @@ final class SessionSweeper extends AbstractBehavior<SessionSweeper.Command> {
                 view.get(Identities.TYPE, id).ifPresent(identity -> checkLockout(view, identity));
             } else if (id instanceof ApiSessionId) {
                 Orphans.standing(view, ApiSessions.TYPE, id)
-                        .filter(session -> isDue(id, shared.expiry(view, session, countedFrom))
-                                || !ApiSessions.admitted(view, session))
+                        .filter(session -> isDue(
+                                id,
+                                Collections.min(List.of(
+                                        shared.expiry(session, countedFrom),
+                                        Verdicts.of(view, new StoredOrigin(session.id()), now)
+                                                .deadline()))))
                         .ifPresent(session -> due.put(session.id(), session.identityId()));
             } else {
                 Orphans.standing(view, Sessions.TYPE, id)
-                        .filter(session -> isDue(id, SessionDeadlines.ofPermission(view, session)))
+                        .filter(session ->
+                                isDue(id, Verdicts.of(view, session, now).deadline()))
                         .ifPresent(session -> due.put(session.apiSessionId(), session.identityId()));
             }
         }

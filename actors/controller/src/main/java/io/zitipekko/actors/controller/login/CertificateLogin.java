@@ -10,13 +10,13 @@ import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.actors.model.id.CaId;
+import io.zitipekko.actors.model.policy.verdict.Verdict;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Cas;
 import io.zitipekko.actors.model.type.Identities;
-import io.zitipekko.actors.model.type.people.Apps;
 import io.zitipekko.actors.model.type.people.Devices;
-import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.LoginRefusal;
 import io.zitipekko.transport.identity.LoginRefusal.Reason;
@@ -145,26 +145,28 @@ public final class CertificateLogin {
      */
     private static LoginCheck admit(LoginCheck.Passed proved, X509Certificate leaf, ModelView view, Instant now) {
         Identity identity = proved.identity();
-        // A blocked person comes first, because that also disables their devices.
-        Optional<Person> owner = Devices.owner(view, identity.id());
-        String person = "'" + owner.map(Person::name).orElse("") + "'";
         String name = "identity '" + identity.name() + "'";
-        if (owner.map(Person::revokedAt).isPresent()) {
-            return refused(proved, Reason.PERSON_REVOKED, "person " + person + " is revoked");
-        }
-        if (owner.filter(Person::blocked).isPresent()) {
-            return refused(proved, Reason.PERSON_DEACTIVATED, "person " + person + " is deactivated");
-        }
-        if (identity.disabled(now)) {
+        if (Verdicts.ofNextLogin(view, identity.id(), now) instanceof Verdict.Ended ended) {
+            String person =
+                    "'" + Devices.owner(view, identity.id()).map(Person::name).orElse("") + "'";
             Instant until = identity.disabledUntil();
-            return refused(
-                    proved, Reason.IDENTITY_DISABLED, name + " is disabled" + (until == null ? "" : " until " + until));
-        }
-        if (Apps.forbiddenBy(view, identity.id()).isPresent()) {
-            return refused(proved, Reason.APPS_FORBIDDEN, name + " is an app, which its SSO provider does not allow");
-        }
-        if (LoginPeriods.isOver(view, identity.id(), now)) {
-            return refused(proved, Reason.LOGIN_EXPIRED, "the SSO login of " + person + " has expired");
+            return switch (ended.why()) {
+                case PERSON_REVOKED -> refused(proved, Reason.PERSON_REVOKED, "person " + person + " is revoked");
+                case PERSON_DEACTIVATED ->
+                    refused(proved, Reason.PERSON_DEACTIVATED, "person " + person + " is deactivated");
+                case APPS_FORBIDDEN ->
+                    refused(proved, Reason.APPS_FORBIDDEN, name + " is an app, which its SSO provider does not allow");
+                case SSO_LOGIN_EXPIRED ->
+                    refused(proved, Reason.LOGIN_EXPIRED, "the SSO login of " + person + " has expired");
+                // Clients then offer a login at the provider, which is the only way back.
+                case LOGGED_OUT -> refused(proved, Reason.LOGIN_EXPIRED, "the SSO login of " + person + " was ended");
+                case MAY_NOT_JOIN -> refused(proved, Reason.LOGIN_EXPIRED, "person " + person + " may no longer join");
+                default ->
+                    refused(
+                            proved,
+                            Reason.IDENTITY_DISABLED,
+                            name + " is disabled" + (until == null ? "" : " until " + until));
+            };
         }
         Optional<AuthPolicy> policy = view.get(AuthPolicies.TYPE, identity.authPolicyId());
         if (policy.isEmpty() || !policy.get().certAllowed()) {

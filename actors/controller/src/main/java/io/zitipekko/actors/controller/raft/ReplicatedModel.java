@@ -23,6 +23,7 @@ import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.ProgramName;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -342,6 +343,13 @@ public final class ReplicatedModel implements Model, AutoCloseable {
                             }
                         },
                         executor);
+    }
+
+    /** Ends all logins if the data is from a backup. Call it before the controller serves. */
+    public CompletionStage<Void> endRestoredLogins(Instant now) {
+        return folder.marker().isRestored()
+                ? RestoredLogins.end(this, now, executor).thenRunAsync(folder.marker()::loginsEnded, executor)
+                : CompletableFuture.completedStage(null);
     }
 
     @Override

@@ -4,7 +4,7 @@ import io.zitipekko.actors.model.entity.ApiSession;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.SessionId;
-import io.zitipekko.actors.model.policy.SessionAccess;
+import io.zitipekko.actors.model.policy.verdict.SessionOrigin;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +26,7 @@ public sealed interface DialDecision {
             Identity identity,
             Service service,
             @Nullable SessionId sessionId,
-            SessionAccess right)
+            SessionOrigin right)
             implements DialDecision {
 
         @Override

@@ -16,7 +16,10 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.policy.Instances;
-import io.zitipekko.actors.model.policy.TokenAccess;
+import io.zitipekko.actors.model.policy.verdict.Origin;
+import io.zitipekko.actors.model.policy.verdict.TokenOrigin;
+import io.zitipekko.actors.model.policy.verdict.Use;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
@@ -114,8 +117,7 @@ public final class PeerLookup {
             }
             Instant now = clock.instant();
             return owner(new PresentedCertificates(query.chain()), view, now)
-                    .filter(identity ->
-                            !identity.disabled(now) && allows(view, identity.id(), query.serviceId(), query.hosts()))
+                    .filter(identity -> allows(view, identity.id(), query.serviceId(), query.hosts()))
                     .filter(identity ->
                             Instances.admits(view, new ServiceId(query.serviceId()), query.instance(), identity.id()))
                     .map(identity -> new VerifiedPeer(identity.id().value(), identity.name()));
@@ -130,9 +132,15 @@ public final class PeerLookup {
                         .isPresent();
     }
 
-    private static boolean allows(ModelView view, IdentityId identity, String service, boolean hosts) {
+    private boolean allows(ModelView view, IdentityId identity, String service, boolean hosts) {
+        PolicyType type = hosts ? PolicyType.BIND : PolicyType.DIAL;
         return EntityId.isPossible(service)
-                && view.policies().allows(identity, new ServiceId(service), hosts ? PolicyType.BIND : PolicyType.DIAL);
+                && Verdicts.of(
+                                view,
+                                new Origin.NextLogin(identity),
+                                Use.of(new ServiceId(service), type),
+                                clock.instant())
+                        .holds();
     }
 
     private Optional<Identity> owner(PresentedCertificates presented, ModelView view, Instant now) {
@@ -171,7 +179,8 @@ public final class PeerLookup {
         ApiSessionId session = new ApiSessionId(name.group(2));
         boolean stands = TimeOrderedIds.madeAt(name.group(3))
                 .filter(made -> now.isBefore(made.plus(SESSION_CERTIFICATE_AGE)))
-                .filter(made -> new TokenAccess(List.of(), session, identity, List.of(), made).stands(view))
+                .filter(made -> Verdicts.of(view, new TokenOrigin(List.of(), session, identity, List.of(), made), now)
+                        .holds())
                 .isPresent();
         return stands ? view.get(Identities.TYPE, identity) : Optional.empty();
     }

@@ -19,6 +19,7 @@ import io.zitipekko.actors.controller.login.TimeOrderedIds;
 import io.zitipekko.actors.controller.login.external.ExternalTokens;
 import io.zitipekko.actors.controller.login.external.JobTokens;
 import io.zitipekko.actors.controller.login.external.PortalSessions;
+import io.zitipekko.actors.controller.login.password.GuessLimit;
 import io.zitipekko.actors.controller.login.password.PasswordHashing;
 import io.zitipekko.actors.controller.login.password.PasswordLogin;
 import io.zitipekko.actors.controller.login.totp.TotpEnrollments;
@@ -38,6 +39,7 @@ import io.zitipekko.actors.token.ServiceSessionTokens;
 import io.zitipekko.actors.token.SignedTokens;
 import io.zitipekko.actors.token.oidc.OidcTokens;
 import io.zitipekko.actors.token.oidc.TotpTokens;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.identity.RootPins;
 import java.time.Clock;
 import java.util.List;
@@ -139,7 +141,8 @@ public record SessionServices(
                 "certificate signing");
 
         TimeOrderedIds ids = new TimeOrderedIds(clock);
-        PasswordHashing passwords = new PasswordHashing(hashing);
+        PasswordHashing passwords =
+                new PasswordHashing(hashing, () -> Controllers.allHave(model.view(), CapabilityLevel.LOGOUTS));
         LiveIdentities identities = LiveIdentities.start(
                 system, model, cluster, passwords, settings.timeout(), settings.longestToken(), events, clock);
         Presence presence = Presence.start(system, model, cluster, identities.snapshots()::hasChannel);
@@ -174,7 +177,8 @@ public record SessionServices(
                         WAITING_FOR_JOBS,
                         "verification of jobs"),
                 clock);
-        PasswordLogin passwordLogin = new PasswordLogin(model, passwords, identities, clock);
+        PasswordLogin passwordLogin = new PasswordLogin(
+                model, passwords, identities, new GuessLimit(settings.slowDownGuessing(), clock), clock);
         LoginReports loginReports = new LoginReports(model, events, clock);
         ApiSessions apiSessions = new StoredApiSessions(
                 model,

@@ -36,7 +36,8 @@ public record SessionSettings(
         EnrollmentSettings enrollment,
         String totpIssuer,
         KeyFetch keyFetch,
-        Duration longestToken) {
+        Duration longestToken,
+        boolean slowDownGuessing) {
 
     public SessionSettings {
         if (timeout.isNegative() || timeout.isZero()) {

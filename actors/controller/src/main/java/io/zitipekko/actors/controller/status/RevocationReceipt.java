@@ -4,13 +4,15 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What the nodes of a network have confirmed after an identity was disabled.
+ * What the nodes of a network have confirmed after an identity was disabled or logged out.
  *
  * @param index an index of the model at which the identity is disabled
  * @param connections the identity's open circuits at that time, as far as this controller knew them
  * @param routers all enrolled routers, and the deleted or re-enrolled ones that have not confirmed that they have stopped
+ * @param sshHosts those on which the identity may have had commands
  */
-public record RevocationReceipt(long index, List<Connection> connections, List<Node> routers, List<Node> controllers) {
+public record RevocationReceipt(
+        long index, List<Connection> connections, List<Node> routers, List<Node> controllers, List<Node> sshHosts) {
     /** How much a node has confirmed. */
     public enum State {
         /** It has applied the change. A router has also closed the identity's channels and circuits. */
@@ -51,7 +53,8 @@ public record RevocationReceipt(long index, List<Connection> connections, List<N
 
     /** Whether no node is unconfirmed. */
     public boolean complete() {
-        return Stream.concat(routers.stream(), controllers.stream())
+        return Stream.of(routers, controllers, sshHosts)
+                .flatMap(List::stream)
                 .noneMatch(node -> node.state() == State.UNCONFIRMED);
     }
 }

@@ -116,7 +116,7 @@ final class PeopleStepsTest {
     }
 
     @Test
-    void noBrowserMeetsAProvidersDemandForTotpBeforeOrAfterItsFirstVisit() {
+    void noBrowserMeetsAProvidersDemandForATokenBeforeOrAfterItsFirstVisit() {
         AuthPolicy usual =
                 draft.view().get(AuthPolicies.TYPE, AuthPolicies.DEFAULT).orElseThrow();
         SsoProvider company = SampleProviders.named("company").withAuthPolicyId(usual.id());
@@ -137,9 +137,9 @@ final class PeopleStepsTest {
         add(Samples.replace(ServicePolicies.TYPE, open, Samples.guarded(open, "@lin")));
         assertThat(all).allSatisfy(who -> assertThat(web(who)).contains("has a posture check"));
 
-        add(Samples.replace(AuthPolicies.TYPE, usual, usual.withSecondary(new AuthPolicy.SecondFactors(true, null))));
+        add(Samples.replace(AuthPolicies.TYPE, usual, usual.withCertAllowed(false)));
 
-        assertThat(all).allSatisfy(who -> assertThat(web(who)).contains("demands a TOTP code"));
+        assertThat(all).allSatisfy(who -> assertThat(web(who)).contains("demands a token at each login"));
         assertThat(steps(new Selection.OfPerson(gil)).devices(gil, true))
                 .as("only the browser counts, and the step 'web' refuses it")
                 .filteredOn(PeopleSteps.Checked::inUse)

@@ -55,7 +55,7 @@ final class VerificationGapsTest {
                 .map(Gaps.Gap::text)
                 .singleElement()
                 .asString()
-                .contains("of 'db' is lifted by 'alice-phone-", "grant", "--no-app-grants", "leaves open connections");
+                .contains("of 'db' is lifted by 'alice-phone-", "grant", "--no-app-grants");
     }
 
     @Test

@@ -24,6 +24,7 @@ import io.zitipekko.actors.model.entity.Device;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Enrollment;
 import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.Authenticators;
@@ -427,9 +428,11 @@ class EnrollmentsTest {
         AuthenticatorRenewals renewals = world.sessions.authenticatorRenewals();
 
         assertRefused(
-                () -> get(renewals.changePassword(authenticator(id), "wrong", null, "second password", SOURCE)),
+                () -> get(renewals.changePassword(
+                        authenticator(id), "wrong", null, "second password", new ApiSessionId("own"), SOURCE)),
                 Code.UNAUTHORIZED);
-        get(renewals.changePassword(authenticator(id), "first password", null, "second password", SOURCE));
+        get(renewals.changePassword(
+                authenticator(id), "first password", null, "second password", new ApiSessionId("own"), SOURCE));
 
         assertThat(get(world.sessions.apiSessions().authenticateByPassword("emil", "second password", LOGIN)))
                 .isInstanceOf(AuthenticationResult.Authenticated.class);

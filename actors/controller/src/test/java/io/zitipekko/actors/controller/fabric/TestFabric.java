@@ -35,7 +35,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.SessionId;
-import io.zitipekko.actors.model.policy.StoredAccess;
+import io.zitipekko.actors.model.policy.verdict.StoredOrigin;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import io.zitipekko.actors.model.writer.MemberModel;
@@ -425,6 +425,6 @@ final class TestFabric implements AutoCloseable {
                 identity,
                 service,
                 new SessionId(session),
-                new StoredAccess(apiSession.id(), new SessionId(session)));
+                new StoredOrigin(apiSession.id(), new SessionId(session)));
     }
 }

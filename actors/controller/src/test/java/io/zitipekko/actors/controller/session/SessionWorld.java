@@ -132,7 +132,8 @@ public final class SessionWorld implements AutoCloseable {
                 new EnrollmentSettings(Duration.ofHours(3), Duration.ofHours(3), () -> List.of("tls:ctrl.test:6262")),
                 ControllerSettings.DEFAULT_TOTP_ISSUER,
                 LoopbackKeys.LOOPBACK,
-                Duration.ofHours(24));
+                Duration.ofHours(24),
+                false);
         sessions = over(member, cluster, kit.system());
     }
 

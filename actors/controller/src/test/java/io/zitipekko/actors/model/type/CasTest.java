@@ -14,6 +14,7 @@ import io.zitipekko.actors.controller.raft.entry.ModelCodec;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelException;
+import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.ApiSession;
 import io.zitipekko.actors.model.entity.Ca;
@@ -22,9 +23,11 @@ import io.zitipekko.actors.model.entity.ClaimedId;
 import io.zitipekko.actors.model.entity.Enrollment;
 import io.zitipekko.actors.model.entity.ExternalIdClaim;
 import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.RevocationId;
-import io.zitipekko.actors.model.policy.ApiSessionValidity;
 import io.zitipekko.actors.model.policy.LostAccess;
+import io.zitipekko.actors.model.policy.verdict.StoredOrigin;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.registry.Orphans;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import java.io.IOException;
@@ -177,10 +180,10 @@ class CasTest {
         assertThat(LostAccess.of(renamed).isEmpty()).isTrue();
         assertThat(LostAccess.of(forbidden))
                 .isEqualTo(new LostAccess(false, Set.of(under.id(), new RevocationId("admitting"))));
-        assertThat(ApiSessionValidity.stands(forbidden.before(), under.id())).isTrue();
-        assertThat(ApiSessionValidity.stands(forbidden.after(), under.id())).isFalse();
-        assertThat(ApiSessionValidity.stands(forbidden.after(), elsewhere.id())).isTrue();
-        assertThat(ApiSessionValidity.stands(forbidden.after(), own.id())).isTrue();
+        assertThat(stands(forbidden.before(), under.id())).isTrue();
+        assertThat(stands(forbidden.after(), under.id())).isFalse();
+        assertThat(stands(forbidden.after(), elsewhere.id())).isTrue();
+        assertThat(stands(forbidden.after(), own.id())).isTrue();
     }
 
     @Test
@@ -195,7 +198,7 @@ class CasTest {
                 .hasSize(2);
         assertThat(LostAccess.of(deleted))
                 .isEqualTo(new LostAccess(false, Set.of(under.id(), new RevocationId("admitting"))));
-        assertThat(ApiSessionValidity.stands(deleted.after(), under.id())).isFalse();
+        assertThat(stands(deleted.after(), under.id())).isFalse();
         assertThat(deleted.after().count(Authenticators.TYPE)).isEqualTo(1);
     }
 
@@ -207,7 +210,7 @@ class CasTest {
         commit(delete(Cas.TYPE, "admitting"));
         Model.Commit again = commit(put(Cas.TYPE, named("again", "again", "authority admitting")));
 
-        assertThat(ApiSessionValidity.stands(again.after(), under.id())).isFalse();
+        assertThat(stands(again.after(), under.id())).isFalse();
     }
 
     private static final ExternalIdClaim CLAIM = new ExternalIdClaim(
@@ -267,8 +270,8 @@ class CasTest {
 
         assertThat(LostAccess.of(taken))
                 .isEqualTo(new LostAccess(false, Set.of(session.id(), new RevocationId("bert"))));
-        assertThat(ApiSessionValidity.stands(taken.before(), session.id())).isTrue();
-        assertThat(ApiSessionValidity.stands(taken.after(), session.id())).isFalse();
+        assertThat(stands(taken.before(), session.id())).isTrue();
+        assertThat(stands(taken.after(), session.id())).isFalse();
         refused(ModelException.Kind.CONFLICT, "externalId", replace(Identities.TYPE, nameless, bert));
         commit(delete(ApiSessions.TYPE, "s1"));
         commit(replace(Identities.TYPE, nameless, bert));
@@ -282,7 +285,7 @@ class CasTest {
 
         assertThat(LostAccess.of(silent))
                 .isEqualTo(new LostAccess(false, Set.of(session.id(), new RevocationId("admitting"))));
-        assertThat(ApiSessionValidity.stands(silent.after(), session.id())).isFalse();
+        assertThat(stands(silent.after(), session.id())).isFalse();
         refused(ModelException.Kind.CONFLICT, "externalIdClaim", replace(Cas.TYPE, claiming(null), claiming(CLAIM)));
         commit(delete(ApiSessions.TYPE, "s1"));
         commit(replace(Cas.TYPE, claiming(null), claiming(CLAIM)));
@@ -319,5 +322,9 @@ class CasTest {
 
         commit(delete(ApiSessions.TYPE, "s1"));
         commit(replace(Cas.TYPE, withdrawn, admitting));
+    }
+
+    private static boolean stands(ModelView view, ApiSessionId session) {
+        return Verdicts.of(view, new StoredOrigin(session), Samples.THEN).holds();
     }
 }

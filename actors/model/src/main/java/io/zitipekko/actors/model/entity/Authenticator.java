@@ -1,5 +1,6 @@
 package io.zitipekko.actors.model.entity;
 
+import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.actors.model.id.IdentityId;
 
@@ -68,10 +69,35 @@ public record Authenticator(AuthenticatorId id, Meta meta, IdentityId identityId
      * @param salt base64
      * @param hash base64 of the Argon2id hash
      * @param wrongAttempts wrong passwords since the last successful log-in; counted only if the policy limits them
+     * @param strong whether the hash has today's cost, and not OpenZiti's
+     * @param setBy the login that has set it, and so outlives the change; null if there is none
      */
-    public record Password(String username, String salt, String hash, int wrongAttempts) implements Credential {
+    public record Password(
+            String username,
+            String salt,
+            String hash,
+            int wrongAttempts,
+            boolean strong,
+            @org.jspecify.annotations.Nullable ApiSessionId setBy)
+            implements Credential {
         public Password(String username, String salt, String hash) {
             this(username, salt, hash, 0);
+        }
+
+        public Password(String username, String salt, String hash, int wrongAttempts) {
+            this(username, salt, hash, wrongAttempts, false, null);
+        }
+
+        public Password withUsername(String name) {
+            return new Password(name, salt, hash, 0, strong, setBy);
+        }
+
+        public Password withWrongAttempts(int wrong) {
+            return new Password(username, salt, hash, wrong, strong, setBy);
+        }
+
+        public Password withSetBy(@org.jspecify.annotations.Nullable ApiSessionId session) {
+            return new Password(username, salt, hash, wrongAttempts, strong, session);
         }
 
         @Override

@@ -78,4 +78,9 @@ public record Person(
     public boolean blocked() {
         return !active || revokedAt != null;
     }
+
+    /** Whether an administrator has added them for a provider, and no login has claimed them yet. */
+    public boolean isPrepared() {
+        return providerId != null && subject == null && scimId == null && email != null;
+    }
 }

@@ -1,6 +1,7 @@
 package io.zitipekko.actors.model.entity;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
+import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RevocationId;
 import java.time.Instant;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param expiresAt all affected tokens have expired by this time; null until a controller has set it
  * @param issuedBefore tokens that were issued in a later second stay valid; null: all tokens are revoked
  * @param identityId the owner of the tokens; null if unknown
+ * @param spared the login that has changed a password, and so goes on; null in all other revocations
  */
 @RecordBuilder
 public record Revocation(
@@ -22,8 +24,19 @@ public record Revocation(
         Type type,
         @Nullable Instant expiresAt,
         @Nullable Instant issuedBefore,
-        @Nullable IdentityId identityId)
+        @Nullable IdentityId identityId,
+        @Nullable ApiSessionId spared)
         implements Entity, RevocationBuilder.With {
+    public Revocation(
+            RevocationId id,
+            Meta meta,
+            Type type,
+            @Nullable Instant expiresAt,
+            @Nullable Instant issuedBefore,
+            @Nullable IdentityId identityId) {
+        this(id, meta, type, expiresAt, issuedBefore, identityId, null);
+    }
+
     /** A revocation for an unknown identity. */
     public Revocation(
             RevocationId id, Meta meta, Type type, @Nullable Instant expiresAt, @Nullable Instant issuedBefore) {

@@ -7,6 +7,7 @@ import io.zitipekko.actors.model.id.ExternalJwtSignerId;
 import io.zitipekko.actors.model.id.SsoProviderId;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -123,5 +124,12 @@ public record SsoProvider(
     @Override
     public String toString() {
         return "SsoProvider[" + id + ", " + name + ", ***]";
+    }
+
+    /** Whether the rule on domains admits this one. */
+    public boolean admitsDomain(String domain) {
+        // Unicode's rules would turn the Kelvin sign into a k.
+        return domains.isEmpty()
+                || (domain.matches("\\p{ASCII}+") && domains.contains(domain.toLowerCase(Locale.ROOT)));
     }
 }

@@ -10,6 +10,9 @@ import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.policy.verdict.EndCause;
+import io.zitipekko.actors.model.policy.verdict.Verdict;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.EdgeRouters;
@@ -176,9 +179,8 @@ public final class AutoVerification {
     /** Empty for an identity that lifts nothing, such as one that is only invited, disabled, or a forbidden app. */
     public Optional<Cause> cause(IdentityId id) {
         Identity identity = view.get(Identities.TYPE, id).orElse(null);
-        if (identity == null
-                || identity.disabled(Instant.MAX)
-                || Apps.forbiddenBy(view, id).isPresent()) {
+        Verdict inTheLongRun = Verdicts.ofNextLogin(view, id, Instant.MAX);
+        if (identity == null || inTheLongRun.isDisabled() || inTheLongRun.endedBy(EndCause.APPS_FORBIDDEN)) {
             return Optional.empty();
         }
         if (identity.type().equals(Identities.TYPE_ROUTER)) {

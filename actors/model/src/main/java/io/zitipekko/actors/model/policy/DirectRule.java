@@ -29,8 +29,8 @@ public final class DirectRule {
 
     /** Empty if the network allows them. */
     public static Optional<String> refusal(Entities entities) {
-        if (StrictModes.isOn(entities)) {
-            return Optional.of("a strict network has no direct paths");
+        if (StrictModes.isOn(entities) && !DirectModes.isOnDespiteStrict(entities)) {
+            return Optional.of("a strict network has no direct paths (an administrator runs: ziti-pekko direct on)");
         }
         return DirectModes.isOn(entities)
                 ? Optional.empty()

@@ -1,10 +1,13 @@
 package io.zitipekko.actors.model.policy;
 
 import io.zitipekko.actors.model.Entities;
+import io.zitipekko.actors.model.entity.Logout;
 import io.zitipekko.actors.model.entity.Revocation;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.EntityId;
+import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RevocationId;
+import io.zitipekko.actors.model.type.Logouts;
 import io.zitipekko.actors.model.type.Revocations;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -13,35 +16,54 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tells a login from revocations that came before it but carry a later time, because a controller's clock was ahead. Such
- * a revocation keeps its time, or the tokens that it has ended would be valid again. Instead the id of each new API session
- * names it. All tokens of the login carry that id under a controller's signature, so controllers and routers agree.
+ * Tells a login from revocations and logouts that came before it but carry a later time, for example because a controller's clock was
+ * ahead. They keep their time, or the logins that they have ended would be valid again. Instead the id of each new API session has a
+ * mark for each of them. All tokens of the login carry that id under a controller's signature, so controllers and routers agree.
  */
 public final class EarlierRevocations {
     private EarlierRevocations() {}
 
     /**
-     * The id for the API session of a login that begins now: a UUID, and a mark for each revocation from the future.
+     * The id for the API session of tokens whose login begins now.
      *
      * @param revocable ids of the identity and of the credentials behind the login
      */
     public static ApiSessionId newSession(Entities entities, Stream<String> revocable, Instant now) {
-        return new ApiSessionId(UUID.randomUUID()
-                + revocable
-                        .filter(EntityId::isPossible)
-                        .distinct()
-                        .flatMap(id -> entities
-                                .get(Revocations.TYPE, new RevocationId(id))
-                                .map(Revocation::issuedBefore)
-                                .filter(now::isBefore)
-                                .map(time -> mark(id, time))
-                                .stream())
-                        .collect(Collectors.joining()));
+        return new ApiSessionId(UUID.randomUUID() + marks(entities, revocable, now.plusNanos(1)));
+    }
+
+    /** The marks of the revocations and logouts of these ids, from this time on. */
+    public static String marks(Entities entities, Stream<String> revocable, Instant from) {
+        return revocable
+                .filter(EntityId::isPossible)
+                .flatMap(id -> Stream.concat(
+                                entities
+                                        .get(Revocations.TYPE, new RevocationId(id))
+                                        .map(Revocation::issuedBefore)
+                                        .stream(),
+                                entities.get(Logouts.TYPE, new IdentityId(id)).map(Logout::at).stream())
+                        .filter(time -> !time.isBefore(from))
+                        .map(time -> mark(id, time)))
+                .distinct()
+                .collect(Collectors.joining());
+    }
+
+    /**
+     * Whether the login knew this revocation when it began, or has caused it.
+     *
+     * @param session the id of its API session, or other text with its marks
+     */
+    public static boolean spares(Revocation revocation, String session) {
+        Instant time = revocation.issuedBefore();
+        ApiSessionId spared = revocation.spared();
+        return time != null
+                && (precedes(revocation.id().value(), time, session)
+                        || (spared != null && spared.value().equals(session)));
     }
 
     /** Whether this revocation existed when the session's login began. Each new revocation of an id changes its time. */
-    public static boolean precedes(String revokedId, Instant issuedBefore, ApiSessionId session) {
-        return session.value().contains(mark(revokedId, issuedBefore));
+    public static boolean precedes(String revokedId, Instant issuedBefore, String session) {
+        return session.contains(mark(revokedId, issuedBefore));
     }
 
     private static String mark(String revokedId, Instant issuedBefore) {

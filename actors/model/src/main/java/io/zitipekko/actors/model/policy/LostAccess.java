@@ -29,6 +29,7 @@ import io.zitipekko.actors.model.type.EdgeRouterPolicies;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Logouts;
 import io.zitipekko.actors.model.type.Mfas;
 import io.zitipekko.actors.model.type.PostureAnswers;
 import io.zitipekko.actors.model.type.PostureChecks;
@@ -37,7 +38,10 @@ import io.zitipekko.actors.model.type.ServiceEdgeRouterPolicies;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.Sessions;
+import io.zitipekko.actors.model.type.access.Grants;
+import io.zitipekko.actors.model.type.people.Apps;
 import io.zitipekko.actors.model.type.people.SsoAdministrators;
+import io.zitipekko.actors.model.type.people.SsoProviders;
 import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Optional;
@@ -67,6 +71,8 @@ public record LostAccess(boolean everything, Set<EntityId> concerned) {
             PostureAnswers.TYPE,
             Cas.TYPE,
             Revocations.TYPE,
+            Logouts.TYPE,
+            SsoProviders.TYPE,
             ExternalJwtSigners.TYPE,
             EdgeRouterPolicies.TYPE,
             ServiceEdgeRouterPolicies.TYPE);
@@ -148,9 +154,19 @@ public record LostAccess(boolean everything, Set<EntityId> concerned) {
             if (differs(PostureAnswers.TYPE, id, before, after, LostAccess::sameRights)) {
                 concerned.add(id);
             }
+        } else if (type == SsoProviders.TYPE) {
+            if (differs(
+                    SsoProviders.TYPE, id, before, after, (was, is) -> Apps.takeGrants(is) || !Apps.takeGrants(was))) {
+                after.all(Grants.TYPE).forEach(grant -> concerned.add(grant.serviceId()));
+            }
+        } else if (type == Logouts.TYPE) {
+            concerned.add(id);
         } else if (type == Revocations.TYPE) {
             if (after.get(type, id).isPresent()) {
                 concerned.add(id);
+                // After a new password, the id is that of its authenticator.
+                after.findAll(ApiSessions.TYPE, ApiSessions.BY_AUTHENTICATOR, id.value())
+                        .forEach(session -> concerned.add(session.id()));
             }
         } else if (type == Cas.TYPE) {
             // Later commits delete the authority's sessions in batches. Circuits and terminators of these sessions must
@@ -186,7 +202,7 @@ public record LostAccess(boolean everything, Set<EntityId> concerned) {
     /** Adds the identity's API sessions that are not valid or lack a one-time password. */
     private static void weakened(EntityId identity, ModelView after, Set<EntityId> concerned) {
         after.findAll(ApiSessions.TYPE, ApiSessions.BY_IDENTITY, identity.value()).stream()
-                .filter(session -> !ApiSessionValidity.carries(after, session))
+                .filter(session -> !ApiSessions.admitted(after, session) || !Mfas.givenIn(after, session))
                 .forEach(session -> concerned.add(session.id()));
     }
 

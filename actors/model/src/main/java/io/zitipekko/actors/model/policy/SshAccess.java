@@ -3,11 +3,9 @@ package io.zitipekko.actors.model.policy;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PolicyType;
-import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.access.RequestRights;
-import io.zitipekko.actors.model.type.people.Apps;
-import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.actors.model.type.ssh.SshHosts;
 import io.zitipekko.actors.model.type.ssh.SshService;
 import io.zitipekko.transport.ssh.SshNames;
@@ -34,16 +32,6 @@ public record SshAccess(ModelView view, Instant now) {
     /** @param ask whether the service must be requested first */
     public record Offer(SshService ssh, boolean ask) {}
 
-    /** Whether the identity may log in now, and whether its commands may go on. Routers enforce its posture checks. */
-    public boolean allows(IdentityId id, SshService ssh) {
-        return view.policies().allows(id, ssh.service().id(), PolicyType.DIAL)
-                && view.get(Identities.TYPE, id)
-                        .filter(identity -> !identity.disabled(now))
-                        .isPresent()
-                && !LoginPeriods.isOver(view, id, now)
-                && Apps.forbiddenBy(view, id).isEmpty();
-    }
-
     /** The services that the identity may dial, and then those that it may ask for. */
     public List<Offer> offers(Identity identity) {
         return SshService.all(view).stream()
@@ -61,7 +49,7 @@ public record SshAccess(ModelView view, Instant now) {
     public List<Identity> hosts(SshService ssh) {
         return view.policies().identities(ssh.service().id(), PolicyType.BIND).stream()
                 .flatMap(id -> view.get(Identities.TYPE, id).stream())
-                .filter(host -> !host.disabled(now))
+                .filter(host -> Verdicts.ofNextLogin(view, host.id(), now).holds())
                 .sorted(Comparator.comparing((Identity host) ->
                                 !SshNames.ofMachine(host.name()).equals(host.name() + SshNames.DOMAIN))
                         .thenComparing(host -> host.meta().createdAt())

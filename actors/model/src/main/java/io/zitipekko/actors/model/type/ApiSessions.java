@@ -13,6 +13,7 @@ import io.zitipekko.actors.model.entity.Ca;
 import io.zitipekko.actors.model.entity.ClaimedId;
 import io.zitipekko.actors.model.entity.SignerLogin;
 import io.zitipekko.actors.model.id.ApiSessionId;
+import io.zitipekko.transport.identity.Fingerprint;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -87,8 +88,15 @@ public final class ApiSessions {
                                 .isPresent();
     }
 
+    /** The certificate that opened the session; empty for other logins. Those that were issued to the session follow it. */
+    public static Optional<Fingerprint> loginCertificate(Entities entities, ApiSession session) {
+        return byCertificate(entities, session)
+                ? session.certFingerprints().stream().findFirst()
+                : Optional.empty();
+    }
+
     /** Routers get or see the tokens of the client API. */
-    private static boolean byStrictMode(Entities entities, ApiSession session) {
+    public static boolean byStrictMode(Entities entities, ApiSession session) {
         return session.forManagement() || session.bound() || !StrictModes.isOn(entities);
     }
 

@@ -11,6 +11,7 @@ import io.zitipekko.actors.model.entity.Revocation;
 import io.zitipekko.actors.model.id.AuthPolicyId;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.ExternalJwtSignerId;
+import io.zitipekko.actors.model.id.IdentityId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,14 @@ public final class AuthPolicies {
     private static final int MIN_PASSWORD_LENGTH = 5;
 
     private AuthPolicies() {}
+
+    /** Whether the identity's policy accepts expired certificates. */
+    public static boolean admitExpired(Entities entities, IdentityId id) {
+        return entities.get(Identities.TYPE, id)
+                .flatMap(identity -> entities.get(TYPE, identity.authPolicyId()))
+                .map(AuthPolicy::certAllowExpired)
+                .orElse(false);
+    }
 
     /** Whether {@code now} refuses log-ins that {@code before} accepted. Sessions of such log-ins must end. */
     public static boolean stricter(AuthPolicy before, AuthPolicy now) {

@@ -7,9 +7,13 @@ import io.zitipekko.actors.model.EntityType.Key;
 import io.zitipekko.actors.model.FeatureRules;
 import io.zitipekko.actors.model.Reference;
 import io.zitipekko.actors.model.entity.Authenticator;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Logout;
 import io.zitipekko.actors.model.entity.Revocation;
 import io.zitipekko.actors.model.id.AuthenticatorId;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -43,10 +47,42 @@ public final class Authenticators {
             }
         }
 
-        /** Access tokens of log-ins with this authenticator are not stored, so a revocation ends them. */
+        /** An older controller would drop the field, and then fail to change the authenticator. */
+        @Override
+        public Authenticator completed(Authenticator authenticator, Entities entities) {
+            return authenticator.credential() instanceof Authenticator.Password password
+                            && !Controllers.allHave(entities, CapabilityLevel.LOGOUTS)
+                    ? new Authenticator(
+                            authenticator.id(),
+                            authenticator.meta(),
+                            authenticator.identityId(),
+                            password.withSetBy(null))
+                    : authenticator;
+        }
+
+        /** Each new password has a new salt. A stronger hash of the same password keeps it. */
+        @Override
+        public List<Change> onPut(Authenticator authenticator, @Nullable Authenticator before, Entities entities) {
+            return before != null
+                            && before.credential() instanceof Authenticator.Password was
+                            && authenticator.credential() instanceof Authenticator.Password is
+                            && !was.salt().equals(is.salt())
+                    ? List.of(Revocations.ofPassword(authenticator, is.setBy(), entities))
+                    : List.of();
+        }
+
+        /** Access tokens are not stored, so a revocation ends them. With an enrollment that replaces it, this is a re-enrollment. */
         @Override
         public List<Change> onDelete(Authenticator authenticator, Entities entities) {
-            return Revocations.of(Revocation.Type.CREDENTIAL, authenticator.id(), null, authenticator.meta(), entities);
+            List<Change> changes = new ArrayList<>(Revocations.of(
+                    Revocation.Type.CREDENTIAL, authenticator.id(), null, authenticator.meta(), entities));
+            Identity identity =
+                    entities.get(Identities.TYPE, authenticator.identityId()).orElseThrow();
+            entities.findAll(Enrollments.TYPE, Enrollments.BY_IDENTITY, identity.id()).stream()
+                    .map(enrollment -> enrollment.meta().updatedAt())
+                    .max(Comparator.naturalOrder())
+                    .ifPresent(at -> changes.addAll(Logouts.of(identity, Logout.Reason.RE_ENROLLED, at, entities)));
+            return changes;
         }
     }
 

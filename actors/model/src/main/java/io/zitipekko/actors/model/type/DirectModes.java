@@ -20,20 +20,31 @@ public final class DirectModes {
 
     private static final DirectModeId ID = new DirectModeId("direct");
 
+    private static final String DESPITE_STRICT = "despiteStrict";
+
     private DirectModes() {}
 
     public static boolean isOn(Entities entities) {
         return entities.count(TYPE) > 0;
     }
 
+    /** Whether they were turned on while the network was strict. Strict mode alone turns them off. */
+    public static boolean isOnDespiteStrict(Entities entities) {
+        return entities.get(TYPE, ID)
+                .filter(mode -> mode.meta().tags().containsKey(DESPITE_STRICT))
+                .isPresent();
+    }
+
     /** No change if the network is as wanted. */
     public static List<Change> turn(boolean on, Entities entities, Instant now) {
-        if (on == isOn(entities)) {
-            return List.of();
+        DirectMode before = entities.get(TYPE, ID).orElse(null);
+        if (!on) {
+            return before == null ? List.of() : List.of(new Change.Delete(TYPE, ID));
         }
-        return List.of(
-                on
-                        ? new Change.Put<>(TYPE, new DirectMode(ID, Entity.Meta.created(now, Map.of())), null)
-                        : new Change.Delete(TYPE, ID));
+        boolean strict = StrictModes.isOn(entities);
+        Entity.Meta meta = Entity.Meta.created(now, strict ? Map.of(DESPITE_STRICT, true) : Map.of());
+        return (strict ? isOnDespiteStrict(entities) : before != null)
+                ? List.of()
+                : List.of(new Change.Put<>(TYPE, new DirectMode(ID, meta), before));
     }
 }

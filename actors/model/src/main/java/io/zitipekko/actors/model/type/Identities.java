@@ -14,6 +14,7 @@ import io.zitipekko.actors.model.entity.ConfigType;
 import io.zitipekko.actors.model.entity.Entity.Meta;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.IdentityBuilder;
+import io.zitipekko.actors.model.entity.Logout;
 import io.zitipekko.actors.model.entity.Revocation;
 import io.zitipekko.actors.model.id.ConfigId;
 import io.zitipekko.actors.model.id.EntityId;
@@ -223,14 +224,13 @@ public final class Identities {
             if (before == null) {
                 return List.of();
             }
-            Instant at = identity.disabledAt() != null && !identity.disabledAt().equals(before.disabledAt())
-                    ? identity.disabledAt()
-                    : before.externalId() != null && !before.externalId().equals(identity.externalId())
-                                    || stricterPolicy(before, identity, entities)
-                            ? identity.meta().updatedAt()
-                            : null;
-            if (at != null) {
-                return Revocations.of(Revocation.Type.IDENTITY, identity.id(), at, identity.meta(), entities);
+            Instant disabledAt = identity.disabledAt();
+            if (disabledAt != null && !disabledAt.equals(before.disabledAt())) {
+                return Logouts.of(identity, Logout.Reason.DISABLED, disabledAt, entities);
+            }
+            if ((before.externalId() != null && !before.externalId().equals(identity.externalId()))
+                    || stricterPolicy(before, identity, entities)) {
+                return Revocations.ofIdentity(identity, identity.meta().updatedAt(), entities);
             }
             // The former policy became stricter a moment ago. Its revocation does not reach this identity any more.
             return before.authPolicyId().equals(identity.authPolicyId())

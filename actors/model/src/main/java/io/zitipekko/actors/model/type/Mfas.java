@@ -4,10 +4,12 @@ import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.EntityType.Key;
 import io.zitipekko.actors.model.Reference;
+import io.zitipekko.actors.model.entity.ApiSession;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Mfa;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.MfaId;
+import io.zitipekko.actors.model.type.people.BrowserDevices;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -42,9 +44,19 @@ public final class Mfas {
      * authentication policy requires one, or if this policy does not exist.
      */
     public static boolean demanded(Entities entities, Identity identity) {
-        return enrolled(entities, identity.id())
-                || entities.get(AuthPolicies.TYPE, identity.authPolicyId())
-                        .map(policy -> policy.secondary().totp())
-                        .orElse(true);
+        // Only the gateway logs in as a person's browsers. Each browser has given its code in the portal.
+        return (enrolled(entities, identity.id())
+                        || entities.get(AuthPolicies.TYPE, identity.authPolicyId())
+                                .map(policy -> policy.secondary().totp())
+                                .orElse(true))
+                && !BrowserDevices.isOne(entities, identity.id());
+    }
+
+    /** Whether the user of a legacy API session has given a TOTP code, or needs none. */
+    public static boolean givenIn(Entities entities, ApiSession session) {
+        return session.totpAt() != null
+                || entities.get(Identities.TYPE, session.identityId())
+                        .filter(identity -> !demanded(entities, identity))
+                        .isPresent();
     }
 }

@@ -9,6 +9,7 @@ import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.PersonId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** The roles by which policies select a person or a group. */
@@ -63,10 +64,15 @@ public final class PersonRoles {
 
     /** Removes a person who is being deleted from all policies. */
     public static List<Change> removal(PersonId person, Entities entities) {
+        return rewriting(person, entities, (roles, semantic) -> without(roles, semantic, person));
+    }
+
+    private static List<Change> rewriting(
+            PersonId person, Entities entities, BiFunction<List<String>, Semantic, List<String>> rewrite) {
         String attribute = PERSON + person.value();
         List<Change> changes = new ArrayList<>();
         for (ServicePolicy policy : entities.findAll(ServicePolicies.TYPE, ServicePolicies.BY_PERSON, attribute)) {
-            List<String> rest = without(policy.identityRoles(), policy.semantic(), person);
+            List<String> rest = rewrite.apply(policy.identityRoles(), policy.semantic());
             changes.add(new Change.Put<>(
                     ServicePolicies.TYPE,
                     ServicePolicies.with(policy, rest, policy.serviceRoles(), policy.postureCheckRoles()),
@@ -74,20 +80,34 @@ public final class PersonRoles {
         }
         for (EdgeRouterPolicy policy :
                 entities.findAll(EdgeRouterPolicies.TYPE, EdgeRouterPolicies.BY_PERSON, attribute)) {
-            List<String> rest = without(policy.identityRoles(), policy.semantic(), person);
+            List<String> rest = rewrite.apply(policy.identityRoles(), policy.semantic());
             changes.add(new Change.Put<>(
                     EdgeRouterPolicies.TYPE, EdgeRouterPolicies.with(policy, rest, policy.edgeRouterRoles()), policy));
         }
         for (RequestPolicy policy : entities.findAll(RequestPolicies.TYPE, RequestPolicies.BY_PERSON, attribute)) {
             changes.add(new Change.Put<>(
                     RequestPolicies.TYPE,
-                    RequestPolicies.withIdentityRoles(policy, roles -> without(roles, Semantic.ANY_OF, person)),
+                    RequestPolicies.withIdentityRoles(policy, roles -> rewrite.apply(roles, Semantic.ANY_OF)),
                     policy));
         }
         return changes;
     }
 
     /** With AllOf, the other attributes go too. Without the person's they would select more. */
+    /** The changes that make each rule which names one person name another. */
+    public static List<Change> transfer(PersonId from, PersonId to, Entities entities) {
+        // A grant's policy ends with its holder.
+        return rewriting(from, entities, (roles, semantic) -> roles.stream()
+                        .map(role -> role.equals(START + from.value()) ? START + to.value() : role)
+                        .distinct()
+                        .toList())
+                .stream()
+                .filter(change -> !(change instanceof Change.Put<?> put
+                        && put.entity() instanceof ServicePolicy policy
+                        && ServicePolicies.isOfGrant(policy)))
+                .toList();
+    }
+
     private static List<String> without(List<String> roles, Semantic semantic, PersonId person) {
         return roles.stream()
                 .filter(role ->

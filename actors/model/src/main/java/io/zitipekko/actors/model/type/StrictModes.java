@@ -3,13 +3,18 @@ package io.zitipekko.actors.model.type;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
+import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.Revocation;
 import io.zitipekko.actors.model.entity.StrictMode;
 import io.zitipekko.actors.model.id.StrictModeId;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Whether a network has the safer defaults that would break older command lines and programs. This is in the model, so that
@@ -18,6 +23,7 @@ import java.util.Optional;
 public final class StrictModes {
     public static final EntityType<StrictMode> TYPE = EntityType.named(
                     "strict-modes", StrictMode.class, StrictModeId::new)
+            .rules(new StrictRules())
             .since(CapabilityLevel.GUARDED)
             .build();
 
@@ -41,5 +47,25 @@ public final class StrictModes {
 
     public static Change off() {
         return new Change.Delete(TYPE, ID);
+    }
+
+    private static final class StrictRules implements EntityType.Rules<StrictMode> {
+        @Override
+        public void check(StrictMode mode, @Nullable StrictMode before, Entities entities) {}
+
+        /** Routers know nothing of strict mode. So revocations end the tokens of logins by password or external JWT there too. */
+        @Override
+        public List<Change> onPut(StrictMode mode, @Nullable StrictMode before, Entities entities) {
+            Instant now = mode.meta().createdAt();
+            Stream<Change> ofPasswords = entities.all(Authenticators.TYPE).stream()
+                    .filter(each -> each.credential() instanceof Authenticator.Password)
+                    .flatMap(each -> entities.get(Identities.TYPE, each.identityId()).stream())
+                    .flatMap(user -> Revocations.ofIdentity(user, now, entities).stream());
+            Stream<Change> ofSigners = entities.all(ExternalJwtSigners.TYPE).stream()
+                    .flatMap(signer ->
+                            Revocations.of(Revocation.Type.CREDENTIAL, signer.id(), now, signer.meta(), entities)
+                                    .stream());
+            return Stream.concat(ofPasswords, ofSigners).toList();
+        }
     }
 }

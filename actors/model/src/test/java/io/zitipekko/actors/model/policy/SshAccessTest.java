@@ -10,8 +10,12 @@ import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.id.ConfigId;
+import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.policy.SshAccess.Machine;
+import io.zitipekko.actors.model.policy.verdict.Origin;
+import io.zitipekko.actors.model.policy.verdict.Use;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.RequestPolicies;
 import io.zitipekko.actors.model.type.ssh.SshHosts;
@@ -62,12 +66,12 @@ class SshAccessTest {
         Identity alice = Samples.identity("alice", "staff");
         SshService db = service("db", "{'user': 'root'}", "#staff");
         add(put(alice));
-        assertThat(access().allows(alice.id(), db)).isTrue();
-        assertThat(access().allows(host("db1", "db1", 0).id(), db)).isFalse();
+        assertThat(allows(alice.id(), db)).isTrue();
+        assertThat(allows(host("db1", "db1", 0).id(), db)).isFalse();
 
         disable(alice);
 
-        assertThat(access().allows(alice.id(), db)).isFalse();
+        assertThat(allows(alice.id(), db)).isFalse();
     }
 
     @Test
@@ -125,5 +129,14 @@ class SshAccessTest {
         assertThat(Instances.owner(draft.view(), id, "web0"))
                 .as("another program names the identity")
                 .contains(other.id());
+    }
+
+    private boolean allows(IdentityId identity, SshService ssh) {
+        return Verdicts.of(
+                        access().view(),
+                        new Origin.NextLogin(identity),
+                        Use.of(ssh.service().id(), PolicyType.DIAL),
+                        access().now())
+                .holds();
     }
 }

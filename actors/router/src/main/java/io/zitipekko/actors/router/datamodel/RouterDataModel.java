@@ -66,6 +66,11 @@ public interface RouterDataModel {
         return Optional.empty();
     }
 
+    /** Whether this API session has changed the password that is this credential, so that the revocation does not end it. */
+    default boolean spares(String credential, ApiSessionId session) {
+        return false;
+    }
+
     /**
      * Whether the controllers have disabled this router. A router that the model does not contain counts as enabled.
      * The exception is the router that owns this model: it counts as disabled once its record was removed.

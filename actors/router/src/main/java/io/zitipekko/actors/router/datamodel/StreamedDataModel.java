@@ -3,6 +3,7 @@ package io.zitipekko.actors.router.datamodel;
 import com.google.protobuf.Timestamp;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Precedence;
+import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
@@ -441,6 +442,13 @@ public final class StreamedDataModel implements RouterDataModel {
     @Override
     public Optional<Instant> identityRevokedBefore(IdentityId identity) {
         return revokedBefore(DataModelState.REVOKED_IDENTITY, identity.value());
+    }
+
+    @Override
+    public boolean spares(String credential, ApiSessionId session) {
+        return state.revocations()
+                .get(DataModelState.revocationKey(DataModelState.REVOKED_CREDENTIAL, credential))
+                .exists(revocation -> revocation.getSparedApiSession().equals(session.value()));
     }
 
     private Optional<Instant> revokedBefore(String type, String id) {

@@ -17,13 +17,14 @@ import io.zitipekko.transport.channel.message.Results;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.ControlHeader;
 import java.time.Duration;
-import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -86,8 +87,8 @@ public record RevocationConfirmer(
         if (identity.isEmpty() || wanted.isEmpty()) {
             return CompletableFuture.completedFuture(Optional.of("the request needs an identity and an index"));
         }
-        Supplier<Optional<String>> obstacle =
-                () -> lacking(identity.get(), wanted.get()).or(() -> close(identity.get()));
+        AtomicReference<Set<EdgeConnection>> older = new AtomicReference<>();
+        Supplier<Optional<String>> obstacle = () -> lacking(wanted.get()).or(() -> close(identity.get(), older));
         CompletionStage<Optional<String>> closed = new Deadline(FROM_OWN_CONTROLLER, executor)
                 .poll(obstacle)
                 .thenCompose(found -> {
@@ -110,22 +111,32 @@ public record RevocationConfirmer(
                                 .filter(text -> forwarder.direct().hasLease(identity))));
     }
 
-    private Optional<String> lacking(IdentityId identity, Position wanted) {
+    private Optional<String> lacking(Position wanted) {
         return model.flatMap(own -> own.position().includes(wanted)
-                ? own.identity(identity)
-                        .filter(known -> !known.disabled())
-                        .map(known -> "the identity is enabled again")
+                ? Optional.empty()
                 : Optional.of("its data model is at index " + own.position().index() + ", and lacks change "
                         + wanted.index()));
     }
 
-    /** Channels first, because they tell their SDKs the reason. A closed channel admits nothing that the second step could miss. */
-    private Optional<String> close(IdentityId identity) {
-        Collection<EdgeConnection> channels =
-                edge.map(side -> side.channels(identity)).orElse(List.of());
-        channels.forEach(channel -> channel.close("identity disabled"));
-        forwarder.revoke(tags -> identity.value().equals(tags.get("clientId"))
-                || identity.value().equals(tags.get("hostId")));
-        return channels.isEmpty() ? Optional.empty() : Optional.of("the identity's channels are still closing");
+    /**
+     * Channels first, because they tell their SDKs the reason. A closed channel admits nothing that the second step could miss.
+     *
+     * @param older the channels at the first call. An identity that is only logged out may open new ones
+     */
+    private Optional<String> close(IdentityId identity, AtomicReference<Set<EdgeConnection>> older) {
+        Set<EdgeConnection> channels =
+                Set.copyOf(edge.map(side -> side.channels(identity)).orElse(List.of()));
+        boolean enabled = model.flatMap(own -> own.identity(identity))
+                .filter(known -> !known.disabled())
+                .isPresent();
+        if (!enabled || older.get() == null) {
+            older.set(channels);
+            channels.forEach(channel -> channel.close(enabled ? "identity logged out" : "identity disabled"));
+            forwarder.revoke(tags -> identity.value().equals(tags.get("clientId"))
+                    || identity.value().equals(tags.get("hostId")));
+        }
+        return Collections.disjoint(channels, older.get())
+                ? Optional.empty()
+                : Optional.of("the identity's channels are still closing");
     }
 }

@@ -172,4 +172,15 @@ public record Intercept(
         networks.forEach(network -> all.add(network.toString()));
         return all;
     }
+
+    /** The {@code allowedSourceAddresses} of a service as JSON, for another way to it. If they cannot be read, neither can the result. */
+    public static String sourcesOf(Map<String, String> configs) {
+        try {
+            JsonNode sources =
+                    JSON.readTree(configs.getOrDefault(INTERCEPT, "{}")).path("allowedSourceAddresses");
+            return sources.isMissingNode() ? "[]" : sources.toString();
+        } catch (JsonProcessingException unreadable) {
+            return "";
+        }
+    }
 }

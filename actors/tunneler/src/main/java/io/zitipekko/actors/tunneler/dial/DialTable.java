@@ -98,7 +98,7 @@ public final class DialTable {
                     .forEach(service -> {
                         dialed.add(read.apply(service));
                         // A URL that the limits leave out is no problem, because browsers still reach it.
-                        service.atWebUrl()
+                        service.atWebUrl(Intercept.sourcesOf(service.configs()))
                                 .map(read)
                                 .filter(url -> url.intercept().isPresent())
                                 .ifPresent(urls::add);

@@ -48,6 +48,11 @@ public interface Overlay {
         return Optional.empty();
     }
 
+    /** Whether a call has failed because a controller says that this identity is disabled or deleted. */
+    default boolean isLockout(Throwable failure) {
+        return false;
+    }
+
     /** Why a dial has failed, without what differs between equal failures. */
     default String reason(Throwable failure) {
         return RefusalText.reason(Explanation.of(failure));

@@ -33,7 +33,7 @@ public record Service(
     private static final int HTTPS = 443;
     private static final String INTERCEPT =
             """
-            {"protocols": ["tcp"], "addresses": ["%1$s"], "portRanges": [{"low": %2$s, "high": %2$s}, {"low": 80, "high": 80}]}""";
+            {"protocols": ["tcp"], "addresses": ["%1$s"], "allowedSourceAddresses": %3$s, "portRanges": [{"low": %2$s, "high": %2$s}, {"low": 80, "high": 80}]}""";
 
     /** No config type has an empty name. */
     private static final String BEHIND_GATEWAY = "";
@@ -62,11 +62,15 @@ public record Service(
                 .map(url -> url.group(1));
     }
 
-    /** A web app's URL as a further service, which has the URL as its name and needs the same right. */
-    public Optional<Service> atWebUrl() {
+    /**
+     * A web app's URL as a further service, which has the URL as its name and needs the same right.
+     *
+     * @param sources the service's own {@code allowedSourceAddresses}, as JSON
+     */
+    public Optional<Service> atWebUrl(String sources) {
         return webUrl().flatMap(url -> HostPort.tryParse(url.substring("https://".length()), HTTPS)
                 .map(at -> {
-                    String intercept = INTERCEPT.formatted(at.host(), at.port());
+                    String intercept = INTERCEPT.formatted(at.host(), at.port(), sources);
                     Map<String, String> own = Map.of("intercept.v1", intercept, BEHIND_GATEWAY, name);
                     return new Service(id, url, encrypted, mayDial, false, own, cost, precedence);
                 }));

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -30,13 +31,15 @@ import org.slf4j.LoggerFactory;
 /**
  * Stops the commands of a device that has lost its access. They outlive their connection, and may do so while the access
  * lasts. The script's notes are the only state, so a restart loses nothing. While no controller answers, commands go on.
+ * It tells the controllers whose commands run, so that a receipt can wait for this machine.
  *
  * <p>Supervision: resume.
  */
 final class CommandGuard extends AbstractBehavior<CommandGuard.Command> {
 
     private static final Logger LOG = LoggerFactory.getLogger(CommandGuard.class);
-    static final Duration INTERVAL = Duration.ofSeconds(5);
+    /** Leaves the time to stop a command and to report that, while a receipt waits. */
+    static final Duration INTERVAL = Duration.ofSeconds(3);
     /** A router may close a connection before this host's controller has the change. */
     private static final Duration SECOND_LOOK = Duration.ofMillis(500);
     /** It matches no login, so the script only forgets those that have ended. */
@@ -44,13 +47,22 @@ final class CommandGuard extends AbstractBehavior<CommandGuard.Command> {
 
     sealed interface Command {}
 
+    /** A connection has begun. The script notes its login a moment later. */
+    record Opened(SshRight right) implements Command {}
+
     /** One of its connections has ended, perhaps because the access has. */
     record Closed(SshRight right) implements Command {}
 
     /** @param only empty for all */
     private record Look(Optional<SshRight> only) implements Command {}
 
-    private record Looked(Look look, @Nullable Throwable failure) implements Command {}
+    private record Looked(Look look, @Nullable Outcome outcome, @Nullable Throwable failure) implements Command {}
+
+    /**
+     * @param left the rights that still have commands
+     * @param unanswered why no controller has decided about one of them; null if all are decided
+     */
+    private record Outcome(Set<SshRight> left, @Nullable Throwable unanswered) {}
 
     private final TimerScheduler<Command> timers;
     private final ActorSystem<?> system;
@@ -58,6 +70,10 @@ final class CommandGuard extends AbstractBehavior<CommandGuard.Command> {
     private final Supplier<List<ServedIdentity>> identities;
     private final Set<Look> running = new HashSet<>();
     private final LogOnce failures = new LogOnce();
+    private final CommandReports reports = new CommandReports();
+
+    /** Whether the controllers refused this machine itself at the last look. One that lags may do so for a moment. */
+    private boolean lockedOut;
 
     private CommandGuard(
             ActorContext<Command> context,
@@ -81,10 +97,16 @@ final class CommandGuard extends AbstractBehavior<CommandGuard.Command> {
     @Override
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
+                .onMessage(Opened.class, this::onOpened)
                 .onMessage(Closed.class, this::onClosed)
                 .onMessage(Look.class, this::onLook)
                 .onMessage(Looked.class, this::onLooked)
                 .build();
+    }
+
+    private Behavior<Command> onOpened(Opened opened) {
+        reports.add(opened.right(), identities.get());
+        return this;
     }
 
     private Behavior<Command> onClosed(Closed closed) {
@@ -95,21 +117,29 @@ final class CommandGuard extends AbstractBehavior<CommandGuard.Command> {
 
     private Behavior<Command> onLook(Look look) {
         if (running.add(look)) {
+            boolean wasLockedOut = lockedOut;
             getContext()
                     .pipeToSelf(
-                            CompletableFuture.supplyAsync(
-                                            () -> NotedLogin.in(server.logins()),
-                                            system.dispatchers().lookup(DispatcherSelector.blocking()))
-                                    .thenCompose(logins -> check(logins, look)),
-                            (done, failure) -> new Looked(look, failure));
+                            noted().thenCompose(logins -> check(logins, look, wasLockedOut)),
+                            (outcome, failure) -> new Looked(look, outcome, failure));
         }
         return this;
     }
 
+    private CompletionStage<Set<NotedLogin>> noted() {
+        return CompletableFuture.supplyAsync(
+                () -> NotedLogin.in(server.logins()), system.dispatchers().lookup(DispatcherSelector.blocking()));
+    }
+
     private Behavior<Command> onLooked(Looked looked) {
         running.remove(looked.look());
+        Outcome outcome = looked.outcome();
+        if (outcome != null) {
+            reports.replace(outcome.left(), identities.get());
+        }
         if (looked.look().only().isEmpty()) {
-            Throwable failure = looked.failure();
+            Throwable failure = outcome == null ? looked.failure() : outcome.unanswered();
+            lockedOut = failure != null && isLockout(failure);
             failures.logNew(
                     LOG::warn,
                     failure == null
@@ -119,18 +149,34 @@ final class CommandGuard extends AbstractBehavior<CommandGuard.Command> {
         return this;
     }
 
-    private CompletionStage<Void> check(Set<NotedLogin> logins, Look look) {
-        Stream<CompletionStage<Void>> stops = logins.stream()
-                .filter(NotedLogin::hasProcesses)
-                .map(NotedLogin::right)
-                .filter(right -> !right.identityId().isEmpty()
-                        && look.only().map(right::equals).orElse(true))
+    private boolean isLockout(Throwable failure) {
+        return identities.get().stream().anyMatch(own -> own.overlay().isLockout(failure));
+    }
+
+    private CompletionStage<Outcome> check(Set<NotedLogin> logins, Look look, boolean wasLockedOut) {
+        Stream<CompletionStage<Void>> stops = rights(logins).stream()
+                .filter(right -> look.only().map(right::equals).orElse(true))
                 .map(right -> isRefused(right)
+                        // A machine that is revoked hosts nothing, and could never learn of a revocation.
+                        .exceptionallyCompose(failure -> wasLockedOut && isLockout(failure)
+                                ? CompletableFuture.completedStage(true)
+                                : CompletableFuture.failedStage(failure))
                         .thenCompose(refused -> refused ? stop(right) : CompletableFuture.completedStage(null)));
         boolean tidy = look.only().isEmpty() && logins.stream().anyMatch(login -> !login.hasProcesses());
         return CompletableFuture.allOf(Stream.concat(stops, tidy ? Stream.of(stop(NO_TAG)) : Stream.empty())
-                .map(CompletionStage::toCompletableFuture)
-                .toArray(CompletableFuture<?>[]::new));
+                        .map(CompletionStage::toCompletableFuture)
+                        .toArray(CompletableFuture<?>[]::new))
+                .handle((done, failure) -> noted().thenApply(left -> new Outcome(rights(left), failure)))
+                .thenCompose(outcome -> outcome);
+    }
+
+    /** A controller's trial names no client. */
+    private static Set<SshRight> rights(Set<NotedLogin> logins) {
+        return logins.stream()
+                .filter(NotedLogin::hasProcesses)
+                .map(NotedLogin::right)
+                .filter(right -> !right.identityId().isEmpty())
+                .collect(Collectors.toSet());
     }
 
     /** The network that has the service decides. If none has it any more, all must say no. */

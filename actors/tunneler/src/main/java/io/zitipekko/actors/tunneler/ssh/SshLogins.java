@@ -59,13 +59,14 @@ public final class SshLogins {
     public CompletionStage<Flow<ByteString, ByteString, CompletionStage<TcpConnection>>> admit(
             Overlay host, Service service, IncomingDial dial) {
         Dialer dialer = dial.dialer().orElse(new Dialer("", false, ""));
-        SshRight right = new SshRight(
-                service.id(), dialer.identityId(), SshConfig.of(service).user());
+        SshRight wanted = new SshRight(
+                service.id(), dialer.identityId(), SshConfig.of(service).user(), "");
         // A controller's trial names no client. It reaches an sshd that has no key to accept.
         CompletionStage<JsonNode> answer = dialer.identityId().isEmpty()
                 ? CompletableFuture.completedStage(MissingNode.getInstance())
-                : confirmed(right, host, dial.timeLeft());
+                : confirmed(wanted, host, dial.timeLeft());
         return answer.thenApply(login -> {
+            SshRight right = wanted.confirmed(login);
             if (open.getOrDefault(dialer.identityId(), 0) >= MAX_PER_DEVICE) {
                 throw new IllegalStateException(
                         "this device has reached the limit of " + MAX_PER_DEVICE + " SSH connections to one host");
@@ -74,6 +75,7 @@ public final class SshLogins {
                     .open(system, request(right, dialer, login, keys(dialer, dial, login)))
                     .watchTermination((connected, ended) -> {
                         open.merge(dialer.identityId(), 1, Integer::sum);
+                        guard.tell(new CommandGuard.Opened(right));
                         ended.whenComplete((done, failure) -> {
                             open.computeIfPresent(dialer.identityId(), (id, count) -> count > 1 ? count - 1 : null);
                             guard.tell(new CommandGuard.Closed(right));

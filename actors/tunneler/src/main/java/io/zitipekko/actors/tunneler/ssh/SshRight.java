@@ -2,36 +2,46 @@ package io.zitipekko.actors.tunneler.ssh;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.tunneler.overlay.Overlay;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** The permission under which a device's commands run on this machine. */
-record SshRight(String serviceId, String identityId, String user) {
+/**
+ * The permission under which a device's commands run on this machine.
+ *
+ * @param origin what a controller has said about the device's login; empty before that, and if it has an older release
+ */
+record SshRight(String serviceId, String identityId, String user, String origin) {
+    /** The right of a login that this answer has confirmed. */
+    SshRight confirmed(JsonNode answer) {
+        return new SshRight(serviceId, identityId, user, answer.path("origin").asText());
+    }
 
     /** One word, which the script keeps with each login. */
     String tag() {
-        return Base64.getUrlEncoder()
-                .withoutPadding()
-                .encodeToString(String.join("\n", serviceId, identityId, user).getBytes(StandardCharsets.UTF_8));
+        // The logins from before an upgrade have no origin in their tags.
+        String text = String.join("\n", serviceId, identityId, user) + (origin.isEmpty() ? "" : "\n" + origin);
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** @throws IllegalArgumentException for any other text */
     static SshRight ofTag(String tag) {
-        String[] parts = new String(Base64.getUrlDecoder().decode(tag), StandardCharsets.UTF_8).split("\n", -1);
-        if (parts.length != 3) {
+        String[] parts = new String(Base64.getUrlDecoder().decode(tag), StandardCharsets.UTF_8).split("\n", 4);
+        if (parts.length < 3) {
             throw new IllegalArgumentException("'" + tag + "' is no tag of a login");
         }
-        return new SshRight(parts[0], parts[1], parts[2]);
+        return new SshRight(parts[0], parts[1], parts[2], parts.length > 3 ? parts[3] : "");
     }
 
     /** Asks a controller each time, because a remembered yes would outlast a revocation. */
     CompletionStage<JsonNode> ask(Overlay host) {
+        ObjectNode body = JsonNodeFactory.instance.objectNode().put("identityId", identityId);
         return host.call(
                 "services/" + serviceId + "/ssh-login",
-                Optional.of(JsonNodeFactory.instance.objectNode().put("identityId", identityId)));
+                Optional.of(origin.isEmpty() ? body : body.put("origin", origin)));
     }
 
     boolean isConfirmedBy(JsonNode answer) {

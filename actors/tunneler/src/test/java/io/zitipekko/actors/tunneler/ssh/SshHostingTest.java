@@ -45,7 +45,7 @@ import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
-import org.junit.jupiter.api.AfterAll;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,13 +54,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** One engine serves a client and a host. A socket of the test stands for root's script. */
 final class SshHostingTest {
 
-    private static final ActorTestKit KIT = ActorTestKit.create();
     private static final InetSocketAddress PROGRAM = new InetSocketAddress("192.0.2.7", 4_000);
     private static final SshPublicKey OF_DEVICE = key(1);
     private static final SshPublicKey OF_PORTAL = key(2);
-    private static final String TAG = new SshRight("db1", "laptop", "deploy").tag();
+    private static final String TAG = new SshRight("db1", "laptop", "deploy", "").tag();
 
-    private final MemoryOverlay alice = new MemoryOverlay(KIT.system(), "alice");
+    private final ActorTestKit kit = ActorTestKit.create();
+    private final MemoryOverlay alice = new MemoryOverlay(kit.system(), "alice");
     private final MemoryOverlay host = alice.peer("DB 1");
     private final BlockingQueue<String> requests = new LinkedBlockingQueue<>();
     private final ObjectNode login = JsonNodeFactory.instance
@@ -92,7 +92,7 @@ final class SshHostingTest {
         new Thread(this::answer).start();
         server = new SshServer(List.of("deploy"), key(3), new RootScript(folder.resolve("s")), folder);
         engine = Engine.start(
-                KIT.system(), EngineSettings.BARE.withHosting(HostSettings.BY_CONFIGS.withSsh(Optional.of(server))));
+                kit.system(), EngineSettings.BARE.withHosting(HostSettings.BY_CONFIGS.withSsh(Optional.of(server))));
         engine.dials().offer(List.of(OF_DEVICE));
         login.putArray("keys").add(OF_PORTAL.toString());
         host.controller = (path, body) -> login;
@@ -114,11 +114,7 @@ final class SshHostingTest {
     @AfterEach
     void close() throws IOException {
         script.close();
-    }
-
-    @AfterAll
-    static void stop() {
-        KIT.shutdownTestKit();
+        kit.shutdownTestKit();
     }
 
     private static <T> T await(CompletionStage<T> stage) {
@@ -136,7 +132,7 @@ final class SshHostingTest {
         await(Source.single(ByteString.fromString("SSH-2.0"))
                 .viaMat(engine.dials().named("db1", new Client(Protocol.TCP, PROGRAM, PROGRAM)), Keep.right())
                 .to(Sink.ignore())
-                .run(KIT.system())
+                .run(kit.system())
                 .opened());
     }
 
@@ -225,10 +221,11 @@ final class SshHostingTest {
     void commandsOutliveTheirConnectionAndAnOutageButNotTheirAccess() throws Exception {
         runs("1", TAG, "4711\n");
         BlockingQueue<JsonNode> answers = new LinkedBlockingQueue<>(List.of(login, MissingNode.getInstance()));
-        host.controller = (path, body) ->
-                answers.isEmpty() ? JsonNodeFactory.instance.objectNode().put("allowed", false) : answers.remove();
+        host.controller = (path, body) -> !path.endsWith("ssh-login")
+                ? MissingNode.getInstance()
+                : answers.isEmpty() ? JsonNodeFactory.instance.objectNode().put("allowed", false) : answers.remove();
         ActorRef<CommandGuard.Command> guard =
-                KIT.spawn(CommandGuard.create(server, () -> List.of(new ServedIdentity("host", host, host.catalog()))));
+                kit.spawn(CommandGuard.create(server, () -> List.of(new ServedIdentity("host", host, host.catalog()))));
 
         // It looks at once, half a second later, and then at its interval.
         guard.tell(new CommandGuard.Closed(SshRight.ofTag(TAG)));
@@ -236,6 +233,33 @@ final class SshHostingTest {
         assertThat(request()).isEqualTo("stop " + TAG + "\n");
         assertThat(answers).isEmpty();
         Files.delete(folder.resolve("1.login"));
+    }
+
+    @Test
+    void aHostAsksWithTheOriginOfEachCommandAndReportsWhoseRun() throws Exception {
+        SshRight right = new SshRight("db1", "laptop", "deploy", "/marks/certificate");
+        engine.remove("host");
+        runs("1", right.tag(), "4711\n");
+        BlockingQueue<String> calls = new LinkedBlockingQueue<>();
+        host.controller = (path, body) -> {
+            calls.add(body.toString());
+            return path.endsWith("ssh-login")
+                    ? login
+                    : JsonNodeFactory.instance.objectNode().put("stored", true);
+        };
+        ActorRef<CommandGuard.Command> guard =
+                kit.spawn(CommandGuard.create(server, () -> List.of(new ServedIdentity("host", host, host.catalog()))));
+
+        guard.tell(new CommandGuard.Closed(right));
+        Awaitility.await().untilAsserted(() -> assertThat(calls)
+                .contains(
+                        "{\"identityId\":\"laptop\",\"origin\":\"/marks/certificate\"}",
+                        "{\"identityIds\":[\"laptop\"]}"));
+        Files.delete(folder.resolve("1.login"));
+        guard.tell(new CommandGuard.Closed(right));
+
+        Awaitility.await().untilAsserted(() -> assertThat(calls).contains("{\"identityIds\":[]}"));
+        kit.stop(guard);
     }
 
     @Test
@@ -263,7 +287,7 @@ final class SshHostingTest {
             return list;
         };
 
-        KIT.spawn(SshFollower.create(engine.dials(), Optional.of(server), new SshFollower.Client() {
+        kit.spawn(SshFollower.create(engine.dials(), Optional.of(server), new SshFollower.Client() {
             @Override
             public void follow(List<SshMachine> machines, DialTable table) {
                 events.add(machines);

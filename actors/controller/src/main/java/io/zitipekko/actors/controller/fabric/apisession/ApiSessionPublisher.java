@@ -2,7 +2,6 @@ package io.zitipekko.actors.controller.fabric.apisession;
 
 import com.google.protobuf.MessageLite;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
-import io.zitipekko.actors.controller.identity.SessionDeadlines;
 import io.zitipekko.actors.controller.session.token.TokenSessions;
 import io.zitipekko.actors.controller.status.RouterStatus.SyncStatus;
 import io.zitipekko.actors.model.Change;
@@ -15,7 +14,6 @@ import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Session;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.SessionId;
-import io.zitipekko.actors.model.policy.ApiSessionValidity;
 import io.zitipekko.actors.model.type.ApiSessionCertificates;
 import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.AuthPolicies;
@@ -259,7 +257,7 @@ public final class ApiSessionPublisher extends AbstractBehavior<ApiSessionPublis
         session.certFingerprints().forEach(f -> fingerprints.add(f.hex()));
         view.findAll(ApiSessionCertificates.TYPE, ApiSessionCertificates.BY_API_SESSION, session.id())
                 .forEach(c -> fingerprints.add(c.fingerprint().hex()));
-        if (SessionDeadlines.expiredAdmitted(view, session.identityId())) {
+        if (AuthPolicies.admitExpired(view, session.identityId())) {
             view.findAll(Authenticators.TYPE, Authenticators.BY_IDENTITY, session.identityId()).stream()
                     .map(Authenticator::credential)
                     .filter(credential -> credential instanceof Authenticator.Certificate own && own.issuedByNetwork())
@@ -330,7 +328,7 @@ public final class ApiSessionPublisher extends AbstractBehavior<ApiSessionPublis
     private static boolean usable(ModelView view, ApiSession session) {
         return !session.forManagement()
                 && Orphans.stands(view, ApiSessions.TYPE, session)
-                && ApiSessionValidity.factorsGiven(view, session);
+                && Mfas.givenIn(view, session);
     }
 
     /** The existing sessions that a commit changed, including those whose required factors changed. */
@@ -482,7 +480,7 @@ public final class ApiSessionPublisher extends AbstractBehavior<ApiSessionPublis
     private boolean stands(ServiceSessionClaims claims) {
         return claims.legacy()
                 ? Orphans.standing(view, Sessions.TYPE, claims.sessionId()).isPresent()
-                : TokenSessions.right(claims).stands(view);
+                : !TokenSessions.right(claims).isRevoked(view);
     }
 
     /** OpenZiti's routers since 1.7 name a session by its id, and only those of legacy API sessions, which are stored. */

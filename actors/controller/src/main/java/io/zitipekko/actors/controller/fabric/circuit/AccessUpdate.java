@@ -3,11 +3,12 @@ package io.zitipekko.actors.controller.fabric.circuit;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.SessionId;
-import io.zitipekko.actors.model.policy.SessionAccess;
-import io.zitipekko.actors.model.policy.StoredAccess;
-import io.zitipekko.actors.model.policy.TokenAccess;
+import io.zitipekko.actors.model.policy.verdict.SessionOrigin;
+import io.zitipekko.actors.model.policy.verdict.StoredOrigin;
+import io.zitipekko.actors.model.policy.verdict.TokenOrigin;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,12 +25,17 @@ public record AccessUpdate(
         List<String> credentials,
         long issuedAt) {
 
-    public static AccessUpdate of(SessionAccess access) {
-        if (access instanceof StoredAccess stored) {
+    public static AccessUpdate of(SessionOrigin access) {
+        if (access instanceof StoredOrigin stored) {
             return new AccessUpdate(
-                    stored.apiSessionId().value(), stored.session().value(), null, List.of(), List.of(), 0);
+                    stored.apiSessionId().value(),
+                    Objects.requireNonNull(stored.session()).value(),
+                    null,
+                    List.of(),
+                    List.of(),
+                    0);
         }
-        TokenAccess token = (TokenAccess) access;
+        TokenOrigin token = (TokenOrigin) access;
         return new AccessUpdate(
                 token.apiSessionId().value(),
                 null,
@@ -39,14 +45,14 @@ public record AccessUpdate(
                 token.since().getEpochSecond());
     }
 
-    public SessionAccess toAccess() {
+    public SessionOrigin toAccess() {
         ApiSessionId api = new ApiSessionId(apiSession);
         if (session != null) {
-            return new StoredAccess(api, new SessionId(session));
+            return new StoredOrigin(api, new SessionId(session));
         }
         if (identity == null) {
             throw new IllegalArgumentException("access update has neither a session nor an identity");
         }
-        return new TokenAccess(tokenIds, api, new IdentityId(identity), credentials, Instant.ofEpochSecond(issuedAt));
+        return new TokenOrigin(tokenIds, api, new IdentityId(identity), credentials, Instant.ofEpochSecond(issuedAt));
     }
 }

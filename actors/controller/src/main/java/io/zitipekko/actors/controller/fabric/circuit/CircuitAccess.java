@@ -8,9 +8,11 @@ import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
-import io.zitipekko.actors.model.policy.SessionAccess;
+import io.zitipekko.actors.model.policy.verdict.Origin;
+import io.zitipekko.actors.model.policy.verdict.SessionOrigin;
+import io.zitipekko.actors.model.policy.verdict.Use;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.EdgeRouters;
-import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
 import java.time.Instant;
 import java.util.Optional;
@@ -54,54 +56,43 @@ public final class CircuitAccess {
         if (!mayServe(ingress, view)) {
             return Optional.of("the dialing router was deleted or disabled");
         }
-        Optional<String> sessionLost = dial.access().flatMap(access -> access.lost(view));
-        if (sessionLost.isPresent()) {
-            return Optional.of("its " + sessionLost.get());
-        }
+
         if (dial.identity().isEmpty()) {
             return CircuitAdmission.mayUse(ingress, dial.service(), view)
                     ? Optional.empty()
                     : Optional.of("its service is no longer allowed on router " + ingress);
         }
-        return identityLost(
-                "its identity", dial.identity().get(), dial.access(), service, PolicyType.DIAL, ingress, view, now);
+        return lost(
+                "its ", dial.identity().get(), dial.access(), Use.over(ingress, service, PolicyType.DIAL), view, now);
     }
 
     private static Optional<String> hostLost(CircuitTable.Ends end, CircuitDial dial, ModelView view, Instant now) {
         if (!mayServe(end.router(), view)) {
             return Optional.of("the hosting router was deleted or disabled");
         }
-        Optional<SessionAccess> by = end.hostedBy();
-        Optional<String> sessionLost = by.flatMap(access -> access.lost(view));
-        if (sessionLost.isPresent()) {
-            return Optional.of("its host's " + sessionLost.get());
-        }
-        return end.host()
-                .flatMap(host -> identityLost(
-                        "its host", host, by, dial.service().id(), PolicyType.BIND, end.router(), view, now));
+        Use use = Use.over(end.router(), dial.service().id(), PolicyType.BIND);
+        return end.host().flatMap(host -> lost("its host's ", host, end.hostedBy(), use, view, now)
+                .or(() -> dial.identity()
+                        .flatMap(dialer -> Verdicts.ofGrantOnApp(view, dialer, dial.service(), host)
+                                .cause())
+                        .map(cause -> "its identity is an app, on which its grant does not work")));
     }
 
-    private static Optional<String> identityLost(
-            String who,
-            IdentityId identity,
-            Optional<SessionAccess> access,
-            ServiceId service,
-            PolicyType type,
-            RouterId router,
-            ModelView view,
-            Instant now) {
-        if (view.get(Identities.TYPE, identity).map(i -> i.disabled(now)).orElse(true)) {
-            return Optional.of(who + " is deleted or disabled");
-        }
-        // A router that dials or hosts by itself has no device, so it cannot pass a posture check.
-        if (!(access.isPresent()
-                ? access.get().admits(view, identity, service, type, now)
-                : view.policies().allowsUnchecked(identity, service, type))) {
-            return Optional.of(who + " no longer has " + type + " permission for the service");
-        }
-        return view.policies().mayUse(identity, service, router, type)
-                ? Optional.empty()
-                : Optional.of(who + " may no longer use router " + router + " for the service");
+    /** @param session empty if a router dials or hosts by itself */
+    private static Optional<String> lost(
+            String whose, IdentityId identity, Optional<SessionOrigin> session, Use use, ModelView view, Instant now) {
+        Origin origin = session.isPresent() ? session.get() : new Origin.Tunneler(identity);
+        return Verdicts.of(view, origin, use, now)
+                .cause()
+                .map(cause -> whose
+                        + switch (cause) {
+                            case NOT_PERMITTED ->
+                                "identity no longer has " + use.type() + " permission for the service";
+                            case ROUTER_NOT_PERMITTED ->
+                                "identity may no longer use router "
+                                        + use.router().orElseThrow() + " for the service";
+                            default -> cause.text();
+                        });
     }
 
     private static boolean mayServe(RouterId router, ModelView view) {

@@ -21,7 +21,7 @@ import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.TerminatorId;
-import io.zitipekko.actors.model.policy.SessionAccess;
+import io.zitipekko.actors.model.policy.verdict.SessionOrigin;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.control.ControlContentType;
@@ -153,7 +153,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
 
     private int attempt;
     private @Nullable RoutePlan plan;
-    private Optional<SessionAccess> hostedBy = Optional.empty();
+    private Optional<SessionOrigin> hostedBy = Optional.empty();
     private PeerData strategyData = PeerData.EMPTY;
     private PeerData egressData = PeerData.EMPTY;
     private CircuitSockets sockets = CircuitSockets.UNKNOWN;

@@ -8,7 +8,7 @@ import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.policy.LostAccess;
-import io.zitipekko.actors.model.policy.SessionAccess;
+import io.zitipekko.actors.model.policy.verdict.SessionOrigin;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,7 +32,7 @@ public final class CircuitTable {
      *
      * @param hostedBy empty for terminators without an SDK
      */
-    public record Ends(RoutePlan plan, Optional<SessionAccess> hostedBy) {
+    public record Ends(RoutePlan plan, Optional<SessionOrigin> hostedBy) {
         /** The host's router. */
         RouterId router() {
             return plan.path().egress();

@@ -15,7 +15,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.TerminatorId;
-import io.zitipekko.actors.model.policy.SessionAccess;
+import io.zitipekko.actors.model.policy.verdict.SessionOrigin;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.xgress.CircuitId;
@@ -67,7 +67,7 @@ public record CircuitUpdate(
             CircuitDial dial,
             CircuitStatus status,
             RoutePlan plan,
-            Optional<SessionAccess> hostedBy) {
+            Optional<SessionOrigin> hostedBy) {
         Terminator terminator = plan.terminator();
         return new CircuitUpdate(
                 status.id().value(),
@@ -163,7 +163,7 @@ public record CircuitUpdate(
     }
 
     /** Empty for a terminator without an SDK. */
-    Optional<SessionAccess> hostedBy() {
+    Optional<SessionOrigin> hostedBy() {
         return Optional.ofNullable(hostRight).map(AccessUpdate::toAccess);
     }
 

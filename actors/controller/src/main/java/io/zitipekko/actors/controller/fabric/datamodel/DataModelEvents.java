@@ -197,6 +197,9 @@ final class DataModelEvents {
         if (revocation.issuedBefore() != null) {
             wire.setIssuedBefore(timestamp(revocation.issuedBefore()));
         }
+        if (revocation.spared() != null) {
+            wire.setSparedApiSession(revocation.spared().value());
+        }
         return event(action).setRevocation(wire).build();
     }
 

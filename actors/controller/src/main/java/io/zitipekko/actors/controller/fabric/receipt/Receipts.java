@@ -40,7 +40,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Asks all routers and controllers at once to confirm that identities are disabled. The revocation itself does not depend on
+ * Asks all routers and controllers at once to confirm that identities are disabled or logged out, and waits for the SSH hosts. The revocation itself does not depend on
  * this: if the controller dies meanwhile, only the receipt is lost. Thread-safe.
  */
 public final class Receipts {
@@ -63,7 +63,8 @@ public final class Receipts {
             Duration timeout,
             Executor executor) {
         // The commit removes the circuits, so look before it. The second look finds those that were just being opened.
-        List<CircuitStatus> before = circuits(identities.apply(model.view()));
+        ModelView former = model.view();
+        List<CircuitStatus> before = circuits(identities.apply(former));
         return disable.get()
                 .thenComposeAsync(
                         disabled -> {
@@ -73,9 +74,9 @@ public final class Receipts {
                             Stream.concat(before.stream(), circuits(revoked).stream())
                                     .forEach(circuit -> open.put(circuit.id(), circuit));
                             return revoked.isEmpty()
-                                    ? CompletableFuture.completedStage(
-                                            new RevocationReceipt(view.index(), List.of(), List.of(), List.of()))
-                                    : collect(view, revoked, open, new Deadline(timeout, executor));
+                                    ? CompletableFuture.completedStage(new RevocationReceipt(
+                                            view.index(), List.of(), List.of(), List.of(), List.of()))
+                                    : collect(former, view, revoked, open, new Deadline(timeout, executor));
                         },
                         executor);
     }
@@ -92,7 +93,11 @@ public final class Receipts {
     }
 
     private CompletionStage<RevocationReceipt> collect(
-            ModelView view, Set<IdentityId> identities, Map<CircuitId, CircuitStatus> circuits, Deadline deadline) {
+            ModelView former,
+            ModelView view,
+            Set<IdentityId> identities,
+            Map<CircuitId, CircuitStatus> circuits,
+            Deadline deadline) {
         RouterConfirmations asking =
                 new RouterConfirmations(fabric, view, List.copyOf(identities), circuits.keySet(), deadline);
         CompletionStage<List<Node>> routers = all(view.all(EdgeRouters.TYPE).stream()
@@ -102,20 +107,26 @@ public final class Receipts {
                                 enabled.stream(), excluded.stream())
                         .sorted(Comparator.comparing(Node::name))
                         .toList());
-        return routers.thenCombineAsync(
-                all(controllers.of(view.index(), deadline)),
-                (ofRouters, ofControllers) -> {
-                    // A re-enrolled router may be listed twice. Known circuits belong to its present certificate, which
-                    // comes first.
-                    Map<String, State> states = ofRouters.stream()
-                            .collect(Collectors.toMap(Node::id, Node::state, (present, former) -> present));
-                    List<Connection> connections = circuits.values().stream()
-                            .map(circuit -> connection(view, identities, circuit, states))
-                            .sorted(Comparator.comparing(Connection::service).thenComparing(Connection::peer))
-                            .toList();
-                    return new RevocationReceipt(view.index(), connections, ofRouters, ofControllers);
-                },
-                deadline.executor());
+        CompletableFuture<List<Node>> hosts =
+                new HostConfirmations(model, identities, deadline).of(former).toCompletableFuture();
+        return routers.thenCombine(hosts, (ofRouters, waited) -> ofRouters)
+                .thenCombineAsync(
+                        all(controllers.of(view.index(), deadline)),
+                        (ofRouters, ofControllers) -> {
+                            // A re-enrolled router may be listed twice. Known circuits belong to its present
+                            // certificate, which
+                            // comes first.
+                            Map<String, State> states = ofRouters.stream()
+                                    .collect(Collectors.toMap(Node::id, Node::state, (present, earlier) -> present));
+                            List<Connection> connections = circuits.values().stream()
+                                    .map(circuit -> connection(view, identities, circuit, states))
+                                    .sorted(Comparator.comparing(Connection::service)
+                                            .thenComparing(Connection::peer))
+                                    .toList();
+                            return new RevocationReceipt(
+                                    view.index(), connections, ofRouters, ofControllers, hosts.join());
+                        },
+                        deadline.executor());
     }
 
     /** The routers that are not asked because they may not connect. One that was just excluded gets a moment to confirm. */

@@ -11,6 +11,7 @@ import io.zitipekko.actors.model.Deadline;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.channel.message.Headers;
@@ -21,6 +22,7 @@ import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.xgress.CircuitId;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -55,8 +57,15 @@ record RouterConfirmations(
             return CompletableFuture.completedFuture(
                     node(router, State.UNCONFIRMED, "it is not connected to any reachable controller"));
         }
-        boolean confirms =
-                CapabilityLevel.EXTENDED.isReachedBy(status.get().version().revision());
+        String revision = status.get().version().revision();
+        boolean confirms = CapabilityLevel.EXTENDED.isReachedBy(revision);
+        if (confirms
+                && !CapabilityLevel.LOGOUTS.isReachedBy(revision)
+                && identities.stream().anyMatch(id -> !Verdicts.ofNextLogin(view, id, Instant.MAX)
+                        .isDisabled())) {
+            return CompletableFuture.completedFuture(
+                    node(router, State.UNCONFIRMED, "it cannot confirm a logout: upgrade it to release 0.6.0"));
+        }
         return (confirms ? ask(router, 0) : deadline.await(() -> inspect(router)))
                 .exceptionally(failure -> Optional.of(
                         Cause.of(failure) instanceof TimeoutException

@@ -14,7 +14,11 @@ import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.actors.model.policy.Instances;
 import io.zitipekko.actors.model.policy.LostAccess;
-import io.zitipekko.actors.model.policy.SessionAccess;
+import io.zitipekko.actors.model.policy.verdict.Origin;
+import io.zitipekko.actors.model.policy.verdict.SessionOrigin;
+import io.zitipekko.actors.model.policy.verdict.Use;
+import io.zitipekko.actors.model.policy.verdict.Verdict;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
@@ -94,8 +98,8 @@ public final class SoftTerminators {
      * @param version order of the announcements of one terminator
      * @param hostRank what its router has said last. The terminator has another rank after an operator's change
      */
-    public record Announced(Terminator terminator, @Nullable SessionAccess by, long version, Rank hostRank) {
-        public Announced(Terminator terminator, @Nullable SessionAccess by, long version) {
+    public record Announced(Terminator terminator, @Nullable SessionOrigin by, long version, Rank hostRank) {
+        public Announced(Terminator terminator, @Nullable SessionOrigin by, long version) {
             this(terminator, by, version, Rank.of(terminator));
         }
     }
@@ -165,12 +169,12 @@ public final class SoftTerminators {
      *
      * @param by the sessions of the SDK that hosts it; null without an SDK
      */
-    public Announcement announce(Terminator wanted, @Nullable SessionAccess by) {
+    public Announcement announce(Terminator wanted, @Nullable SessionOrigin by) {
         return announce(wanted, by, Rank.of(wanted));
     }
 
     /** The same, but a known terminator keeps its rank, which may be a health check's result or an operator's change. */
-    public Announcement repeat(Terminator wanted, @Nullable SessionAccess by) {
+    public Announcement repeat(Terminator wanted, @Nullable SessionOrigin by) {
         Announced known = all.get(wanted.id());
         if (known == null) {
             return announce(wanted, by);
@@ -179,7 +183,7 @@ public final class SoftTerminators {
         return announce(wanted.withRank(kept.cost(), kept.precedence(), clock.instant()), by, known.hostRank());
     }
 
-    private Announcement announce(Terminator wanted, @Nullable SessionAccess by, Rank hostRank) {
+    private Announcement announce(Terminator wanted, @Nullable SessionOrigin by, Rank hostRank) {
         if (model.view().get(Terminators.TYPE, wanted.id()).isPresent()) {
             return Announcement.ID_TAKEN;
         }
@@ -570,48 +574,39 @@ public final class SoftTerminators {
                 || view.get(EdgeRouters.TYPE, terminator.routerId()).isEmpty()) {
             return false;
         }
-        SessionAccess by = announced.by();
+        SessionOrigin by = announced.by();
         IdentityId host = terminator.hostId();
         if (by == null) {
             // A tunneler announces its terminators once and does not know the policies for routers. So the terminator
             // stays, and serves again when the right is back.
             return host == null || view.get(Identities.TYPE, host).isPresent();
         }
-        return by.lost(view).isEmpty()
-                && (host == null
-                        || isEnabled(host, view)
-                                && by.admits(view, host, terminator.serviceId(), PolicyType.BIND, clock.instant())
-                                && view.policies().mayUse(host, terminator.serviceId(), terminator.routerId()));
+        return (host == null ? Verdicts.of(view, by, clock.instant()) : verdict(by, terminator, view)).holds();
+    }
+
+    private Verdict verdict(Origin origin, Terminator terminator, ModelView view) {
+        Use use = Use.over(terminator.routerId(), terminator.serviceId(), PolicyType.BIND);
+        return Verdicts.of(view, origin, use, clock.instant());
     }
 
     /** Whether dials may use the terminator now. Only those of tunnelers, and those with the name of another host, stay while they lack a right. */
     public boolean mayServe(Terminator terminator, ModelView view) {
-        if (isOfOther(terminator, view)) {
-            return false;
-        }
-        IdentityId host = terminator.hostId();
-        Announced announced = all.get(terminator.id());
-        return host == null
-                || announced == null
-                || announced.by() != null
-                || isEnabled(host, view)
-                        && view.policies().allowsUnchecked(host, terminator.serviceId(), PolicyType.BIND)
-                        && view.policies().mayUse(host, terminator.serviceId(), terminator.routerId());
+        return refusal(terminator, view).isEmpty();
     }
 
     /** The reason why dials may not use the terminator now; empty if they may. */
     public Optional<String> refusal(Terminator terminator, ModelView view) {
-        return Optional.ofNullable(terminator.hostId())
-                .filter(host -> !mayServe(terminator, view))
-                .map(host -> isOfOther(terminator, view)
-                        ? "instance '" + terminator.instanceId() + "' belongs to the identity of that name"
-                        : HostRefusal.text(view, host, terminator.serviceId(), terminator.routerId(), clock.instant()));
-    }
-
-    private boolean isEnabled(IdentityId host, ModelView view) {
-        return view.get(Identities.TYPE, host)
-                .filter(identity -> !identity.disabled(clock.instant()))
-                .isPresent();
+        if (isOfOther(terminator, view)) {
+            return Optional.of("instance '" + terminator.instanceId() + "' belongs to the identity of that name");
+        }
+        IdentityId host = terminator.hostId();
+        Announced announced = all.get(terminator.id());
+        return host == null || announced == null || announced.by() != null
+                ? Optional.empty()
+                : verdict(new Origin.Tunneler(host), terminator, view)
+                        .cause()
+                        .map(cause ->
+                                HostRefusal.text(view, host, terminator.serviceId(), terminator.routerId(), cause));
     }
 
     private void publish(String what, Terminator terminator) {

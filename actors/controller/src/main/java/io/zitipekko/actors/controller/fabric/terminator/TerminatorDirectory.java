@@ -10,7 +10,7 @@ import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.TerminatorId;
-import io.zitipekko.actors.model.policy.SessionAccess;
+import io.zitipekko.actors.model.policy.verdict.SessionOrigin;
 import io.zitipekko.actors.model.type.Terminators;
 import io.zitipekko.actors.model.type.registry.Orphans;
 import io.zitipekko.transport.logging.LogLine;
@@ -68,7 +68,7 @@ public record TerminatorDirectory(Model model, SoftTerminators soft, DialCosts c
     }
 
     @Override
-    public Optional<SessionAccess> hostedBy(TerminatorId id) {
+    public Optional<SessionOrigin> hostedBy(TerminatorId id) {
         return soft.announced(id).map(SoftTerminators.Announced::by);
     }
 

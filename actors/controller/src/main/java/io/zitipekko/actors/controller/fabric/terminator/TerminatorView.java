@@ -5,7 +5,7 @@ import io.zitipekko.actors.model.entity.Precedence;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.TerminatorId;
-import io.zitipekko.actors.model.policy.SessionAccess;
+import io.zitipekko.actors.model.policy.verdict.SessionOrigin;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,7 +21,7 @@ public interface TerminatorView {
     boolean mayServe(Terminator terminator, ModelView view);
 
     /** The sessions of the SDK that hosts the terminator; empty without an SDK. */
-    Optional<SessionAccess> hostedBy(TerminatorId id);
+    Optional<SessionOrigin> hostedBy(TerminatorId id);
 
     /** The effective precedence: failed while the router is quiesced. */
     Precedence precedence(Terminator terminator);

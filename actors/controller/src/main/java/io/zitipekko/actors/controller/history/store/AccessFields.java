@@ -37,13 +37,13 @@ final class AccessFields {
             AuthPolicy$SecondFactors: totp requiredSigner;
             Authenticator: credential | identityId;
             Authenticator$Certificate: fingerprint | pem issuedByNetwork pendingFingerprint pendingPem extendRequest;
-            Authenticator$Password: username | salt hash wrongAttempts;
+            Authenticator$Password: username | salt hash wrongAttempts strong setBy;
             Ca: name fingerprint verified authEnabled ottEnrollmentEnabled autoEnrollmentEnabled identityRoles
                 identityNameFormat externalIdClaim | certPem verificationToken;
             Config: name configTypeId data;
             ConfigType: name | target schema;
             Controller: name | clusterAddress controlAddress apiAddresses certificates version preferredLeader;
-            Device: personId suspendedAt | lastLogin invitation warnedOf;
+            Device: personId suspendedAt loggedOutAt | lastLogin invitation warnedOf;
             EdgeRouter: name roleAttributes tunnelerEnabled noTraversal disabled configs fingerprint fleet allowedNames
                 | cost appData ctrlChanListeners verified certPem unverifiedFingerprint unverifiedCertPem transit;
             EdgeRouterPolicy: name semantic identityRoles edgeRouterRoles;
@@ -80,7 +80,7 @@ final class AccessFields {
             RequestPolicy: name serviceRoles requesterRoles approverRoles maxDurationSeconds;
             RetiredKey: subject | pem;
             RetiredRouter: name | expiresAt;
-            Revocation: type issuedBefore | expiresAt identityId;
+            Revocation: type issuedBefore | expiresAt identityId spared; Logout: | at reason;
             RevokedAccount: name issuer subject | email revokedAt;
             RouterExclusion: name | routerId settled;
             ScimToken: | secretHash;
@@ -91,7 +91,7 @@ final class AccessFields {
                 loginPeriodSeconds deviceCodes boundOnly appsForbidden appGrants authPolicyId
                 | preset clientSecret scopes tightenedAt lapsed;
             SsoProvider$Endpoints: keys authorization token;
-            SshHost: users | key; SshKey: | personId key name;
+            SshHost: users | key; SshCommands: | *; SshKey: | personId key name;
             StrictMode: ; DirectMode: ;
             Terminator: serviceId binding address instanceId precedence hostId | routerId instanceSecret cost peerData;
             Company: name; Webhook: name format events | url secret;

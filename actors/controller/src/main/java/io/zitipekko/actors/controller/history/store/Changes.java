@@ -13,6 +13,7 @@ import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Logout;
 import io.zitipekko.actors.model.entity.Mfa;
 import io.zitipekko.actors.model.entity.OwnEnd;
 import io.zitipekko.actors.model.entity.Person;
@@ -20,6 +21,7 @@ import io.zitipekko.actors.model.entity.RemovedController;
 import io.zitipekko.actors.model.entity.Revocation;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.entity.SpentToken;
+import io.zitipekko.actors.model.entity.SshCommands;
 import io.zitipekko.actors.model.entity.SshHost;
 import io.zitipekko.actors.model.entity.SshKey;
 import io.zitipekko.actors.model.entity.StrictMode;
@@ -62,9 +64,14 @@ final class Changes {
         if (entity instanceof Revocation) {
             return isRevoking(change.author());
         }
+        if (entity instanceof Logout logout) {
+            // The change behind any other logout has a record of its own.
+            return change.after() != null && logout.reason() == Logout.Reason.ORDERED;
+        }
         return !(entity instanceof Grant
                         || entity instanceof AccessRequest
                         || entity instanceof OwnEnd
+                        || entity instanceof SshCommands
                         || entity instanceof SpentToken
                         || (entity instanceof ServicePolicy policy && ServicePolicies.isOfGrant(policy)))
                 && (isAdministrator(change.author()) || changesAccess(change));
@@ -127,12 +134,12 @@ final class Changes {
         return Optional.of(credential instanceof Fingerprint fingerprint ? certificate(fingerprint) : "password");
     }
 
-    /** A certificate's fingerprint, or a password's hash. */
+    /** A certificate's fingerprint, or a password's salt, which a stronger hash keeps. */
     private static @Nullable Object credential(@Nullable Entity entity) {
         if (entity instanceof Authenticator authenticator) {
             return authenticator.credential() instanceof Authenticator.Certificate certificate
                     ? certificate.fingerprint()
-                    : ((Authenticator.Password) authenticator.credential()).hash();
+                    : ((Authenticator.Password) authenticator.credential()).salt();
         }
         return entity instanceof EdgeRouter router ? router.fingerprint() : null;
     }
@@ -169,6 +176,9 @@ final class Changes {
         Optional<String> credential = newCredential(change);
         if (credential.isPresent()) {
             return "new " + credential.get() + owner + origin;
+        }
+        if (entity instanceof Logout) {
+            return "ended all logins" + owner;
         }
         if (entity instanceof StrictMode) {
             return "turned strict mode " + (change.after() == null ? "off" : "on");

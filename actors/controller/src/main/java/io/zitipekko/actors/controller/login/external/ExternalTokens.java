@@ -18,6 +18,8 @@ import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.ExternalJwtSignerId;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.policy.verdict.Verdict;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.Identities;
@@ -258,9 +260,13 @@ public final class ExternalTokens {
 
     private LoginCheck admit(ExternalJwtSigner signer, Identity identity, String claim, ModelView view) {
         AuthenticatorId authenticator = new AuthenticatorId(AUTHENTICATOR + signer.id());
-        if (identity.disabled(clock.instant())) {
+        if (Verdicts.ofNextLogin(view, identity.id(), clock.instant()) instanceof Verdict.Ended ended) {
             return new LoginCheck.Failed(
-                    "identity " + identity.id() + " is disabled", identity.id(), authenticator, TokenAnswer.MISSING);
+                    "identity " + identity.id() + " may not log in: its "
+                            + ended.why().text(),
+                    identity.id(),
+                    authenticator,
+                    TokenAnswer.MISSING);
         }
         if (view.get(AuthPolicies.TYPE, identity.authPolicyId())
                 .map(AuthPolicy::extJwt)

@@ -8,7 +8,8 @@ import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.id.PersonId;
-import io.zitipekko.actors.model.type.people.LoginPeriods;
+import io.zitipekko.actors.model.policy.verdict.PortalOrigin;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.token.InvalidTokenException;
@@ -35,6 +36,8 @@ public final class PortalSessions {
     private static final String TYPE = "portal";
     private static final String VERSION = "z_pv";
     private static final String DOMAIN = "z_dom";
+    private static final String EARLIER = "z_rev";
+    private static final String TOTP = "z_totp";
 
     private final Model model;
     private final ExternalTokens external;
@@ -43,8 +46,16 @@ public final class PortalSessions {
     private final LoginReports reports;
     private final InstantSource clock;
 
-    /** A session in use, with its person as they are now. */
-    public record Session(Person person, SsoProvider provider, Instant loginAt) {}
+    /**
+     * A session in use, with its person as they are now.
+     *
+     * @param totp whether they have given a TOTP code
+     */
+    public record Session(Person person, SsoProvider provider, PortalOrigin origin, boolean totp) {
+        public Instant loginAt() {
+            return origin.loginAt();
+        }
+    }
 
     public PortalSessions(
             Model model, ExternalTokens external, SignedTokens tokens, LoginReports reports, InstantSource clock) {
@@ -77,19 +88,32 @@ public final class PortalSessions {
                     .thenApply(stored -> People.bySubject(
                                     model.view(), provider.id().value(), subject)
                             .orElseThrow(() -> new SsoRefusal("the person was deleted meanwhile: log in again")))
-                    .thenApply(person -> tokens.sign(new JWTClaimsSet.Builder()
-                            .subject(person.id().value())
-                            .claim(VERSION, version(person))
-                            .claim(DOMAIN, verified.of(provider).domain().orElse(""))
-                            .expirationTime(Date.from(clock.instant().plus(LIFETIME)))
-                            .claim("z_t", TYPE)
-                            .build()));
+                    .thenApply(person -> sign(
+                            PortalOrigin.of(
+                                    model.view(),
+                                    person,
+                                    provider,
+                                    verified.of(provider).domain().orElse(""),
+                                    clock.instant()),
+                            false));
         });
     }
 
-    /** A revocation that was undone leaves no other trace, and must still end the session. */
-    private static String version(Person person) {
-        return Long.toString(person.meta().updatedAt().toEpochMilli());
+    /** The token for the same session, once its person has given a TOTP code. */
+    public String withTotp(Session session) {
+        return sign(session.origin(), true);
+    }
+
+    private String sign(PortalOrigin origin, boolean totp) {
+        return tokens.sign(new JWTClaimsSet.Builder()
+                .subject(origin.person().value())
+                .claim(VERSION, origin.version())
+                .claim(EARLIER, origin.earlier())
+                .claim(DOMAIN, origin.domain())
+                .claim(TOTP, totp)
+                .expirationTime(Date.from(origin.loginAt().plus(LIFETIME)))
+                .claim("z_t", TYPE)
+                .build());
     }
 
     /** Empty unless the person is unchanged, and could log in again. */
@@ -104,18 +128,20 @@ public final class PortalSessions {
             return Optional.empty();
         }
         ModelView view = model.view();
-        return view.get(People.TYPE, new PersonId(claims.getSubject()))
-                .filter(person -> !person.blocked() && version(person).equals(claims.getClaim(VERSION)))
-                .flatMap(person -> SsoProviders.of(view, person)
-                        .filter(provider -> SsoProviders.mayJoin(view, provider, person))
-                        // Tokens of release 0.4.0 name no domain.
-                        .filter(provider -> !(claims.getClaim(DOMAIN) instanceof String domain)
-                                || SsoClaims.admits(provider, domain))
-                        .map(provider -> new Session(
-                                person,
-                                provider,
-                                claims.getExpirationTime().toInstant().minus(LIFETIME))))
-                // A login period can be shorter than a session.
-                .filter(session -> clock.instant().isBefore(LoginPeriods.end(session.provider(), session.loginAt())));
+        PortalOrigin origin = new PortalOrigin(
+                new PersonId(claims.getSubject()),
+                String.valueOf(claims.getClaim(VERSION)),
+                claims.getClaim(EARLIER) instanceof String earlier ? earlier : "",
+                claims.getClaim(DOMAIN) instanceof String domain ? domain : null,
+                claims.getExpirationTime().toInstant().minus(LIFETIME));
+        if (!Verdicts.of(view, origin, clock.instant()).holds()) {
+            return Optional.empty();
+        }
+        Person person = view.get(People.TYPE, origin.person()).orElseThrow();
+        return Optional.of(new Session(
+                person,
+                SsoProviders.of(view, person).orElseThrow(),
+                origin,
+                Boolean.TRUE.equals(claims.getClaim(TOTP))));
     }
 }

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -176,7 +175,7 @@ public record SsoClaims(SsoProvider provider, JWTClaimsSet claims, Optional<JWTC
         String domain = domain().orElseThrow(() -> provider.preset() == Preset.GOOGLE
                 ? new SsoRefusal("this Google account belongs to no Workspace: use your work account")
                 : unverified());
-        if (!admits(provider, domain)) {
+        if (!provider.admitsDomain(domain)) {
             throw new SsoRefusal(
                     "the domain '" + PlainText.of(domain) + "' may not join this network: use your work account");
         }
@@ -188,12 +187,6 @@ public record SsoClaims(SsoProvider provider, JWTClaimsSet claims, Optional<JWTC
                 ? text("hd")
                 : email().filter(address -> address.matches("[^@]+@[^@]+"))
                         .map(address -> address.replaceFirst("[^@]+@", ""));
-    }
-
-    static boolean admits(SsoProvider provider, String domain) {
-        // Unicode's rules would turn the Kelvin sign into a k.
-        return provider.domains().isEmpty()
-                || (domain.matches("\\p{ASCII}+") && provider.domains().contains(domain.toLowerCase(Locale.ROOT)));
     }
 
     private SsoRefusal unverified() {

@@ -14,9 +14,11 @@ import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.SsoProviderId;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.GroupNames;
 import io.zitipekko.actors.model.type.people.People;
+import io.zitipekko.actors.model.type.people.PreparedPeople;
 import io.zitipekko.actors.model.type.people.RevokedAccounts;
 import io.zitipekko.actors.model.type.people.ScimTokens;
 import io.zitipekko.actors.model.type.people.SsoAdministrators;
@@ -32,6 +34,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -90,7 +93,7 @@ public final class SsoLogins {
         ModelView view = model.view();
         try {
             Person person = person(provider, token, view, clock.instant());
-            checkGroups(view, provider, person);
+            checkMayJoin(view, token.of(provider), person);
             return new Verdict("", SsoAdministrators.includes(view, provider, person));
         } catch (SsoRefusal refusal) {
             return new Verdict(String.valueOf(refusal.getMessage()).replace(": ask an administrator", ""), false);
@@ -131,11 +134,14 @@ public final class SsoLogins {
         }
         Proposal.Author author = new Proposal.Author("person", person.id().value(), person.name(), source);
         try {
-            checkGroups(view, provider, person);
+            checkMayJoin(view, token.of(provider), person);
             changes.addAll(purpose.changes(person, view, now));
         } catch (SsoRefusal refusal) {
-            // Somebody who has left a group loses it, even if that is why they are refused.
-            return stored == null || stored.groups().equals(person.groups())
+            // Somebody who has left a group or a domain loses it, even if that is why they are refused.
+            return stored == null
+                            || stored.isPrepared()
+                            || (stored.groups().equals(person.groups())
+                                    && Objects.equals(stored.email(), person.email()))
                     ? CompletableFuture.failedStage(refusal)
                     : model.propose(new Proposal(changes, author))
                             .handle((commit, failure) -> failure == null ? refusal : failure)
@@ -161,15 +167,21 @@ public final class SsoLogins {
                 });
     }
 
-    /** The token's person, as this login would store them. Only the subject finds a person: addresses get reused. */
+    /** The token's person, as this login would store them. Addresses get reused, so one finds only somebody who is prepared. */
     private Person person(SsoProvider provider, ExternalTokens.Verified token, ModelView view, Instant now) {
         SsoClaims claims = token.of(provider);
         claims.checkIssued(now);
         if (SpentTokens.has(view, token.text())) {
             throw replayed();
         }
-        claims.checkDomain();
-        Optional<Person> known = People.bySubject(view, provider.id().value(), claims.subject());
+        Optional<Person> known = People.bySubject(view, provider.id().value(), claims.subject())
+                .or(() -> claims.email()
+                        .flatMap(address -> PreparedPeople.claimedBy(view, provider, address))
+                        .map(prepared -> prepared.withSubject(claims.subject())));
+        // The new address of somebody who is known is stored, although they are then refused.
+        if (known.isEmpty() || claims.domain().isEmpty()) {
+            claims.checkDomain();
+        }
         known.ifPresent(person -> checkAllowed(person, view, now));
         checkNotRevoked(token, view);
         if (ScimTokens.provisions(view, provider.id())) {
@@ -204,7 +216,7 @@ public final class SsoLogins {
     }
 
     private static void checkAllowed(Person person, ModelView view, Instant now) {
-        if (person.blocked()) {
+        if (!Verdicts.of(person).holds()) {
             throw new SsoRefusal("'" + person.name() + "' is "
                     + (person.active() ? "revoked" : "deactivated at the provider") + ": ask an administrator");
         }
@@ -217,8 +229,9 @@ public final class SsoLogins {
         }
     }
 
-    private static void checkGroups(ModelView view, SsoProvider provider, Person person) {
-        if (!SsoProviders.mayJoin(view, provider, person)) {
+    private static void checkMayJoin(ModelView view, SsoClaims claims, Person person) {
+        claims.checkDomain();
+        if (!SsoProviders.mayJoin(view, claims.provider(), person)) {
             throw new SsoRefusal(
                     "'" + person.name() + "' is in no group that may join this network: ask an administrator");
         }
@@ -234,11 +247,11 @@ public final class SsoLogins {
                 .filter(known -> known.personId().equals(person.id()))
                 .orElseThrow(() -> new SsoRefusal("this device does not belong to '" + person.name()
                         + "': log in as its owner, or run 'down --forget' and join again"));
-        if (identity.disabled(now)) {
+        if (Verdicts.ofNextLogin(view, identity.id(), now).isDisabled()) {
             throw new SsoRefusal("the device '" + identity.name() + "' is revoked: ask an administrator");
         }
         return new Change.Put<>(
-                Devices.TYPE, device.withLastLogin(now).withMeta(device.meta().touched(now)), device);
+                Devices.TYPE, device.loggedIn(now).withMeta(device.meta().touched(now)), device);
     }
 
     /** A login with the token alone, which only administrators have. */

@@ -85,6 +85,18 @@ public record PasswordAccount(
         return password.wrongAttempts() == 0 ? List.of() : List.of(counting(0));
     }
 
+    /** Stores a strong hash, unless the password has changed since it was made. */
+    List<Change> strengthened(String salt, String hash) {
+        Authenticator.Password strong = new Authenticator.Password(
+                password.username(), salt, hash, password.wrongAttempts(), true, password.setBy());
+        return password.strong() || !password.salt().equals(salt)
+                ? List.of()
+                : List.of(new Change.Put<>(
+                        Authenticators.TYPE,
+                        new Authenticator(authenticator.id(), authenticator.meta(), authenticator.identityId(), strong),
+                        authenticator));
+    }
+
     /** Adds wrong passwords to the count. The last allowed one disables the identity. */
     public List<Change> add(int wrong, Instant now) {
         if (wrong == 0) {
@@ -106,7 +118,7 @@ public record PasswordAccount(
                 authenticator.id(),
                 authenticator.meta(),
                 authenticator.identityId(),
-                new Authenticator.Password(password.username(), password.salt(), password.hash(), wrong));
+                password.withWrongAttempts(wrong));
         return new Change.Put<>(Authenticators.TYPE, counted, authenticator);
     }
 

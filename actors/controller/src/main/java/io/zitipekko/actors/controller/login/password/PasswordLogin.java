@@ -8,13 +8,22 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.AuthPolicy;
 import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.id.AuthenticatorId;
+import io.zitipekko.actors.model.policy.verdict.Verdict;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.transport.text.Explanation;
+import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds the identity of a user name and password, and checks whether it may log in (protocol/05 section 5.3). Unknown,
@@ -22,22 +31,38 @@ import java.util.concurrent.CompletionStage;
  * policy limits them.
  */
 public final class PasswordLogin {
+    private static final Logger LOG = LoggerFactory.getLogger(PasswordLogin.class);
+
     private static final int LONGEST_USERNAME = 100;
+
+    /** A login works without a quorum, so it waits no longer than this for a write. */
+    private static final Duration STRENGTHENED_WITHIN = Duration.ofSeconds(2);
 
     private final Model model;
     private final PasswordHashing passwords;
     private final LoginAttempts attempts;
+    private final GuessLimit guesses;
     private final InstantSource clock;
 
-    public PasswordLogin(Model model, PasswordHashing passwords, LoginAttempts attempts, InstantSource clock) {
+    public PasswordLogin(
+            Model model, PasswordHashing passwords, LoginAttempts attempts, GuessLimit guesses, InstantSource clock) {
+        this.guesses = guesses;
         this.model = model;
         this.passwords = passwords;
         this.attempts = attempts;
         this.clock = clock;
     }
 
-    /** Fails with {@link BoundedWork.Overloaded} if too many passwords are waiting for their hash. */
-    public CompletionStage<LoginCheck> check(String username, String password) {
+    /**
+     * Fails with {@link BoundedWork.Overloaded} if too many passwords are waiting for their hash, or come from this address.
+     *
+     * @param from the client's IP address, perhaps with a port
+     */
+    public CompletionStage<LoginCheck> check(String username, String password, String from) {
+        return guesses.run(from, () -> check(username, password));
+    }
+
+    private CompletionStage<LoginCheck> check(String username, String password) {
         if (username.length() > LONGEST_USERNAME || password.length() > PasswordHashing.LONGEST) {
             return CompletableFuture.completedFuture(new LoginCheck.Failed("username or password is too long"));
         }
@@ -46,13 +71,16 @@ public final class PasswordLogin {
         Optional<Identity> identity = authenticator.flatMap(a -> view.get(Identities.TYPE, a.identityId()));
         if (authenticator.isEmpty()
                 || identity.isEmpty()
-                || !(authenticator.get().credential() instanceof Authenticator.Password)) {
+                || !(authenticator.get().credential() instanceof Authenticator.Password stored)) {
             return refuse(password, new LoginCheck.Failed("no such user"));
         }
-        if (identity.get().disabled(clock.instant())) {
+        if (Verdicts.ofNextLogin(view, identity.get().id(), clock.instant()) instanceof Verdict.Ended ended) {
             return refuse(
                     password,
-                    new LoginCheck.Failed("identity " + identity.get().id() + " is disabled", authenticator.get()));
+                    new LoginCheck.Failed(
+                            "identity " + identity.get().id() + " may not log in: its "
+                                    + ended.why().text(),
+                            authenticator.get()));
         }
         Optional<AuthPolicy> policy = view.get(AuthPolicies.TYPE, identity.get().authPolicyId());
         if (policy.isEmpty() || !policy.get().updbAllowed()) {
@@ -71,15 +99,36 @@ public final class PasswordLogin {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
-        return attempts.password(authenticator.get().id(), password).thenApply(outcome -> switch (outcome) {
-            case RIGHT -> passed;
-            case WRONG ->
-                new LoginCheck.Failed(
-                        "wrong password for identity " + identity.get().id(), authenticator.get());
-            case LOCKED_OUT ->
-                new LoginCheck.Failed(
-                        "identity " + identity.get().id() + " has too many failed login attempts", authenticator.get());
-        });
+        AuthenticatorId id = authenticator.get().id();
+        return attempts.password(id, password)
+                .thenCompose(outcome -> outcome == LoginAttempts.Outcome.RIGHT
+                        ? strengthen(id, stored, password).thenApply(done -> outcome)
+                        : CompletableFuture.completedStage(outcome))
+                .thenApply(outcome -> switch (outcome) {
+                    case RIGHT -> passed;
+                    case WRONG ->
+                        new LoginCheck.Failed(
+                                "wrong password for identity " + identity.get().id(), authenticator.get());
+                    case LOCKED_OUT ->
+                        new LoginCheck.Failed(
+                                "identity " + identity.get().id() + " has too many failed login attempts",
+                                authenticator.get());
+                });
+    }
+
+    /** After a failure the next login tries again. */
+    private CompletionStage<Void> strengthen(AuthenticatorId id, Authenticator.Password stored, String password) {
+        return passwords
+                .strengthen(stored, password)
+                .thenCompose(strong -> PasswordAccount.update(
+                        model, id, account -> strong.map(hash -> account.strengthened(stored.salt(), hash))
+                                .orElse(List.of())))
+                .toCompletableFuture()
+                .orTimeout(STRENGTHENED_WITHIN.toMillis(), TimeUnit.MILLISECONDS)
+                .exceptionally(failure -> {
+                    LOG.debug("authenticator {} keeps its older hash for now: {}", id, Explanation.of(failure));
+                    return null;
+                });
     }
 
     private CompletionStage<LoginCheck> refuse(String password, LoginCheck refused) {

@@ -8,8 +8,12 @@ import io.zitipekko.actors.controller.session.token.TokenSessions;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Identity;
-import io.zitipekko.actors.model.policy.TokenAccess;
+import io.zitipekko.actors.model.entity.Revocation;
+import io.zitipekko.actors.model.policy.verdict.EndCause;
+import io.zitipekko.actors.model.policy.verdict.Verdict;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Revocations;
 import io.zitipekko.actors.model.type.trust.RetiredKeys;
 import io.zitipekko.actors.token.InvalidTokenException;
 import io.zitipekko.actors.token.oidc.OidcClaims;
@@ -20,7 +24,6 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -46,12 +49,11 @@ record PresentedTokens(Model model, OidcTokens tokens, InstantSource clock) {
                             : "invalid " + kind + " token");
         }
         ModelView view = model.view();
-        // First, because the end of a shortened login also revokes its tokens.
-        checkPeriod(view, claims);
-        if (!stands(view, claims)) {
+        OidcClaims current = withEnd(TokenLogins.current(view, claims), presented);
+        requireHolds(view, current);
+        if (isReplaced(view, claims)) {
             throw new OidcException(Code.INVALID_GRANT, "the token was revoked");
         }
-        OidcClaims current = withEnd(TokenLogins.current(view, claims), presented);
         if (!current.certFingerprints().isEmpty() && !isProved(current, presented)) {
             throw new OidcException(Code.ACCESS_DENIED, "peer certificate fingerprint does not match token");
         }
@@ -77,27 +79,30 @@ record PresentedTokens(Model model, OidcTokens tokens, InstantSource clock) {
      * @throws OidcException if the identity gets no new tokens for this log-in
      */
     Identity owner(OidcClaims claims) {
-        if (claims.end().filter(end -> !end.isAfter(clock.instant())).isPresent()) {
-            throw new OidcException(Code.INVALID_GRANT, "the certificate used to log in has expired: log in again");
-        }
         ModelView view = model.view();
-        checkPeriod(view, claims);
-        Identity identity = view.get(Identities.TYPE, claims.identityId())
-                .filter(known -> !known.disabled(clock.instant()))
-                .orElseThrow(
-                        () -> new OidcException(Code.INVALID_GRANT, "the identity of this grant may no longer log in"));
-        if (!TokenLogins.admitted(view, identity, claims) || !TokenLogins.complete(view, identity, claims)) {
-            throw new OidcException(
-                    Code.INVALID_GRANT,
-                    "the identity's authentication policy no longer allows this login: log in again");
+        requireHolds(view, claims);
+        Identity identity = view.get(Identities.TYPE, claims.identityId()).orElseThrow();
+        if (!TokenLogins.complete(view, identity, claims)) {
+            throw refusal(EndCause.SECOND_FACTOR_MISSING);
         }
         return identity;
     }
 
-    private void checkPeriod(ModelView view, OidcClaims claims) {
-        if (!clock.instant().isBefore(TokenLogins.periodEnd(view, claims))) {
-            throw new OidcException(Code.INVALID_GRANT, "the SSO login has expired: log in again");
+    /**
+     * Returns the deadline of the login.
+     *
+     * @throws OidcException if it has ended
+     */
+    Instant requireHolds(ModelView view, OidcClaims claims) {
+        Verdict verdict = Verdicts.of(view, TokenLogins.origin(claims), clock.instant());
+        if (verdict instanceof Verdict.Ended ended) {
+            throw refusal(ended.why());
         }
+        return verdict.deadline();
+    }
+
+    private static OidcException refusal(EndCause cause) {
+        return new OidcException(Code.INVALID_GRANT, "the " + cause.text() + ": log in again");
     }
 
     /**
@@ -134,17 +139,12 @@ record PresentedTokens(Model model, OidcTokens tokens, InstantSource clock) {
         return revoked;
     }
 
-    private static boolean stands(ModelView view, OidcClaims claims) {
-        TokenAccess right = TokenSessions.right(claims);
-        return right.stands(view)
-                && (claims.type() != OidcClaims.Type.REFRESH
-                        || new TokenAccess(
-                                        List.of(RefreshChain.id(claims)),
-                                        right.apiSessionId(),
-                                        right.identityId(),
-                                        right.credentials(),
-                                        claims.issuedAt())
-                                .stands(view));
+    /** Whether this is a refresh token whose successor has been in use for some time. */
+    private static boolean isReplaced(ModelView view, OidcClaims claims) {
+        return claims.type() == OidcClaims.Type.REFRESH
+                && Revocations.find(view, Revocation.Type.JTI, RefreshChain.id(claims))
+                        .filter(revocation -> revocation.ends(claims.issuedAt()))
+                        .isPresent();
     }
 
     /** The client must have the key of the token's certificate, so that a stolen token is useless. */

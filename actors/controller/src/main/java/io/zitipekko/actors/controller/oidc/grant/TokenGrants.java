@@ -137,12 +137,12 @@ public final class TokenGrants {
         }
         // The first factor may be hours old.
         OidcClaims current = TokenLogins.current(model.view(), login.claims());
-        Identity identity = shown.owner(current);
         CompletionStage<OidcClaims> begun = shown.begun(current);
         if (!logins.redeem(login)) {
             throw new OidcException(Code.INVALID_GRANT, "invalid code");
         }
         return begun.thenCompose(claims -> certified(claims, login.csrPem())).thenApply(certified -> {
+            Identity identity = shown.owner(certified.claims());
             List<String> scopes = certified.claims().scopes();
             TokenIssuer issuer = issuer(client, certified, identity, Instant.MAX, "created");
             String access = issuer.access();
@@ -243,7 +243,7 @@ public final class TokenGrants {
                 client.remoteAddress(),
                 certified.chainPem() != null));
         // Routers then close the channels by themselves, unless a refresh after a new SSO login gives a later end.
-        Instant end = Collections.min(List.of(latestEnd, TokenLogins.periodEnd(model.view(), certified.claims())));
+        Instant end = Collections.min(List.of(latestEnd, shown.requireHolds(model.view(), certified.claims())));
         return new TokenIssuer(tokens, idTokens, durations, clock, client, certified.claims(), identity, end);
     }
 

@@ -101,7 +101,7 @@ public final class Logins {
     public CompletionStage<LoginStep> byCertificate(
             AuthorizationRequest request, PresentedCertificates presented, Accompanied by) {
         LoginCheck check = certificates.check(presented, model.view(), clock.instant());
-        return admit(request, check, Method.CERTIFICATE, TokenLogins.CERTIFICATE, by);
+        return admit(request, check, Method.CERTIFICATE, TokenLogins.CERTIFICATE, by, model.view());
     }
 
     /** Refuses an app of a person before its login begins, if {@link #byCertificate} would refuse it. Empty for all others. */
@@ -128,9 +128,11 @@ public final class Logins {
     /** Takes a user name and password as the first factor. */
     public CompletionStage<LoginStep> byPassword(
             AuthorizationRequest request, String username, String password, Accompanied by) {
+        // The login must count as earlier than a new password that comes during the check.
+        ModelView before = model.view();
         return passwords
-                .check(username, password)
-                .thenCompose(check -> admit(request, check, Method.PASSWORD, TokenLogins.PASSWORD, by))
+                .check(username, password, by.details().remoteAddress())
+                .thenCompose(check -> admit(request, check, Method.PASSWORD, TokenLogins.PASSWORD, by, before))
                 .exceptionally(failure -> {
                     if (Cause.of(failure) instanceof BoundedWork.Overloaded) {
                         return new LoginStep.Busy();
@@ -143,11 +145,17 @@ public final class Logins {
     public CompletionStage<LoginStep> byExternalToken(AuthorizationRequest request, Accompanied by) {
         return externalTokens
                 .logIn(by.bearers())
-                .thenCompose(check -> admit(request, check, Method.EXTERNAL_TOKEN, TokenLogins.EXTERNAL_TOKEN, by));
+                .thenCompose(check ->
+                        admit(request, check, Method.EXTERNAL_TOKEN, TokenLogins.EXTERNAL_TOKEN, by, model.view()));
     }
 
     private CompletionStage<LoginStep> admit(
-            AuthorizationRequest request, LoginCheck check, Method method, String factor, Accompanied by) {
+            AuthorizationRequest request,
+            LoginCheck check,
+            Method method,
+            String factor,
+            Accompanied by,
+            ModelView view) {
         String remote = by.details().remoteAddress();
         if (!(check instanceof LoginCheck.Passed passed)) {
             LoginCheck.Failed failed = (LoginCheck.Failed) check;
@@ -160,7 +168,7 @@ public final class Logins {
         reports.passed(passed, method, remote);
         OpenLogin login = new OpenLogin(
                 request,
-                claims.of(request, passed, factor, by.details(), model.view()),
+                claims.of(request, passed, factor, by.details(), view),
                 false,
                 Set.of(),
                 by.csrPem(),

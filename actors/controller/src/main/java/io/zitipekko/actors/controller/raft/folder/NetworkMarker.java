@@ -26,6 +26,7 @@ public final class NetworkMarker {
     private static final String ORIGIN = "origin";
     private static final String REMOVED = "removed";
     private static final String BACKUP = "backup";
+    private static final String RESTORED = "restored";
     private static final String TIMELINE = "timeline";
     private static final String TERM = "term";
     private static final String RECOVERY = "recovery";
@@ -131,6 +132,18 @@ public final class NetworkMarker {
     /** The copy is this controller's data from now on. */
     public void inUse() {
         if (values.remove(BACKUP) != null) {
+            values.setProperty(RESTORED, "true");
+            save();
+        }
+    }
+
+    /** Whether the data is from a backup, and its logins are still to be ended. */
+    public boolean isRestored() {
+        return values.getProperty(RESTORED) != null;
+    }
+
+    public void loginsEnded() {
+        if (values.remove(RESTORED) != null) {
             save();
         }
     }

@@ -8,12 +8,16 @@ import io.zitipekko.actors.controller.login.TimeOrderedIds;
 import io.zitipekko.actors.controller.session.token.TokenRevocations;
 import io.zitipekko.actors.controller.work.RateLimit;
 import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.policy.EarlierRevocations;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
+import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.actors.model.type.web.WebApp;
@@ -26,6 +30,7 @@ import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.Date;
@@ -35,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,24 +96,35 @@ public final class BrowserSessions {
      *     Another person's ends
      */
     public CompletionStage<String> begin(
-            IdentityId device, Instant loginAt, Optional<BrowserSession> before, Proposal.Source source) {
+            IdentityId device, Instant loginAt, boolean totp, Optional<BrowserSession> before, Proposal.Source source) {
         Optional<BrowserSession> own = before.filter(old -> old.device().equals(device));
         Instant latest =
                 own.map(BrowserSession::loginAt).filter(loginAt::isBefore).orElse(loginAt);
         Instant login = Collections.min(List.of(latest, clock.instant()));
         Instant longest = login.plus(BrowserSession.LIFETIME);
         BrowserSession session = new BrowserSession(
-                own.map(BrowserSession::id).orElseGet(() -> new ApiSessionId(ids.next())),
+                own.map(BrowserSession::id).orElseGet(() -> newId(device)),
                 device,
                 own.map(BrowserSession::since).orElseGet(clock::instant),
                 login,
                 LoginPeriods.end(model.view(), device, login)
                         .filter(longest::isAfter)
-                        .orElse(longest));
+                        .orElse(longest),
+                totp);
         String cookie = sign(PORTAL, "", session, session.expiresAt());
         return before.isPresent() && own.isEmpty()
                 ? end(before.get(), source).thenApply(ended -> cookie)
                 : CompletableFuture.completedStage(cookie);
+    }
+
+    /** A cookie has its time in whole seconds, so the id also names the revocations of this second. */
+    private ApiSessionId newId(IdentityId device) {
+        ModelView view = model.view();
+        Stream<String> revocable = view.get(Identities.TYPE, device).stream()
+                .flatMap(identity ->
+                        Stream.of(device.value(), identity.authPolicyId().value()));
+        return new ApiSessionId(ids.next()
+                + EarlierRevocations.marks(view, revocable, clock.instant().truncatedTo(ChronoUnit.SECONDS)));
     }
 
     public CompletionStage<?> end(BrowserSession session, Proposal.Source source) {
@@ -159,7 +176,7 @@ public final class BrowserSessions {
     }
 
     private boolean stands(BrowserSession session) {
-        return session.stands(model.view(), clock.instant());
+        return Verdicts.of(model.view(), session.origin(), clock.instant()).holds();
     }
 
     /** What the portal learns of a nonce. Its URLs reach the browser's history, and the nonce must not. */
@@ -209,6 +226,7 @@ public final class BrowserSessions {
                 .issueTime(Date.from(session.since()))
                 .claim("auth_time", session.loginAt().getEpochSecond())
                 .claim("z_end", session.expiresAt().getEpochSecond())
+                .claim("z_totp", session.totp())
                 .expirationTime(Date.from(end))
                 .build());
     }
@@ -222,7 +240,8 @@ public final class BrowserSessions {
                                     new IdentityId(claims.getSubject()),
                                     claims.getIssueTime().toInstant(),
                                     Instant.ofEpochSecond(claims.getLongClaim("auth_time")),
-                                    Instant.ofEpochSecond(claims.getLongClaim("z_end"))))
+                                    Instant.ofEpochSecond(claims.getLongClaim("z_end")),
+                                    Boolean.TRUE.equals(claims.getClaim("z_totp"))))
                             .filter(session -> session.isPlausible(clock.instant()))
                     : Optional.empty();
         } catch (InvalidTokenException | ParseException forgedOrExpired) {

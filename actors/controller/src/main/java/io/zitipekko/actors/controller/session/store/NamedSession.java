@@ -33,7 +33,7 @@ final class NamedSession {
     }
 
     private static Optional<Session> signed(ModelView view, ServiceSessionClaims claims) {
-        return claims.legacy() || !TokenSessions.right(claims).stands(view)
+        return claims.legacy() || TokenSessions.right(claims).isRevoked(view)
                 ? Optional.empty()
                 : Optional.of(new Session(
                         claims.sessionId(),

@@ -18,11 +18,14 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.SessionId;
-import io.zitipekko.actors.model.policy.ApiSessionValidity;
 import io.zitipekko.actors.model.policy.RouterRefusal;
-import io.zitipekko.actors.model.policy.SessionAccess;
-import io.zitipekko.actors.model.policy.StoredAccess;
-import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.policy.verdict.EndCause;
+import io.zitipekko.actors.model.policy.verdict.SessionOrigin;
+import io.zitipekko.actors.model.policy.verdict.StoredOrigin;
+import io.zitipekko.actors.model.policy.verdict.Use;
+import io.zitipekko.actors.model.policy.verdict.Verdict;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
+import io.zitipekko.actors.model.type.Mfas;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.token.InvalidTokenException;
 import io.zitipekko.actors.token.ServiceSessionClaims;
@@ -82,7 +85,7 @@ public record PolicyDialAuthorizer(
         }
         Parties parties = Parties.of(owner.identity().id(), claims.serviceId().value());
         ModelView view = model.view();
-        if (owner.access().isEmpty() && !ApiSessionValidity.carries(view, owner.session())) {
+        if (owner.access().isEmpty() && !Mfas.givenIn(view, owner.session())) {
             return denied(parties, Refusal.INVALID_API_SESSION, "the API session has not completed MFA");
         }
         Optional<Session> session = NamedSession.of(view, owner, claims);
@@ -120,10 +123,10 @@ public record PolicyDialAuthorizer(
         return new Parties(refused.subject().filter(EntityId::isPossible).map(IdentityId::new), service);
     }
 
-    private static SessionAccess right(AuthenticatedSession owner, SessionId session) {
+    private static SessionOrigin right(AuthenticatedSession owner, SessionId session) {
         return owner.access()
-                .<SessionAccess>map(claims -> TokenSessions.right(claims, List.of(session.value())))
-                .orElseGet(() -> new StoredAccess(owner.session().id(), session));
+                .<SessionOrigin>map(claims -> TokenSessions.right(claims, List.of(session.value())))
+                .orElseGet(() -> new StoredOrigin(owner.session().id(), session));
     }
 
     @Override
@@ -147,16 +150,21 @@ public record PolicyDialAuthorizer(
                     "the access token does not belong to identity '" + said + "'");
         }
         ModelView view = model.view();
-        SessionAccess right = TokenSessions.right(owner.access().orElseThrow(), List.of());
-        Optional<Service> known = view.get(Services.TYPE, service)
-                .filter(found -> right.admits(view, said, service, PolicyType.DIAL, clock.instant()));
-        if (known.isEmpty()) {
+        SessionOrigin right = TokenSessions.right(owner.access().orElseThrow(), List.of());
+        Service known = view.get(Services.TYPE, service).orElse(null);
+        EndCause cause = Verdicts.of(view, right, Use.over(router, service, PolicyType.DIAL), clock.instant())
+                .cause()
+                .orElse(null);
+        if (known == null || cause == EndCause.NOT_PERMITTED) {
             return denied(
                     parties, Refusal.INVALID_SERVICE, "service '" + service + "' does not exist for this identity");
         }
-        return view.policies().mayUse(said, service, router, PolicyType.DIAL)
-                ? new DialDecision.Allowed(owner.session(), owner.identity(), known.get(), null, right)
-                : denied(parties, Refusal.ACCESS_DENIED, RouterRefusal.text(view, said, service, router));
+        if (cause == EndCause.ROUTER_NOT_PERMITTED) {
+            return denied(parties, Refusal.ACCESS_DENIED, RouterRefusal.text(view, said, service, router));
+        }
+        return cause == null
+                ? new DialDecision.Allowed(owner.session(), owner.identity(), known, null, right)
+                : denied(parties, Refusal.INVALID_API_SESSION, "the " + cause.text());
     }
 
     @Override
@@ -186,7 +194,7 @@ public record PolicyDialAuthorizer(
                     Refusal.INVALID_SERVICE,
                     "service '" + service + "' does not exist");
         }
-        SessionAccess right = TokenSessions.right(owner.access().orElseThrow());
+        SessionOrigin right = TokenSessions.right(owner.access().orElseThrow());
         return judge(
                 view,
                 new DialDecision.Allowed(owner.session(), owner.identity(), known.get(), null, right),
@@ -214,33 +222,46 @@ public record PolicyDialAuthorizer(
     @Override
     public DialDecision confirm(DialDecision.Allowed allowed, PolicyType type, RouterId router) {
         ModelView view = model.view();
-        boolean enabled = view.get(Identities.TYPE, allowed.identity().id())
-                .filter(identity -> !identity.disabled(clock.instant()))
-                .isPresent();
-        if (!enabled
-                || allowed.right() instanceof StoredAccess stored
-                        && apiSessions.find(stored.apiSessionId()).isEmpty()) {
+        // Only its actor knows that a legacy session has timed out.
+        if (allowed.right() instanceof StoredOrigin stored
+                && apiSessions.find(stored.apiSessionId()).isEmpty()) {
             return denied(allowed.parties(), Refusal.INVALID_API_SESSION, "the API session is no longer valid");
         }
-        Optional<String> lost = allowed.right().lost(view);
-        if (lost.isPresent() || view.get(Services.TYPE, allowed.service().id()).isEmpty()) {
-            return denied(allowed.parties(), Refusal.INVALID_SESSION, "the " + lost.orElse("service was deleted"));
-        }
+
         return judge(view, allowed, type, router);
     }
 
     private DialDecision judge(ModelView view, DialDecision.Allowed wanted, PolicyType type, RouterId router) {
-        IdentityId identity = wanted.identity().id();
         ServiceId service = wanted.service().id();
-        if (!wanted.right().admits(view, identity, service, type, clock.instant())) {
-            return denied(wanted.parties(), Refusal.INVALID_SESSION, "no policy allows the service session anymore");
+        if (!(Verdicts.of(view, wanted.right(), Use.over(router, service, type), clock.instant())
+                instanceof Verdict.Ended ended)) {
+            return wanted;
         }
-        return view.policies().mayUse(identity, service, router, type)
-                ? wanted
-                : denied(
+        return switch (ended.why()) {
+            case NOT_PERMITTED ->
+                denied(
+                        wanted.parties(),
+                        Refusal.INVALID_SESSION,
+                        view.get(Services.TYPE, service).isEmpty()
+                                ? "the service was deleted"
+                                : "no policy allows the service session anymore");
+            case ROUTER_NOT_PERMITTED ->
+                denied(
                         wanted.parties(),
                         Refusal.INVALID_EDGE_ROUTER_FOR_SESSION,
-                        RouterRefusal.text(view, identity, service, router));
+                        RouterRefusal.text(view, wanted.identity().id(), service, router));
+            // It may be only the service session's token. The next dial tells if it is the login.
+            case REVOKED, SERVICE_SESSION_ENDED ->
+                denied(
+                        wanted.parties(),
+                        Refusal.INVALID_SESSION,
+                        "the " + ended.why().text());
+            default ->
+                denied(
+                        wanted.parties(),
+                        Refusal.INVALID_API_SESSION,
+                        "the " + ended.why().text());
+        };
     }
 
     private static DialDecision denied(Parties parties, Refusal refusal, String text) {

@@ -3,7 +3,6 @@ package io.zitipekko.actors.controller.session.store;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.event.access.SessionEvent;
 import io.zitipekko.actors.controller.identity.LiveIdentities;
-import io.zitipekko.actors.controller.identity.SessionDeadlines;
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
 import io.zitipekko.actors.controller.posture.FailedServiceRequest;
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
@@ -26,6 +25,7 @@ import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.ServicePolicyId;
 import io.zitipekko.actors.model.id.SessionId;
 import io.zitipekko.actors.model.policy.PostureAccess;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.PostureChecks;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
@@ -254,7 +254,7 @@ public final class ServiceSessions {
 
     /** The API session's actor deletes a session some milliseconds after the change that takes its right away. */
     private boolean lawful(ModelView view, Session session) {
-        return clock.instant().isBefore(SessionDeadlines.ofPermission(view, session));
+        return Verdicts.of(view, session, clock.instant()).holds();
     }
 
     /** Finds the service session that a token names. Empty if it has ended or belongs to another API session. */

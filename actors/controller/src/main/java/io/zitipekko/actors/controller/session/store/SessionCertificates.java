@@ -3,7 +3,6 @@ package io.zitipekko.actors.controller.session.store;
 import static io.zitipekko.actors.model.type.ApiSessionCertificates.BY_API_SESSION;
 import static io.zitipekko.actors.model.type.ApiSessionCertificates.TYPE;
 
-import io.zitipekko.actors.controller.identity.SessionDeadlines;
 import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
 import io.zitipekko.actors.controller.session.SessionCertificateSigner;
@@ -161,7 +160,7 @@ public final class SessionCertificates {
             return CompletableFuture.completedFuture(false);
         }
         // The session ends with the certificate of its log-in. So this one must remain known.
-        if (SessionDeadlines.loginCertificate(model.view(), current(session))
+        if (io.zitipekko.actors.model.type.ApiSessions.loginCertificate(model.view(), current(session))
                 .filter(certificate.get().fingerprint()::equals)
                 .isPresent()) {
             return CompletableFuture.failedFuture(new ModelException(

@@ -5,7 +5,6 @@ import static io.zitipekko.actors.model.type.ApiSessions.TYPE;
 
 import io.zitipekko.actors.controller.event.access.AuthenticationEvent.Method;
 import io.zitipekko.actors.controller.identity.LiveIdentities;
-import io.zitipekko.actors.controller.identity.SessionDeadlines;
 import io.zitipekko.actors.controller.login.AuthQuery;
 import io.zitipekko.actors.controller.login.CertificateLogin;
 import io.zitipekko.actors.controller.login.LoginCheck;
@@ -33,7 +32,9 @@ import io.zitipekko.actors.model.entity.Entity.Meta;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.id.ApiSessionCertificateId;
 import io.zitipekko.actors.model.id.ApiSessionId;
-import io.zitipekko.actors.model.policy.ApiSessionValidity;
+import io.zitipekko.actors.model.policy.EarlierRevocations;
+import io.zitipekko.actors.model.policy.verdict.StoredOrigin;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.ApiSessionCertificates;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Controllers;
@@ -58,6 +59,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -79,15 +81,17 @@ public record StoredApiSessions(
     @Override
     public CompletionStage<AuthenticationResult> authenticateByCertificate(
             PresentedCertificates presented, LoginRequest request) {
-        return admit(certificates.check(presented, model.view(), clock.instant()), Method.CERTIFICATE, request);
+        ModelView before = model.view();
+        return admit(certificates.check(presented, before, clock.instant()), Method.CERTIFICATE, request, before);
     }
 
     @Override
     public CompletionStage<AuthenticationResult> authenticateByPassword(
             String username, String password, LoginRequest request) {
+        ModelView before = model.view();
         return passwords
-                .check(username, password)
-                .thenCompose(check -> admit(check, Method.PASSWORD, request))
+                .check(username, password, request.remoteAddress())
+                .thenCompose(check -> admit(check, Method.PASSWORD, request, before))
                 .exceptionally(failure -> {
                     if (Cause.of(failure) instanceof BoundedWork.Overloaded) {
                         return new AuthenticationResult.Busy();
@@ -99,12 +103,16 @@ public record StoredApiSessions(
     @Override
     public CompletionStage<AuthenticationResult> authenticateByExternalToken(
             List<String> bearers, LoginRequest request) {
-        return externalTokens.logIn(bearers).thenCompose(check -> admit(check, Method.EXTERNAL_TOKEN, request));
+        return externalTokens
+                .logIn(bearers)
+                .thenCompose(check -> admit(check, Method.EXTERNAL_TOKEN, request, model.view()));
     }
 
-    private CompletionStage<AuthenticationResult> admit(LoginCheck check, Method method, LoginRequest request) {
+    /** @param before a state from before the check, so that the login counts as earlier than a change during the check */
+    private CompletionStage<AuthenticationResult> admit(
+            LoginCheck check, Method method, LoginRequest request, ModelView before) {
         if (check instanceof LoginCheck.Passed passed) {
-            return open(passed, request).thenApply(result -> {
+            return open(passed, request, before).thenApply(result -> {
                 if (result instanceof AuthenticationResult.Authenticated) {
                     reports.passed(passed, method, request.remoteAddress());
                 }
@@ -117,10 +125,13 @@ public record StoredApiSessions(
                 failed.reason(), method == Method.EXTERNAL_TOKEN ? failed.token() : null, failed.told()));
     }
 
-    private CompletionStage<AuthenticationResult> open(LoginCheck.Passed passed, LoginRequest request) {
+    private CompletionStage<AuthenticationResult> open(
+            LoginCheck.Passed passed, LoginRequest request, ModelView before) {
         Identity identity = passed.identity();
         Meta meta = Meta.created(clock.instant(), Map.of());
-        ApiSessionId id = new ApiSessionId(ids.next());
+        Stream<String> revocable =
+                Stream.of(identity.id().value(), passed.authenticatorId().value());
+        ApiSessionId id = new ApiSessionId(ids.next() + EarlierRevocations.marks(before, revocable, meta.createdAt()));
         ApiSession session = ApiSessionBuilder.builder()
                 .id(id)
                 .meta(meta)
@@ -234,15 +245,12 @@ public record StoredApiSessions(
     }
 
     private Optional<AuthenticatedSession> live(ModelView view, ApiSession session) {
-        boolean loginOver = SessionDeadlines.ofLogin(view, session)
-                .filter(end -> !end.isAfter(clock.instant()))
-                .isPresent();
-        if (loginOver || identities.snapshots().expired(session.id()) || !ApiSessionValidity.stands(view, session)) {
+        if (identities.snapshots().expired(session.id())
+                || !Verdicts.of(view, new StoredOrigin(session.id()), clock.instant())
+                        .holds()) {
             return Optional.empty();
         }
-        return view.get(Identities.TYPE, session.identityId())
-                .filter(identity -> !identity.disabled(clock.instant()))
-                .map(identity -> described(view, session, identity));
+        return view.get(Identities.TYPE, session.identityId()).map(identity -> described(view, session, identity));
     }
 
     private AuthenticatedSession described(ModelView view, ApiSession session, Identity identity) {

@@ -7,8 +7,10 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.AuthPolicy;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Revocation;
+import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.AuthPolicies;
+import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Revocations;
 import java.time.Duration;
@@ -148,7 +150,7 @@ public final class RevocationReaper extends AbstractBehavior<RevocationReaper.Co
                 Instant last = revocation.issuedBefore();
                 Instant expiry = (last != null && last.isAfter(now) ? last : now).plus(lifetime);
                 batch.add(new Change.Put<>(Revocations.TYPE, revocation.withExpiresAt(expiry), revocation));
-            } else if (revocation.expiresAt().plus(WRONG_CLOCK).isBefore(now)) {
+            } else if (revocation.expiresAt().plus(WRONG_CLOCK).isBefore(now) && !isOfPassword(view, revocation)) {
                 // The first change fails if somebody has revoked the same id again in this moment.
                 batch.add(new Change.Put<>(Revocations.TYPE, revocation, revocation));
                 batch.add(new Change.Delete(Revocations.TYPE, revocation.id()));
@@ -161,6 +163,12 @@ public final class RevocationReaper extends AbstractBehavior<RevocationReaper.Co
             deletions.propose(batch, Done::new);
         }
         return this;
+    }
+
+    /** It stays as long as its authenticator does, because an SSH command has no expiry. */
+    private static boolean isOfPassword(ModelView view, Revocation revocation) {
+        return view.get(Authenticators.TYPE, new AuthenticatorId(revocation.id().value()))
+                .isPresent();
     }
 
     /** Ends what the identity's log-ins until this time still have. */

@@ -1,33 +1,28 @@
 package io.zitipekko.actors.controller.session.token;
 
-import io.zitipekko.actors.controller.identity.SessionDeadlines;
 import io.zitipekko.actors.controller.login.AuthQuery;
 import io.zitipekko.actors.model.ModelView;
-import io.zitipekko.actors.model.entity.AuthPolicy;
-import io.zitipekko.actors.model.entity.Ca;
 import io.zitipekko.actors.model.entity.ExternalJwtSigner;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Mfa;
-import io.zitipekko.actors.model.id.CaId;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.ExternalJwtSignerId;
+import io.zitipekko.actors.model.policy.verdict.FirstFactor;
+import io.zitipekko.actors.model.policy.verdict.TokenOrigin;
 import io.zitipekko.actors.model.type.AuthPolicies;
-import io.zitipekko.actors.model.type.Cas;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.Mfas;
-import io.zitipekko.actors.model.type.StrictModes;
-import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.actors.token.oidc.OidcClaims;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Judges the log-in behind a token by the newest model. A revocation ends the tokens of earlier log-ins. These checks
- * also end the tokens of a log-in at a controller that did not know the change yet. Without side effects.
+ * Reads the login behind a token from its claims. Without side effects.
  */
 public final class TokenLogins {
     /**
@@ -53,56 +48,25 @@ public final class TokenLogins {
 
     private TokenLogins() {}
 
-    /**
-     * Whether the identity's authentication policy permits the first factor, and the third party's authority or the
-     * external signer behind it admits log-ins.
-     */
-    public static boolean admitted(ModelView view, Identity identity, OidcClaims claims) {
-        return !precedesStrictMode(view, claims)
-                && view.get(AuthPolicies.TYPE, identity.authPolicyId())
-                        .filter(policy ->
-                                claims.methods().stream().allMatch(method -> permits(view, policy, method, claims)))
-                        .isPresent();
-    }
-
-    /** When the person behind a login must log in at their SSO provider again; {@link Instant#MAX} if there is none. */
-    public static Instant periodEnd(ModelView view, OidcClaims claims) {
-        return LoginPeriods.end(
-                        view,
-                        claims.identityId(),
-                        claims.methods().contains(EXTERNAL_TOKEN) ? claims.authTime() : Instant.MAX)
-                .orElse(Instant.MAX);
-    }
-
-    /** Routers may have the bearer tokens of such a login, and their clients would keep sending them. */
-    private static boolean precedesStrictMode(ModelView view, OidcClaims claims) {
-        return claims.isBearer()
-                && StrictModes.since(view)
-                        .filter(since -> claims.authTime().getEpochSecond() < since.getEpochSecond())
-                        .isPresent();
-    }
-
-    private static boolean permits(ModelView view, AuthPolicy policy, String method, OidcClaims claims) {
-        String by = claims.vouchedBy();
-        return switch (method) {
-            case CERTIFICATE ->
-                policy.certAllowed()
-                        && (by == null
-                                || EntityId.isPossible(by)
-                                        && view.get(Cas.TYPE, new CaId(by))
-                                                .filter(Ca::admitsLogIn)
-                                                .isPresent());
-            case PASSWORD -> policy.updbAllowed();
-            case EXTERNAL_TOKEN ->
-                by == null
-                        ? policy.extJwt().allowed()
-                        : EntityId.isPossible(by)
-                                && policy.extJwt().admits(new ExternalJwtSignerId(by))
-                                && view.get(ExternalJwtSigners.TYPE, new ExternalJwtSignerId(by))
-                                        .filter(ExternalJwtSigner::enabled)
-                                        .isPresent();
-            default -> true;
-        };
+    /** The origin of the token itself. */
+    public static TokenOrigin origin(OidcClaims claims) {
+        Set<FirstFactor.Method> methods = EnumSet.noneOf(FirstFactor.Method.class);
+        for (String method : claims.methods()) {
+            switch (method) {
+                case CERTIFICATE -> methods.add(FirstFactor.Method.CERTIFICATE);
+                case PASSWORD -> methods.add(FirstFactor.Method.PASSWORD);
+                case EXTERNAL_TOKEN -> methods.add(FirstFactor.Method.EXTERNAL_TOKEN);
+                default -> {
+                    // It is a second factor.
+                }
+            }
+        }
+        return TokenSessions.right(claims)
+                .with(new FirstFactor(
+                        methods,
+                        claims.vouchedBy(),
+                        claims.isBearer(),
+                        claims.end().orElse(Instant.MAX)));
     }
 
     /** Whether the log-in has all second factors that the identity's authentication policy requires at present. */
@@ -160,7 +124,7 @@ public final class TokenLogins {
      */
     public static OidcClaims current(ModelView view, OidcClaims former) {
         boolean expiredCertificates =
-                former.loginFingerprint() != null && SessionDeadlines.expiredAdmitted(view, former.identityId());
+                former.loginFingerprint() != null && AuthPolicies.admitExpired(view, former.identityId());
         OidcClaims claims = former.withExpiredCertificates(expiredCertificates);
         return !claims.methods().contains(TOTP) || givenTotp(view, claims)
                 ? claims

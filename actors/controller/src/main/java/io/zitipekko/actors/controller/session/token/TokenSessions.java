@@ -11,10 +11,11 @@ import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.actors.model.id.EntityId;
-import io.zitipekko.actors.model.policy.TokenAccess;
+import io.zitipekko.actors.model.policy.verdict.TokenOrigin;
+import io.zitipekko.actors.model.policy.verdict.Verdict;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.StrictModes;
-import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.actors.token.InvalidTokenException;
 import io.zitipekko.actors.token.InvalidTokenException.Reason;
 import io.zitipekko.actors.token.ServiceSessionClaims;
@@ -65,13 +66,15 @@ public final class TokenSessions {
      */
     public AuthenticatedSession resolve(String token) throws InvalidTokenException {
         OidcClaims claims = tokens.verify(token, OidcClaims.Type.ACCESS);
-        return judged(model.view(), claims, token, clock.instant())
-                .orElseThrow(() -> new InvalidTokenException(
-                        Reason.INVALID,
-                        LoginPeriods.isOver(model.view(), claims.identityId(), clock.instant())
-                                ? "its SSO login has expired"
-                                : "the token was revoked, or its identity is deleted or disabled",
-                        claims.identityId().value()));
+        ModelView view = model.view();
+        Instant now = clock.instant();
+        if (Verdicts.of(view, TokenLogins.origin(claims), now) instanceof Verdict.Ended ended) {
+            throw new InvalidTokenException(
+                    Reason.INVALID,
+                    "its " + ended.why().text(),
+                    claims.identityId().value());
+        }
+        return session(view, claims, token, now);
     }
 
     /**
@@ -122,26 +125,18 @@ public final class TokenSessions {
             Duration life = Duration.between(claims.issuedAt(), claims.expiresAt());
             Instant end = Collections.min(List.of(
                     now.plus(life),
-                    TokenLogins.periodEnd(view, claims),
-                    claims.end().orElse(Instant.MAX)));
+                    Verdicts.of(view, TokenLogins.origin(claims), clock.instant())
+                            .deadline()));
             if (current.timeout().compareTo(life.dividedBy(2)) > 0 || !end.isAfter(claims.expiresAt())) {
                 return Optional.of(current);
             }
             OidcClaims next = claims.withIssuedAt(now).withExpiresAt(end);
-            return judged(view, next, tokens.sign(next), clock.instant());
+            return Optional.of(session(view, next, tokens.sign(next), clock.instant()));
         });
     }
 
-    private static Optional<AuthenticatedSession> judged(ModelView view, OidcClaims claims, String token, Instant now) {
-        return right(claims).stands(view) && now.isBefore(TokenLogins.periodEnd(view, claims))
-                ? view.get(Identities.TYPE, claims.identityId())
-                        .filter(identity -> !identity.disabled(now) && TokenLogins.admitted(view, identity, claims))
-                        .map(identity -> session(view, claims, token, identity, now))
-                : Optional.empty();
-    }
-
-    private static AuthenticatedSession session(
-            ModelView view, OidcClaims claims, String token, Identity identity, Instant now) {
+    private static AuthenticatedSession session(ModelView view, OidcClaims claims, String token, Instant now) {
+        Identity identity = view.get(Identities.TYPE, claims.identityId()).orElseThrow();
         String authenticator = claims.authenticatorId();
         ApiSession session = ApiSessionBuilder.builder()
                 .id(claims.apiSessionId())
@@ -168,12 +163,12 @@ public final class TokenSessions {
     }
 
     /** The conditions for the validity of a token. */
-    public static TokenAccess right(OidcClaims claims) {
+    public static TokenOrigin right(OidcClaims claims) {
         return right(claims, List.of());
     }
 
     /** The same, with other tokens that must not be revoked either. */
-    public static TokenAccess right(OidcClaims claims, List<String> otherTokens) {
+    public static TokenOrigin right(OidcClaims claims, List<String> otherTokens) {
         // Each dial comes here twice, and nested streams are slow until they are compiled.
         List<String> tokens = new ArrayList<>(otherTokens);
         tokens.add(0, claims.tokenId());
@@ -181,12 +176,12 @@ public final class TokenSessions {
         Optional.ofNullable(claims.authenticatorId()).ifPresent(credentials::add);
         Optional.ofNullable(claims.vouchedBy()).ifPresent(credentials::add);
         TokenLogins.signers(claims).forEach(signer -> credentials.add(signer.value()));
-        return new TokenAccess(tokens, claims.apiSessionId(), claims.identityId(), credentials, claims.authTime());
+        return new TokenOrigin(tokens, claims.apiSessionId(), claims.identityId(), credentials, claims.authTime());
     }
 
     /** The conditions for the validity of a service session that is signed but not stored. */
-    public static TokenAccess right(ServiceSessionClaims claims) {
+    public static TokenOrigin right(ServiceSessionClaims claims) {
         List<String> ids = List.of(claims.sessionId().value());
-        return new TokenAccess(ids, claims.apiSessionId(), claims.identityId(), List.of(), claims.issuedAt());
+        return new TokenOrigin(ids, claims.apiSessionId(), claims.identityId(), List.of(), claims.issuedAt());
     }
 }

@@ -10,6 +10,9 @@ import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.policy.verdict.Origin;
+import io.zitipekko.actors.model.policy.verdict.Use;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import java.time.Instant;
 import java.util.List;
@@ -38,7 +41,17 @@ class HostRefusalTest {
                 .join();
 
         String text = HostRefusal.text(
-                model.view(), new IdentityId("r1"), new ServiceId("web"), new RouterId("r1"), Instant.now());
+                model.view(),
+                new IdentityId("r1"),
+                new ServiceId("web"),
+                new RouterId("r1"),
+                Verdicts.of(
+                                model.view(),
+                                new Origin.Tunneler(new IdentityId("r1")),
+                                Use.of(new ServiceId("web"), PolicyType.BIND),
+                                Instant.now())
+                        .cause()
+                        .orElseThrow());
 
         assertThat(text)
                 .isEqualTo("no service policy without posture checks allows identity 'r1' to host service 'web'");

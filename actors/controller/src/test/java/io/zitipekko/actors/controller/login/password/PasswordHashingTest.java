@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.entity.Authenticator;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletionStage;
+import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
+import org.bouncycastle.crypto.params.Argon2Parameters;
 import org.junit.jupiter.api.Test;
 
 class PasswordHashingTest {
@@ -66,5 +69,31 @@ class PasswordHashingTest {
 
     private static <T> T get(CompletionStage<T> stage) {
         return stage.toCompletableFuture().join();
+    }
+
+    /** A controller without libsodium must get the same hash, so this computes it with Bouncy Castle. */
+    @Test
+    void aNewHashIsArgon2idWithTwoPassesOver19Mebibytes() {
+        Authenticator.Password stored = get(passwords.hash("anna", "correct horse"));
+        Argon2BytesGenerator argon2 = new Argon2BytesGenerator();
+        argon2.init(new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
+                .withIterations(2)
+                .withMemoryAsKB(19 * 1024)
+                .withParallelism(1)
+                .withSalt(Arrays.copyOf(Base64.getDecoder().decode(stored.salt()), 16))
+                .build());
+        byte[] expected = new byte[32];
+        argon2.generateBytes("correct horse".toCharArray(), expected);
+
+        assertThat(Base64.getDecoder().decode(stored.hash())).isEqualTo(expected);
+    }
+
+    @Test
+    void whileAControllerHasAnOlderReleaseHashesKeepItsCost() {
+        PasswordHashing mixed = new PasswordHashing(new BoundedWork(Runnable::run, 4, "password hashing"), () -> false);
+        Authenticator.Password stored = get(mixed.hash("anna", "correct horse"));
+
+        assertThat(stored.strong()).isFalse();
+        assertThat(get(mixed.strengthen(stored, "correct horse"))).isEmpty();
     }
 }

@@ -26,6 +26,7 @@ import io.zitipekko.actors.model.entity.HistoryLoss;
 import io.zitipekko.actors.model.entity.JobIdentity;
 import io.zitipekko.actors.model.entity.JoinRule;
 import io.zitipekko.actors.model.entity.KeyReplacement;
+import io.zitipekko.actors.model.entity.Logout;
 import io.zitipekko.actors.model.entity.NameRecord;
 import io.zitipekko.actors.model.entity.OwnEnd;
 import io.zitipekko.actors.model.entity.PolicyType;
@@ -37,6 +38,7 @@ import io.zitipekko.actors.model.entity.RouterExclusion;
 import io.zitipekko.actors.model.entity.ScimToken;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.SshCommands;
 import io.zitipekko.actors.model.entity.WebKey;
 import io.zitipekko.actors.model.entity.WebSecret;
 import io.zitipekko.actors.model.entity.Webhook;
@@ -73,6 +75,7 @@ import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.Fleets;
 import io.zitipekko.actors.model.type.HistoryLosses;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Logouts;
 import io.zitipekko.actors.model.type.Mfas;
 import io.zitipekko.actors.model.type.PostureAnswers;
 import io.zitipekko.actors.model.type.RemovedControllers;
@@ -94,6 +97,7 @@ import io.zitipekko.actors.model.type.people.RevokedAccounts;
 import io.zitipekko.actors.model.type.people.ScimTokens;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.registry.EntityTypes;
+import io.zitipekko.actors.model.type.ssh.RunningCommands;
 import io.zitipekko.actors.model.type.ssh.SshHosts;
 import io.zitipekko.actors.model.type.ssh.SshKeys;
 import io.zitipekko.actors.model.type.trust.OwnEnds;
@@ -114,6 +118,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
@@ -221,6 +226,10 @@ class StoredFormTest {
                                 KeyReplacements.TYPE,
                                 new KeyReplacement(new KeyReplacementId("tls-keys"), Samples.META, "tls-keys", 2)),
                         put(SshHosts.TYPE, Samples.sshHost("i1", "deploy", "root")),
+                        put(RunningCommands.TYPE, new SshCommands(new IdentityId("i1"), Samples.META, Set.of("i2"))),
+                        put(
+                                Logouts.TYPE,
+                                new Logout(new IdentityId("i1"), Samples.META, Instant.EPOCH, Logout.Reason.ORDERED)),
                         put(SshKeys.TYPE, Samples.sshKey("k1", "alice")),
                         put(Companies.TYPE, new Company(new CompanyId("company"), Samples.META, "Example")),
                         put(
@@ -332,6 +341,8 @@ class StoredFormTest {
                         "companies",
                         "webhooks",
                         "ssh-hosts",
+                        "ssh-commands",
+                        "logouts",
                         "ssh-keys",
                         "spent-tokens",
                         "former-names",

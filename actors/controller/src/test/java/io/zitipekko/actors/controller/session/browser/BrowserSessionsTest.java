@@ -8,6 +8,7 @@ import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
 import io.zitipekko.actors.controller.event.access.BrowserEvent;
 import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.SampleProviders;
 import io.zitipekko.actors.model.Samples;
@@ -16,6 +17,7 @@ import io.zitipekko.actors.model.entity.AuthPolicy;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PersonId;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.people.SsoProviders;
@@ -42,7 +44,7 @@ final class BrowserSessionsTest {
     private final IdentityId alice = world.browser("alice", "staff");
 
     private String begin(IdentityId device, Instant loginAt, Optional<BrowserSession> before) {
-        return sessions.begin(device, loginAt, before, SOURCE)
+        return sessions.begin(device, loginAt, false, before, SOURCE)
                 .toCompletableFuture()
                 .join();
     }
@@ -89,7 +91,7 @@ final class BrowserSessionsTest {
     void aSessionLastsTwelveHoursOrTheLoginPeriodAndNoLongerPeriodExtendsIt() {
         BrowserSession usual = session();
         assertThat(usual.expiresAt()).isEqualTo(START.plus(Duration.ofHours(12)));
-        assertThat(usual.stands(world.model.view(), usual.expiresAt())).isFalse();
+        assertThat(stands(usual, world.model.view(), usual.expiresAt())).isFalse();
         String cookie = appCookie(usual).orElseThrow();
 
         world.edit(SsoProviders.TYPE, provider -> provider.withLoginPeriodSeconds(3600));
@@ -137,10 +139,10 @@ final class BrowserSessionsTest {
     void aDisabledDeviceHasNoSession() {
         Identity device = world.model.view().get(Identities.TYPE, alice).orElseThrow();
 
-        assertThat(session()
-                        .stands(
-                                Draft.assuming(world.model.view(), Samples.put(device.withDisabled(START, null))),
-                                START))
+        assertThat(stands(
+                        session(),
+                        Draft.assuming(world.model.view(), Samples.put(device.withDisabled(START, null))),
+                        START))
                 .isFalse();
     }
 
@@ -151,7 +153,7 @@ final class BrowserSessionsTest {
         Change stricter =
                 Samples.put(AuthPolicies.TYPE, usual.with().certAllowed(false).build());
 
-        assertThat(session().stands(Draft.assuming(world.model.view(), stricter), START))
+        assertThat(stands(session(), Draft.assuming(world.model.view(), stricter), START))
                 .isFalse();
     }
 
@@ -162,13 +164,13 @@ final class BrowserSessionsTest {
 
         assertThat(Stream.of(
                         new BrowserSession(
-                                real.id(), alice, START, START, real.expiresAt().plusSeconds(1)),
-                        new BrowserSession(real.id(), alice, START, ahead, ahead),
-                        new BrowserSession(real.id(), alice, ahead, START, real.expiresAt())))
+                                real.id(), alice, START, START, real.expiresAt().plusSeconds(1), false),
+                        new BrowserSession(real.id(), alice, START, ahead, ahead, false),
+                        new BrowserSession(real.id(), alice, ahead, START, real.expiresAt(), false)))
                 .allMatch(forged -> appCookie(forged).isEmpty());
         assertThat(session(ahead, Optional.empty()).loginAt()).isEqualTo(START);
         Instant skewed = START.plusSeconds(30);
-        assertThat(appCookie(new BrowserSession(real.id(), alice, skewed, skewed, real.expiresAt())))
+        assertThat(appCookie(new BrowserSession(real.id(), alice, skewed, skewed, real.expiresAt(), false)))
                 .isPresent();
     }
 
@@ -240,5 +242,9 @@ final class BrowserSessionsTest {
         assertThat(BrowserCookie.isOurs("session=__Host-ziti-app")).isFalse();
         assertThat(BrowserCookie.APP.set("1", Duration.ofMinutes(1), false))
                 .isEqualTo("__Host-ziti-app=1; Path=/; Max-Age=60; Secure; HttpOnly; SameSite=Lax");
+    }
+
+    private static boolean stands(BrowserSession session, ModelView view, Instant now) {
+        return Verdicts.of(view, session.origin(), now).holds();
     }
 }

@@ -62,11 +62,13 @@ public final class BrowserDevices {
             Device created = new Device(id, Entity.Meta.created(now, Map.of(TAG, true)), person.id(), loginAt, null);
             return Devices.create(person, created, TAG, provider.authPolicyId());
         }
-        return device.lastLogin() != null && !device.lastLogin().isBefore(loginAt)
+        return device.loggedOutAt() == null
+                        && device.lastLogin() != null
+                        && !device.lastLogin().isBefore(loginAt)
                 ? List.of()
                 : List.of(new Change.Put<>(
                         Devices.TYPE,
-                        device.withLastLogin(loginAt).withMeta(device.meta().touched(now)),
+                        device.loggedIn(loginAt).withMeta(device.meta().touched(now)),
                         device));
     }
 

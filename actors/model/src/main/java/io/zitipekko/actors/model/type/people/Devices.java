@@ -10,11 +10,13 @@ import io.zitipekko.actors.model.Reference;
 import io.zitipekko.actors.model.entity.Device;
 import io.zitipekko.actors.model.entity.Entity.Meta;
 import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Logout;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.id.AuthPolicyId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Logouts;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -146,6 +148,23 @@ public final class Devices {
         return changes;
     }
 
+    /** The changes that end all logins of any identity. A device of a provider's person must then log in there again. */
+    public static List<Change> logOut(Identity identity, Logout.Reason reason, Instant now, Entities entities) {
+        List<Change> changes = new ArrayList<>(Logouts.of(identity, reason, now, entities));
+        entities.get(TYPE, identity.id())
+                .filter(device -> LoginPeriods.provider(entities, device.id()).isPresent())
+                .ifPresent(device -> changes.add(new Change.Put<>(TYPE, device.withLoggedOutAt(now), device)));
+        return changes;
+    }
+
+    /** The identities that are disabled only because their person is blocked. */
+    public static List<Identity> suspended(Entities entities, PersonId person) {
+        return of(entities, person).stream()
+                .filter(device -> suspended(device, identity(device, entities)))
+                .map(device -> identity(device, entities))
+                .toList();
+    }
+
     /** Refuses while the sessions of a suspended device are still being deleted. */
     static void checkResumable(Device device, Entities entities) {
         Identity identity = identity(device, entities);
@@ -196,7 +215,8 @@ public final class Devices {
         @Override
         public void check(Device device, @Nullable Device before, Entities entities) {
             if (before != null) {
-                if (!Objects.equals(before.lastLogin(), device.lastLogin())) {
+                if (before.personId().equals(device.personId())
+                        && !Objects.equals(before.lastLogin(), device.lastLogin())) {
                     Apps.forbiddenBy(entities, device.id()).ifPresent(provider -> {
                         throw new ModelException(Kind.INVALID, Apps.refusal(provider), "provider", provider.name());
                     });
@@ -236,7 +256,9 @@ public final class Devices {
 
         @Override
         public void checkAllowed(Device device, @Nullable Device after, Entities entities) {
-            if (after == null || !after.personId().equals(device.personId())) {
+            if (after == null
+                    || !(after.personId().equals(device.personId())
+                            || Twins.mayMerge(person(device, entities), person(after, entities)))) {
                 throw new ModelException(
                         Kind.PROTECTED,
                         "a device keeps its person: delete its identity instead",

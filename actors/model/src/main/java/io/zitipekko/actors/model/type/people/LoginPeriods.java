@@ -36,6 +36,10 @@ public final class LoginPeriods {
         Instant last =
                 Objects.requireNonNullElse(device.lastLogin(), device.meta().createdAt());
         Instant start = last.isAfter(tokenLogin) ? tokenLogin : last;
+        Instant loggedOutAt = device.loggedOutAt();
+        if (loggedOutAt != null) {
+            return Optional.of(loggedOutAt.truncatedTo(ChronoUnit.SECONDS));
+        }
         return provider(entities, identity)
                 .map(provider -> Apps.forbiddenBy(entities, identity).isPresent()
                         ? start.truncatedTo(ChronoUnit.SECONDS)
@@ -71,10 +75,6 @@ public final class LoginPeriods {
         return Collections.min(List.of(
                 Duration.ofDays(1),
                 Duration.ofSeconds(provider.loginPeriodSeconds()).dividedBy(4)));
-    }
-
-    public static boolean isOver(Entities entities, IdentityId identity, Instant now) {
-        return end(entities, identity).filter(end -> !end.isAfter(now)).isPresent();
     }
 
     /** The provider of the device's person. */

@@ -5,6 +5,7 @@ import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.EntityType.Key;
 import io.zitipekko.actors.model.entity.Entity.Meta;
+import io.zitipekko.actors.model.entity.Group;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.PersonBuilder;
 import io.zitipekko.actors.model.entity.SsoProvider;
@@ -17,6 +18,7 @@ import io.zitipekko.actors.model.type.PersonRoles;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -152,6 +154,12 @@ public final class People {
         return entities.find(TYPE, BY_USER_NAME, scoped(providerId, lower(userName)));
     }
 
+    /** A session in the portal lasts only as long as its person is unchanged. */
+    public static Change endPortalSessions(Person person, Instant now) {
+        Instant later = Collections.max(List.of(now, person.meta().updatedAt().plusMillis(1)));
+        return new Change.Put<>(TYPE, person.withMeta(person.meta().touched(later)), person);
+    }
+
     /** The changes that bring all devices in step with their person. */
     static List<Change> inStep(Person person, Entities entities) {
         return Devices.of(entities, person.id()).stream()
@@ -264,6 +272,11 @@ public final class People {
                         .forEach(account -> changes.add(new Change.Delete(RevokedAccounts.TYPE, account.id())));
             }
             return changes;
+        }
+
+        @Override
+        public List<Change> afterProposal(List<Change> outcomes, Entities entities) {
+            return Leavers.after(outcomes, entities);
         }
 
         @Override

@@ -23,13 +23,15 @@ import java.util.stream.Stream;
 public final class ProviderPolicies {
     private ProviderPolicies() {}
 
-    /** What the policy demands beyond a login at the provider, which is all that the portal has. */
+    public static boolean demandsTotp(Entities entities, SsoProvider provider) {
+        return policy(entities, provider.authPolicyId()).secondary().totp();
+    }
+
+    /** What the policy demands beyond a login at the provider and a TOTP code, which is all that the portal has. */
     public static Optional<String> unmetInPortal(Entities entities, SsoProvider provider) {
         AuthPolicy policy = policy(entities, provider.authPolicyId());
         ExternalJwtSignerId second = policy.secondary().requiredSigner();
-        if (policy.secondary().totp()) {
-            return Optional.of("a TOTP code");
-        }
+
         if (second != null && !second.equals(provider.signerId())) {
             return Optional.of("a token of a second signer");
         }
@@ -94,7 +96,7 @@ public final class ProviderPolicies {
     }
 
     /** Passwords do not count, because a login at the provider gives a device none. */
-    private static boolean demandsLess(Entities entities, Identity identity, SsoProvider provider) {
+    static boolean demandsLess(Entities entities, Identity identity, SsoProvider provider) {
         AuthPolicy wanted = policy(entities, provider.authPolicyId());
         return entities.get(AuthPolicies.TYPE, identity.authPolicyId())
                 .filter(own -> AuthPolicies.stricter(own.withUpdbAllowed(false), wanted))

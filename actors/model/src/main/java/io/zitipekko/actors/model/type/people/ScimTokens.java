@@ -34,7 +34,7 @@ public final class ScimTokens {
     /** The provider's people who may have access, and whom a deactivation would miss, because no SCIM user has their subject. */
     public static List<Person> unlinked(Entities entities, SsoProviderId provider) {
         return entities.findAll(People.TYPE, People.BY_PROVIDER, provider).stream()
-                .filter(person -> !person.provisioned() && !person.blocked())
+                .filter(person -> !person.provisioned() && !person.isPrepared() && !person.blocked())
                 .toList();
     }
 }

@@ -14,8 +14,10 @@ import io.zitipekko.actors.model.id.SsoProviderId;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.FieldRules;
+import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -143,6 +145,9 @@ public final class SsoProviders {
                                 provider.meta().updatedAt())
                         .toList());
             }
+            if (provider.preset() == Preset.GOOGLE && !provider.domains().containsAll(before.domains())) {
+                changes.addAll(Leavers.afterNewDomains(provider, entities));
+            }
             if (!Objects.equals(before.adminGroup(), provider.adminGroup())) {
                 people(provider, entities).forEach(person -> changes.addAll(People.inStep(person, entities)));
             }
@@ -157,12 +162,30 @@ public final class SsoProviders {
         @Override
         public List<Change> onDelete(SsoProvider provider, Entities entities) {
             List<Change> changes = new ArrayList<>(GroupPrefixes.onDelete(provider, entities));
+            // Only a revocation outlives its person, so other decisions become one.
+            for (Person person : people(provider, entities)) {
+                if (person.revokedAt() == null
+                        && isKeptOut(person, entities)
+                        && Controllers.allHave(entities, CapabilityLevel.DECISIONS)) {
+                    changes.add(new Change.Put<>(
+                            People.TYPE, person.withRevokedAt(person.meta().updatedAt()), person));
+                }
+            }
             // Their devices would otherwise stay, and never need a login again.
             people(provider, entities).forEach(person -> changes.add(new Change.Delete(People.TYPE, person.id())));
             entities.findAll(Groups.TYPE, Groups.BY_PROVIDER, provider.id())
                     .forEach(group -> changes.add(new Change.Delete(Groups.TYPE, group.id())));
             changes.add(new Change.Delete(ExternalJwtSigners.TYPE, provider.signerId()));
             return changes;
+        }
+
+        /** Other revoked devices lose their keys with their identities. A browser has none, and would simply come back. */
+        private static boolean isKeptOut(Person person, Entities entities) {
+            return !person.active()
+                    || BrowserDevices.of(entities, person.id())
+                            .flatMap(device -> entities.get(Identities.TYPE, device.id()))
+                            .filter(browsers -> browsers.disabled(Instant.MAX))
+                            .isPresent();
         }
 
         private static List<Person> people(SsoProvider provider, Entities entities) {

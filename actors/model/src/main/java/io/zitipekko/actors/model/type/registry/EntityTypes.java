@@ -21,6 +21,7 @@ import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.Fleets;
 import io.zitipekko.actors.model.type.HistoryLosses;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Logouts;
 import io.zitipekko.actors.model.type.Mfas;
 import io.zitipekko.actors.model.type.PostureAnswers;
 import io.zitipekko.actors.model.type.PostureChecks;
@@ -46,6 +47,7 @@ import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.RevokedAccounts;
 import io.zitipekko.actors.model.type.people.ScimTokens;
 import io.zitipekko.actors.model.type.people.SsoProviders;
+import io.zitipekko.actors.model.type.ssh.RunningCommands;
 import io.zitipekko.actors.model.type.ssh.SshHosts;
 import io.zitipekko.actors.model.type.ssh.SshKeys;
 import io.zitipekko.actors.model.type.trust.OwnEnds;
@@ -80,6 +82,7 @@ public final class EntityTypes {
             Devices.TYPE,
             SshKeys.TYPE,
             SshHosts.TYPE,
+            RunningCommands.TYPE,
             Services.TYPE,
             WebKeys.TYPE,
             WebSecrets.TYPE,
@@ -91,9 +94,11 @@ public final class EntityTypes {
             EdgeRouters.TYPE,
             PostureChecks.TYPE,
             Cas.TYPE,
+            // A deleted identity loses its enrollments first, so that the loss of its authenticators is no
+            // re-enrollment.
+            Enrollments.TYPE,
             Authenticators.TYPE,
             OwnEnds.TYPE,
-            Enrollments.TYPE,
             ServicePolicies.TYPE,
             EdgeRouterPolicies.TYPE,
             ServiceEdgeRouterPolicies.TYPE,
@@ -104,6 +109,7 @@ public final class EntityTypes {
             Sessions.TYPE,
             Mfas.TYPE,
             Revocations.TYPE,
+            Logouts.TYPE,
             Controllers.TYPE,
             RemovedControllers.TYPE,
             HistoryLosses.TYPE,

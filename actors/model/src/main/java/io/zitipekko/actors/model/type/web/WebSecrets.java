@@ -10,6 +10,7 @@ import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.RoleExpression;
+import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.entity.Terminator;
@@ -30,6 +31,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -72,7 +74,9 @@ public final class WebSecrets {
                         && changes.stream()
                                 .noneMatch(change ->
                                         change.type() == TYPE && change.id().equals(service.id()))
-                        && !destinations(before, service.id()).containsAll(destinations(after, service.id())))
+                        && (!destinations(before, service.id()).containsAll(destinations(after, service.id()))
+                                || hasNewRole(before, after, service.id())
+                                || hasNewHost(before, after, service.id())))
                 .findFirst()
                 .map(
                         service -> FieldRules.invalid(
@@ -109,7 +113,7 @@ public final class WebSecrets {
                         .map(ConfigId::new));
     }
 
-    /** All that decides who gets the app's requests. Taking something away sends them nowhere new. */
+    /** All that decides where a host sends the app's requests. Taking something away sends them nowhere new. */
     private static Set<Object> destinations(Entities entities, ServiceId id) {
         Service service = entities.get(Services.TYPE, id).orElseThrow();
         Set<Object> all = new HashSet<>();
@@ -124,9 +128,53 @@ public final class WebSecrets {
                 .forEach(config -> all.add(config.data().toString()));
         entities.findAll(Terminators.TYPE, Terminators.BY_SERVICE, id)
                 .forEach(terminator -> all.add(List.of(terminator.routerId(), terminator.address())));
-        entities.all(ServicePolicies.TYPE).stream()
-                .filter(policy -> binds(policy, service))
-                .forEach(policy -> all.addAll(policy.identityRoles()));
         return all;
+    }
+
+    private static List<ServicePolicy> bindPolicies(Entities entities, ServiceId id) {
+        Service service = entities.get(Services.TYPE, id).orElseThrow();
+        return entities.all(ServicePolicies.TYPE).stream()
+                .filter(policy -> binds(policy, service))
+                .toList();
+    }
+
+    /** Whether an identity may host the service now that could not before. */
+    private static boolean hasNewHost(Entities before, Entities after, ServiceId id) {
+        List<ServicePolicy> were = bindPolicies(before, id);
+        List<ServicePolicy> changed = bindPolicies(after, id).stream()
+                .filter(policy -> !were.contains(policy))
+                .toList();
+        return !changed.isEmpty()
+                && after.all(Identities.TYPE).stream().anyMatch(host -> selects(changed, host) && !selects(were, host));
+    }
+
+    /** A role that selects nobody yet may do so tomorrow. */
+    private static boolean hasNewRole(Entities before, Entities after, ServiceId id) {
+        List<ServicePolicy> were = bindPolicies(before, id);
+        return bindPolicies(after, id).stream()
+                .flatMap(policy -> attributeSets(policy).stream())
+                .anyMatch(attributes -> were.stream()
+                        .flatMap(policy -> attributeSets(policy).stream())
+                        .noneMatch(attributes::containsAll));
+    }
+
+    /** Each set is enough to be selected. That of {@code #all} is empty. */
+    private static List<Set<String>> attributeSets(ServicePolicy policy) {
+        if (policy.identityRoles().contains(RoleExpression.ALL)) {
+            return List.of(Set.of());
+        }
+        Set<String> roles = policy.identityRoles().stream()
+                .filter(role -> role.startsWith("#"))
+                .collect(Collectors.toSet());
+        return policy.semantic() == Semantic.ALL_OF && !roles.isEmpty()
+                ? List.of(roles)
+                : roles.stream().map(Set::of).toList();
+    }
+
+    private static boolean selects(List<ServicePolicy> policies, Identity host) {
+        return policies.stream()
+                .anyMatch(policy -> policy.identityRoles()
+                                .contains("@" + host.id().value())
+                        || RoleExpression.selects(policy.identityRoles(), policy.semantic(), host.roleAttributes()));
     }
 }

@@ -23,6 +23,7 @@ import io.zitipekko.actors.model.id.ConfigId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.policy.UnprovenDevices;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.Enrollments;
@@ -215,15 +216,16 @@ final class DeviceInvitationsTest {
         allowApps(false);
 
         assertThat(isVerified()).isTrue();
-        assertThat(LoginPeriods.isOver(model.view(), PHONE, NOW)).isTrue();
-        assertThat(LoginPeriods.isOver(model.view(), new IdentityId("laptop"), NOW))
+        assertThat(!Verdicts.ofNextLogin(model.view(), PHONE, NOW).holds()).isTrue();
+        assertThat(!Verdicts.ofNextLogin(model.view(), new IdentityId("laptop"), NOW)
+                        .holds())
                 .isFalse();
         assertThatThrownBy(() -> change(Samples.replace(
                         Devices.TYPE, stored(PHONE), stored(PHONE).withLastLogin(NOW.plusSeconds(1)))))
                 .hasMessageContaining("does not allow OpenZiti's apps");
 
         allowApps(true);
-        assertThat(LoginPeriods.isOver(model.view(), PHONE, NOW)).isFalse();
+        assertThat(!Verdicts.ofNextLogin(model.view(), PHONE, NOW).holds()).isFalse();
     }
 
     @Test

@@ -85,7 +85,9 @@ final class ProviderPoliciesTest {
     @Test
     void thePortalAndBrowsersMeetOnlyWhatALoginAtTheProviderProves() {
         assertThat(unmet(usual)).containsOnly("");
-        assertThat(unmet(usual.withSecondary(TOTP))).containsOnly("a TOTP code");
+        assertThat(unmet(usual.withSecondary(TOTP)))
+                .as("the portal asks for a code")
+                .containsOnly("");
         assertThat(unmet(usual.withSecondary(new SecondFactors(false, new ExternalJwtSignerId("other")))))
                 .containsOnly("a token of a second signer");
         assertThat(unmet(usual.withExtJwt(new AuthPolicy.ExternalTokens(false, List.of()))))

@@ -64,7 +64,7 @@ public record AccessToken(
             return Optional.of("identity revoked");
         }
         return credentials.stream().anyMatch(credential -> model.credentialRevokedBefore(credential)
-                        .filter(time -> isEndedBy(credential, time))
+                        .filter(time -> isEndedBy(credential, time) && !model.spares(credential, apiSessionId))
                         .isPresent())
                 ? Optional.of("access token revoked")
                 : Optional.empty();
@@ -73,6 +73,6 @@ public record AccessToken(
     /** Compares seconds, because tokens contain no smaller unit. */
     private boolean isEndedBy(String revokedId, Instant revokedBefore) {
         return since.getEpochSecond() <= revokedBefore.getEpochSecond()
-                && !EarlierRevocations.precedes(revokedId, revokedBefore, apiSessionId);
+                && !EarlierRevocations.precedes(revokedId, revokedBefore, apiSessionId.value());
     }
 }

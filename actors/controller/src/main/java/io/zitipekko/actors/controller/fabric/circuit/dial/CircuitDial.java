@@ -9,9 +9,9 @@ import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.policy.AutoVerification;
-import io.zitipekko.actors.model.policy.SessionAccess;
-import io.zitipekko.actors.model.policy.StoredAccess;
 import io.zitipekko.actors.model.policy.VerifiedServices;
+import io.zitipekko.actors.model.policy.verdict.SessionOrigin;
+import io.zitipekko.actors.model.policy.verdict.StoredOrigin;
 import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.edge.EdgeHeader;
@@ -45,7 +45,7 @@ public record CircuitDial(
         String clientId,
         String clientTag,
         Optional<IdentityId> identity,
-        Optional<SessionAccess> access,
+        Optional<SessionOrigin> access,
         Optional<CircuitId> requestedId)
         implements LogSubject {
 
@@ -160,7 +160,7 @@ public record CircuitDial(
         fields.put("attemptNumber", Integer.toString(attempt + 1));
         access.ifPresent(by -> {
             fields.put("apiSessionId", by.apiSessionId().value());
-            if (by instanceof StoredAccess stored) {
+            if (by instanceof StoredOrigin stored && stored.session() != null) {
                 fields.put("sessionId", stored.session().value());
             }
         });

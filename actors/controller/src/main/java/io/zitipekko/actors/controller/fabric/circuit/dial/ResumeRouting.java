@@ -10,9 +10,11 @@ import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.policy.verdict.Origin;
+import io.zitipekko.actors.model.policy.verdict.Use;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.EdgeRouters;
-import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.edge.EdgeHeader;
@@ -66,9 +68,9 @@ public final class ResumeRouting {
                     .filter(EdgeRouter::trusted)
                     .isEmpty();
         }
-        IdentityId host = new IdentityId(target.host());
-        return view.get(Identities.TYPE, host).map(known -> known.disabled(now)).orElse(true)
-                || !view.policies().allows(host, dial.service().id(), PolicyType.BIND);
+        Origin host = new Origin.NextLogin(new IdentityId(target.host()));
+        return !Verdicts.of(view, host, Use.of(dial.service().id(), PolicyType.BIND), now)
+                .holds();
     }
 
     /** Adds the tags of an open circuit whose dialer got this data. */

@@ -20,7 +20,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.actors.model.policy.RouterRefusal;
-import io.zitipekko.actors.model.policy.SessionAccess;
+import io.zitipekko.actors.model.policy.verdict.SessionOrigin;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
@@ -198,7 +198,7 @@ public record HostedTerminators(ControlContext state, DialAuthorizer authorizer,
      * @param repeated whether the router says that it repeats an announcement
      */
     private @Nullable Refusal announce(
-            ConnectedRouter router, Terminator terminator, @Nullable SessionAccess by, boolean repeated) {
+            ConnectedRouter router, Terminator terminator, @Nullable SessionOrigin by, boolean repeated) {
         int details = details(terminator);
         if (details > MAX_DETAILS) {
             return new Refusal(

@@ -1,4 +1,4 @@
-package io.zitipekko.actors.model.policy;
+package io.zitipekko.actors.model.policy.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,23 +12,30 @@ import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RevocationId;
 import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.policy.EarlierRevocations;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Revocations;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class TokenAccessTest {
+final class TokenOriginTest {
     private static final Instant LOGIN = Instant.parse("2026-11-22T10:00:00Z");
     private static final IdentityId ALICE = new IdentityId("alice");
-    private static final TokenAccess ACCESS =
-            new TokenAccess(List.of("token"), new ApiSessionId("session"), ALICE, List.of("certificate", ""), LOGIN);
+    private static final TokenOrigin ACCESS =
+            new TokenOrigin(List.of("token"), new ApiSessionId("session"), ALICE, List.of("certificate", ""), LOGIN);
 
     private final InMemoryModel model = InMemoryModel.create();
+
+    @BeforeEach
+    void aliceExists() {
+        commit(Samples.put(Samples.identity("alice")));
+    }
 
     @ParameterizedTest
     @CsvSource({
@@ -42,7 +49,7 @@ final class TokenAccessTest {
     void itEndsWithEachOfItsOwnParts(Revocation.Type type, String id, boolean ends) {
         revoke(type, id, null);
 
-        assertThat(ACCESS.lost(model.view()).isPresent()).isEqualTo(ends);
+        assertThat(!holds(ACCESS)).isEqualTo(ends);
     }
 
     @ParameterizedTest
@@ -50,7 +57,7 @@ final class TokenAccessTest {
     void aLoginOutlivesOnlyARevocationOfAnEarlierSecond(long millisAfterTheLogin, boolean stands) {
         revoke(Revocation.Type.IDENTITY, "alice", LOGIN.plusMillis(millisAfterTheLogin));
 
-        assertThat(ACCESS.stands(model.view())).isEqualTo(stands);
+        assertThat(holds(ACCESS)).isEqualTo(stands);
     }
 
     @Test
@@ -58,17 +65,16 @@ final class TokenAccessTest {
         revoke(Revocation.Type.IDENTITY, "alice", LOGIN.plusSeconds(7200));
         ApiSessionId later = EarlierRevocations.newSession(model.view(), Stream.of("alice"), LOGIN);
 
-        assertThat(new TokenAccess(List.of(), later, ALICE, List.of(), LOGIN).stands(model.view()))
+        assertThat(holds(new TokenOrigin(List.of(), later, ALICE, List.of(), LOGIN)))
                 .isTrue();
     }
 
     @Test
     void aStricterPolicyEndsItBeforeTheIdentityHasItsOwnRevocation() {
-        commit(Samples.put(Samples.identity("alice")));
 
         revoke(Revocation.Type.CREDENTIAL, AuthPolicies.DEFAULT.value(), LOGIN);
 
-        assertThat(ACCESS.stands(model.view())).isFalse();
+        assertThat(holds(ACCESS)).isFalse();
     }
 
     @Test
@@ -81,13 +87,13 @@ final class TokenAccessTest {
     @Test
     void itAdmitsOnlyWhatAPolicyAllows() {
         commit(
-                Samples.put(Samples.identity("alice")),
                 Samples.put(Samples.service("db")),
                 Samples.put(Samples.servicePolicy(
                         "p", PolicyType.DIAL, Semantic.ANY_OF, List.of("@alice"), List.of("@db"))));
 
         assertThat(Stream.of(PolicyType.values())
-                        .filter(type -> ACCESS.admits(model.view(), ALICE, new ServiceId("db"), type, LOGIN)))
+                        .filter(type -> Verdicts.of(model.view(), ACCESS, Use.of(new ServiceId("db"), type), LOGIN)
+                                .holds()))
                 .containsExactly(PolicyType.DIAL);
     }
 
@@ -98,5 +104,9 @@ final class TokenAccessTest {
 
     private void commit(Change... changes) {
         model.propose(Samples.proposal(changes)).toCompletableFuture().join();
+    }
+
+    private boolean holds(TokenOrigin origin) {
+        return Verdicts.of(model.view(), origin, LOGIN).holds();
     }
 }

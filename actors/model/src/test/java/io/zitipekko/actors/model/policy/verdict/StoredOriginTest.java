@@ -1,4 +1,4 @@
-package io.zitipekko.actors.model.policy;
+package io.zitipekko.actors.model.policy.verdict;
 
 import static io.zitipekko.actors.model.Samples.THEN;
 import static io.zitipekko.actors.model.Samples.put;
@@ -27,11 +27,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The right of a legacy session: it must stand, have its second factor, and pass the posture checks of one policy. */
-final class StoredAccessTest {
+final class StoredOriginTest {
     private static final IdentityId ALICE = new IdentityId("alice");
     private static final ServiceId DB = new ServiceId("db");
     private static final ApiSession LOGIN = Samples.apiSession("login", "alice", "certificate");
-    private static final StoredAccess ACCESS = new StoredAccess(LOGIN.id(), new SessionId("dial"));
+    private static final StoredOrigin ACCESS = new StoredOrigin(LOGIN.id(), new SessionId("dial"));
 
     private final InMemoryModel model = InMemoryModel.create();
 
@@ -50,15 +50,20 @@ final class StoredAccessTest {
     @Test
     void itEndsWithEitherSession() {
         assertThat(ACCESS.endedBy()).containsExactlyInAnyOrder(LOGIN.id(), ACCESS.session());
-        assertThat(ACCESS.lost(model.view())).isEmpty();
-        assertThat(ApiSessionValidity.stands(model.view(), LOGIN.id())).isTrue();
+        allow("open");
+        assertThat(cause()).isNull();
+        assertThat(Verdicts.of(model.view(), new StoredOrigin(LOGIN.id()), Samples.THEN)
+                        .holds())
+                .isTrue();
 
         commit(Samples.delete(Sessions.TYPE, "dial"));
-        assertThat(ACCESS.lost(model.view())).contains("session was deleted");
+        assertThat(cause()).isEqualTo(EndCause.SERVICE_SESSION_ENDED);
 
         commit(Samples.delete(ApiSessions.TYPE, "login"));
-        assertThat(ACCESS.lost(model.view())).contains("API session is no longer valid");
-        assertThat(ApiSessionValidity.stands(model.view(), LOGIN.id())).isFalse();
+        assertThat(cause()).isEqualTo(EndCause.SESSION_ENDED);
+        assertThat(Verdicts.of(model.view(), new StoredOrigin(LOGIN.id()), Samples.THEN)
+                        .holds())
+                .isFalse();
     }
 
     @Test
@@ -71,18 +76,20 @@ final class StoredAccessTest {
         assertThat(model.view().get(ApiSessions.TYPE, LOGIN.id()))
                 .as("deleted only later")
                 .isPresent();
-        assertThat(ApiSessionValidity.stands(model.view(), LOGIN.id())).isFalse();
-        assertThat(ACCESS.lost(model.view())).isPresent();
+        assertThat(Verdicts.of(model.view(), new StoredOrigin(LOGIN.id()), Samples.THEN)
+                        .holds())
+                .isFalse();
+        assertThat(cause()).isEqualTo(EndCause.CREDENTIAL_REFUSED);
     }
 
     @Test
     void onceItsIdentityHasMfaItNeedsACode() {
         commit(put(Mfas.TYPE, Samples.mfa("app", "alice")));
-        assertThat(ACCESS.lost(model.view())).isPresent();
+        assertThat(cause()).isEqualTo(EndCause.SECOND_FACTOR_MISSING);
 
         giveACode();
 
-        assertThat(ApiSessionValidity.carries(model.view(), LOGIN.id())).isTrue();
+        assertThat(cause()).isEqualTo(EndCause.NOT_PERMITTED);
     }
 
     @Test
@@ -128,7 +135,14 @@ final class StoredAccessTest {
     }
 
     private boolean admits(Instant now) {
-        return ACCESS.admits(model.view(), ALICE, DB, PolicyType.DIAL, now);
+        return Verdicts.of(model.view(), ACCESS, Use.of(DB, PolicyType.DIAL), now)
+                .holds();
+    }
+
+    private EndCause cause() {
+        return Verdicts.of(model.view(), ACCESS, Use.of(DB, PolicyType.DIAL), Samples.THEN)
+                .cause()
+                .orElse(null);
     }
 
     private void giveACode() {

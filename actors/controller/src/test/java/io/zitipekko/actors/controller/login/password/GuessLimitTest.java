@@ -1,0 +1,76 @@
+package io.zitipekko.actors.controller.login.password;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.zitipekko.actors.controller.login.LoginCheck;
+import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.id.AuthenticatorId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+final class GuessLimitTest {
+    private static final LoginCheck WRONG = new LoginCheck.Failed("wrong password");
+    private static final LoginCheck RIGHT = new LoginCheck.Passed(
+            Samples.identity("anna"),
+            new AuthenticatorId("updb"),
+            Optional.empty(),
+            false,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+
+    private Instant now = Samples.THEN;
+    private GuessLimit limit = new GuessLimit(true, () -> now);
+
+    private CompletableFuture<LoginCheck> attempt(String from, LoginCheck result) {
+        return limit.run(from, () -> CompletableFuture.completedStage(result)).toCompletableFuture();
+    }
+
+    private void useUpFreeGuesses(String from) {
+        IntStream.range(0, GuessLimit.FREE)
+                .forEach(i -> assertThat(attempt(from, WRONG)).isCompleted());
+    }
+
+    @Test
+    void afterItsFreeGuessesAnAddressWaitsAndThenIsRefusedWhileOthersLogIn() {
+        useUpFreeGuesses("192.0.2.1:1000");
+
+        List<CompletableFuture<LoginCheck>> next = IntStream.range(0, 4)
+                .mapToObj(i -> attempt("192.0.2.1:" + (2000 + i), WRONG))
+                .toList();
+
+        assertThat(next.subList(0, 3)).noneMatch(CompletableFuture::isCompletedExceptionally);
+        assertThat(next.get(3)).isCompletedExceptionally();
+        assertThat(attempt("192.0.2.2:1000", RIGHT)).isCompletedWithValue(RIGHT);
+        now = now.plus(Duration.ofMinutes(1));
+        assertThat(attempt("192.0.2.1:1000", RIGHT)).isCompletedWithValue(RIGHT);
+    }
+
+    @Test
+    void anIpv6NetworkCountsAsOneAddress() {
+        useUpFreeGuesses("[2001:db8::1]:1000");
+
+        assertThat(IntStream.range(2, 6).mapToObj(i -> attempt("[2001:db8::" + i + "]:1000", WRONG)))
+                .anyMatch(CompletableFuture::isCompletedExceptionally);
+        assertThat(attempt("[2001:db8:0:1::1]:1000", RIGHT)).isCompletedWithValue(RIGHT);
+    }
+
+    @Test
+    void rightPasswordsNeverWait() {
+        assertThat(IntStream.range(0, 200).mapToObj(i -> attempt("192.0.2.1:1000", RIGHT)))
+                .allMatch(done -> RIGHT.equals(done.getNow(null)));
+    }
+
+    @Test
+    void itCanBeTurnedOff() {
+        limit = new GuessLimit(false, () -> now);
+
+        assertThat(IntStream.range(0, 200).mapToObj(i -> attempt("192.0.2.1:1000", WRONG)))
+                .allMatch(done -> WRONG.equals(done.getNow(null)));
+    }
+}

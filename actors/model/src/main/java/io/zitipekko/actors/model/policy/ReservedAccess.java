@@ -1,0 +1,96 @@
+package io.zitipekko.actors.model.policy;
+
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.Entities;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.Config;
+import io.zitipekko.actors.model.entity.Enrollment;
+import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.ServicePolicy;
+import io.zitipekko.actors.model.entity.Terminator;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.PostureCheckId;
+import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.id.ServicePolicyId;
+import io.zitipekko.actors.model.type.Configs;
+import io.zitipekko.actors.model.type.PostureChecks;
+import io.zitipekko.actors.model.type.ServicePolicies;
+import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.type.ssh.SshService;
+import io.zitipekko.actors.model.type.web.WebSecrets;
+import io.zitipekko.transport.ssh.SshNames;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The access that only administrators may give: to dial or host an SSH service, and to host a web app with a secret header. The
+ * permissions of the management API are older than these, and give neither.
+ */
+public final class ReservedAccess {
+    private record Right(ServiceId service, PolicyType type) {}
+
+    private ReservedAccess() {}
+
+    public static boolean exists(Entities entities) {
+        return entities.count(WebSecrets.TYPE) > 0
+                || entities.count(Configs.TYPE, Configs.BY_TYPE, SshNames.CONFIG_TYPE) > 0;
+    }
+
+    /** Whether whoever can log in as this identity has such access. */
+    public static boolean isHeldBy(ModelView view, IdentityId identity) {
+        return rights(view).anyMatch(right -> view.policies().allows(identity, right.service(), right.type()));
+    }
+
+    /** The name of a service to which a change may give somebody such access. */
+    public static Optional<String> widenedBy(List<Change> changes, ModelView before, ModelView after) {
+        return rights(after)
+                .filter(right -> changes.stream().anyMatch(change -> widens(change, right, before, after)))
+                .flatMap(right -> after.get(Services.TYPE, right.service()).stream())
+                .map(Service::name)
+                .findFirst();
+    }
+
+    private static Stream<Right> rights(Entities entities) {
+        return Stream.concat(
+                SshService.all(entities).stream().flatMap(ssh -> Stream.of(PolicyType.values())
+                        .map(type -> new Right(ssh.service().id(), type))),
+                entities.all(WebSecrets.TYPE).stream().map(secret -> new Right(secret.id(), PolicyType.BIND)));
+    }
+
+    private static boolean widens(Change change, Right right, ModelView before, ModelView after) {
+        ServiceId service = right.service();
+        if (change.type() == PostureChecks.TYPE) {
+            return before.policies().policiesOf((PostureCheckId) change.id()).stream()
+                    .anyMatch(policy -> gives(before, policy, right));
+        }
+        if (!(change instanceof Change.Put<?> put)) {
+            return false;
+        }
+        Entity entity = put.entity();
+        if (entity instanceof Identity identity) {
+            return after.policies().allows(identity.id(), service, right.type())
+                    && !before.policies().allows(identity.id(), service, right.type());
+        } else if (entity instanceof Enrollment enrollment && enrollment.routerId() != null) {
+            // Whoever enrolls a router has its tunneler's identity.
+            return after.policies().allows(new IdentityId(enrollment.routerId().value()), service, right.type());
+        } else if (entity instanceof ServicePolicy policy) {
+            return gives(after, policy.id(), right);
+        } else if (entity instanceof Config config) {
+            return after.get(Services.TYPE, service).orElseThrow().configs().contains(config.id());
+        } else if (entity instanceof Terminator terminator) {
+            return terminator.serviceId().equals(service);
+        }
+        return entity instanceof Service changed && changed.id().equals(service);
+    }
+
+    private static boolean gives(ModelView view, ServicePolicyId id, Right right) {
+        return view.get(ServicePolicies.TYPE, id)
+                        .filter(policy -> policy.type() == right.type())
+                        .isPresent()
+                && view.policies().selectedServices(id).contains(right.service());
+    }
+}

@@ -1,0 +1,145 @@
+package io.zitipekko.api.portal;
+
+import io.zitipekko.actors.controller.login.TimeOrderedIds;
+import io.zitipekko.actors.controller.login.totp.TotpEnrollments;
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.Device;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Mfa;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Mfas;
+import io.zitipekko.actors.model.type.people.BrowserDevices;
+import io.zitipekko.actors.model.type.people.DeviceNames;
+import io.zitipekko.actors.model.type.people.Devices;
+import io.zitipekko.api.client.ClientContext;
+import io.zitipekko.api.client.factor.QrCode;
+import io.zitipekko.api.http.answer.ApiError;
+import io.zitipekko.api.http.answer.ApiErrors;
+import io.zitipekko.api.management.entity.Writes;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The second factor of a session in the portal. The TOTP app of any of the person's devices counts. Only somebody who has none can set
+ * one up here, or a thief with their login at the provider could add his own. It then belongs to their browser device.
+ */
+final class OwnTotp {
+    /** @param id that of the device for which the app was set up */
+    record App(String id, String name) {}
+
+    /** @param qr the code's rows, with a '1' for each dark dot */
+    record Setup(String id, String secret, List<String> qr, List<String> recoveryCodes) {}
+
+    record Code(@Nullable String id, @Nullable String code) {}
+
+    /** @param token replaces that of the session */
+    record Passed(String token) {}
+
+    private final ClientContext context;
+    private final TotpEnrollments totp;
+    private final Writes writes;
+    private final TimeOrderedIds ids;
+
+    OwnTotp(ClientContext context) {
+        this.context = context;
+        this.totp = context.sessions().oneTimePasswords();
+        this.writes = new Writes(context.api().model());
+        this.ids = new TimeOrderedIds(context.api().clock());
+    }
+
+    static List<App> apps(Visit visit) {
+        return devices(visit)
+                .filter(device -> Mfas.enrolled(visit.view(), device.id()))
+                .map(device -> new App(device.id().value(), DeviceNames.host(visit.view(), device, visit.person())))
+                .toList();
+    }
+
+    private static Stream<Identity> devices(Visit visit) {
+        return Devices.of(visit.view(), visit.person().id()).stream()
+                .filter(device -> !Verdicts.ofNextLogin(visit.view(), device.id(), visit.now())
+                        .isDisabled())
+                .flatMap(device -> visit.view().get(Identities.TYPE, device.id()).stream());
+    }
+
+    CompletionStage<Setup> setUp(Visit visit) {
+        if (!visit.lacksCode() || !apps(visit).isEmpty()) {
+            throw ApiErrors.canNotBeUpdated(
+                    "you need no further TOTP app. If you have lost yours, ask an administrator");
+        }
+        IdentityId fresh = new IdentityId(ids.next());
+        return writes.derived(visit.author(), view -> withoutApp(visit, view, fresh))
+                .thenCompose(stored -> totp.enroll(
+                        BrowserDevices.of(
+                                        context.api().model().view(),
+                                        visit.person().id())
+                                .orElseThrow(ApiErrors::unauthorized)
+                                .id(),
+                        visit.author()))
+                .thenApply(mfa -> new Setup(
+                        mfa.identityId().value(),
+                        mfa.secret(),
+                        QrCode.rows(totp.provisioningUrl(mfa, visit.person().name())),
+                        mfa.recoveryCodes()));
+    }
+
+    /** The changes that leave the person with a browser device that has no TOTP app. */
+    private static List<Change> withoutApp(Visit visit, ModelView view, IdentityId fresh) {
+        Device browsers = BrowserDevices.of(view, visit.person().id()).orElse(null);
+        if (browsers == null) {
+            return BrowserDevices.login(
+                    view,
+                    visit.person(),
+                    visit.session().provider(),
+                    fresh,
+                    visit.session().loginAt(),
+                    visit.now());
+        }
+        if (Verdicts.ofNextLogin(view, browsers.id(), visit.now()).isDisabled()) {
+            throw ApiErrors.canNotBeUpdated("your browsers' access is revoked: ask an administrator");
+        }
+        // The put fails if the app has been verified meanwhile.
+        Mfa begun =
+                view.find(Mfas.TYPE, Mfas.BY_IDENTITY, browsers.id().value()).orElse(null);
+        return begun == null || begun.verified()
+                ? List.of()
+                : List.of(new Change.Put<>(Mfas.TYPE, begun, begun), new Change.Delete(Mfas.TYPE, begun.id()));
+    }
+
+    CompletionStage<Passed> check(Visit visit) {
+        Code given = visit.request().jsonAs(Code.class);
+        String code = Objects.requireNonNullElse(given.code(), "").replace(" ", "");
+        IdentityId device = devices(visit)
+                .map(Identity::id)
+                .filter(id -> id.value().equals(given.id()))
+                .findFirst()
+                .orElseThrow(() -> ApiErrors.notFound("you have no such TOTP app"));
+        boolean first =
+                BrowserDevices.isOne(visit.view(), device) && apps(visit).isEmpty();
+        // The check also uses up the code that has verified a new app.
+        CompletionStage<Boolean> verified =
+                first ? totp.verify(device, code, visit.author()) : CompletableFuture.completedStage(true);
+        return verified.thenCompose(ready -> ready ? totp.check(device, code) : verified)
+                .thenApply(right -> {
+                    if (!right) {
+                        context.sessions()
+                                .loginReports()
+                                .portal(
+                                        visit.person().id(),
+                                        visit.request().peer().remoteAddress(),
+                                        "wrong TOTP code");
+                        throw ApiError.of(
+                                "MFA_INVALID_TOKEN",
+                                400,
+                                "The code is wrong, or was used already. After several wrong codes you must wait a while.");
+                    }
+                    return new Passed(context.sessions().portal().withTotp(visit.session()));
+                });
+    }
+}

@@ -1,0 +1,153 @@
+package io.zitipekko.api.oidc;
+
+import static io.zitipekko.api.oidc.AccessNetwork.data;
+import static io.zitipekko.api.oidc.SsoNetwork.refusal;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.Semantic;
+import io.zitipekko.actors.model.entity.WebSecret;
+import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.type.Configs;
+import io.zitipekko.actors.model.type.ServicePolicies;
+import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.type.web.WebSecrets;
+import io.zitipekko.api.oidc.LoginClient.Answer;
+import io.zitipekko.transport.ssh.SshNames;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** No permission of the management API gives a shell, or the secret header of a web app. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class ReservedAccessTest {
+    private final SsoNetwork net = new SsoNetwork();
+
+    @AfterAll
+    void stop() {
+        net.close();
+    }
+
+    private Answer manage(String method, String path, String body) {
+        return net.administer(method, path, Samples.json(body.replace('\'', '"')));
+    }
+
+    private ModelView view() {
+        return net.world.model.view();
+    }
+
+    private String session;
+
+    @BeforeAll
+    void start() {
+        net.world.device("db1");
+        net.world.device("other");
+        LoginClient operator = new LoginClient(net.world.device("operator"), net.world.port);
+        data(manage(
+                "PATCH",
+                "identities/operator",
+                "{'permissions': ['config', 'service', 'service-policy', 'identity', 'enrollment', 'posture-check']}"));
+        data(manage("PATCH", "identities/db1", "{'roleAttributes': ['hosts', 'trusted']}"));
+        data(manage("PATCH", "identities/other", "{'roleAttributes': ['hosts']}"));
+        session = data(operator.call("POST", "/edge/management/v1/authenticate?method=cert", ""))
+                .path("token")
+                .asText();
+        data(manage(
+                "POST",
+                "network/apply",
+                "{'file': {'expose': {'db1': {'on': '#trusted', 'ssh': 'deploy', 'allow': '#engineering'}}}}"));
+        net.world.add(Services.TYPE, Samples.service("wiki"));
+        net.world.add(Services.TYPE, Samples.service("plain"));
+        net.world.add(
+                ServicePolicies.TYPE,
+                Samples.servicePolicy(
+                        "wiki", PolicyType.BIND, Semantic.ALL_OF, List.of("#hosts", "#trusted"), List.of("@wiki")));
+        net.world.add(
+                WebSecrets.TYPE,
+                new WebSecret(new ServiceId("wiki"), Samples.META, "wiki", Map.of("authorization", "secret")));
+    }
+
+    private String asOperator(String method, String path, String body) {
+        return refusal(net.nobody.call(
+                method,
+                "/edge/management/v1/" + path,
+                body.replace('\'', '"'),
+                "zt-session",
+                session,
+                "content-type",
+                "application/json"));
+    }
+
+    private static String dialing(String service) {
+        return "{'name': '" + UUID.randomUUID()
+                + "', 'type': 'Dial', 'semantic': 'AnyOf', 'identityRoles': ['#later'], 'serviceRoles': ['" + service
+                + "']}";
+    }
+
+    @Test
+    void noPermissionGivesAShell() {
+        String config = view().findAll(Configs.TYPE, Configs.BY_TYPE, SshNames.CONFIG_TYPE)
+                .get(0)
+                .id()
+                .value();
+
+        assertThat(List.of(
+                        asOperator("PATCH", "configs/" + config, "{'data': {'user': 'root'}}"),
+                        asOperator(
+                                "POST",
+                                "services",
+                                "{'name': 'own', 'encryptionRequired': true, 'configs': ['" + config + "']}"),
+                        asOperator("POST", "service-policies", dialing("#all")),
+                        asOperator("PATCH", "identities/operator", "{'roleAttributes': ['engineering']}"),
+                        asOperator(
+                                "POST",
+                                "identities",
+                                "{'name': 'new', 'type': 'Default', 'isAdmin': false, 'roleAttributes': ['engineering']}"),
+                        asOperator(
+                                "POST",
+                                "enrollments",
+                                "{'method': 'ott', 'identityId': 'db1', 'expiresAt': '2100-01-01T00:00:00Z'}")))
+                .allSatisfy(refusal -> assertThat(refusal).contains("ask an administrator"));
+    }
+
+    @Test
+    void thePermissionsStillWorkForOtherServices() {
+        assertThat(asOperator("POST", "service-policies", dialing("@plain"))).isEmpty();
+        assertThat(asOperator("POST", "service-policies", dialing("@wiki"))).isEmpty();
+        assertThat(asOperator("POST", "identities", "{'name': 'usual', 'type': 'Default', 'isAdmin': false}"))
+                .isEmpty();
+    }
+
+    @Test
+    void noPermissionMakesAnotherHostOfASecretHeader() {
+        assertThat(asOperator("PATCH", "identities/other", "{'roleAttributes': ['hosts', 'trusted']}"))
+                .contains("ask an administrator");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'identityRoles': ['#hosts']}",
+                "{'semantic': 'AnyOf'}",
+                "{'identityRoles': ['#trusted']}",
+                "{'identityRoles': ['#hosts', '#trusted', '@other']}"
+            })
+    void notEvenAnAdministratorWidensItsBindPolicyWithoutGivingTheSecretAgain(String change) {
+        assertThat(refusal(manage("PATCH", "service-policies/wiki", change))).contains("secret header");
+    }
+
+    @Test
+    void aBindPolicyMayNameAHostThatItSelectsAlready() {
+        assertThat(refusal(
+                        manage("PATCH", "service-policies/wiki", "{'identityRoles': ['#hosts', '#trusted', '@db1']}")))
+                .isEmpty();
+    }
+}

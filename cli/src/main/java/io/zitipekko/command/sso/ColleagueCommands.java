@@ -1,0 +1,92 @@
+package io.zitipekko.command.sso;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
+import io.zitipekko.command.LocalGroups;
+import io.zitipekko.command.TerminalText;
+import io.zitipekko.command.edge.login.SavedLogin;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands that keep a colleague one person. */
+final class ColleagueCommands {
+    private ColleagueCommands() {}
+
+    @Command(
+            name = "prepare",
+            description = "Add a colleague before their first login, which then claims the person and their groups.")
+    static final class Prepare implements Runnable {
+        @Parameters(paramLabel = "ADDRESS", description = "Their e-mail address, as the provider verifies it.")
+        String address = "";
+
+        @Option(
+                names = "--group",
+                paramLabel = "GROUP",
+                split = ",",
+                description = "A group, which policies match as group:GROUP. Repeatable.")
+        List<String> groups = List.of();
+
+        @Option(
+                names = "--provider",
+                paramLabel = "NAME",
+                description = "Where they will log in (default: the provider that has the address's domain).")
+        String provider = "";
+
+        @Override
+        public void run() {
+            ObjectNode body = JsonNodeFactory.instance
+                    .objectNode()
+                    .put("name", address.strip())
+                    .put("provider", provider);
+            JsonNode answer = send("prepare", LocalGroups.addTo(body, groups));
+            say(LocalGroups.describe(answer.path("person")) + "; "
+                    + answer.path("notice").asText());
+        }
+    }
+
+    @Command(
+            name = "merge",
+            description =
+                    "Give an invited person's devices, groups and rules to the same person at a provider, and delete the invited one.")
+    static final class Merge implements Runnable {
+        @Parameters(
+                index = "0",
+                paramLabel = "INVITED",
+                description = "Id or name of the invited person. Their grants and SSH keys end.")
+        String invited = "";
+
+        @Parameters(
+                index = "1",
+                paramLabel = "PERSON",
+                description = "Id or name of the person who logs in at a provider.")
+        String known = "";
+
+        @Override
+        public void run() {
+            JsonNode person = send(
+                    "merge",
+                    JsonNodeFactory.instance
+                            .objectNode()
+                            .put("invited", invited)
+                            .put("into", known));
+            say(LocalGroups.describe(person) + "; devices: "
+                    + person.path("devices").size() + ", which all need logins at the provider from now on");
+        }
+    }
+
+    private static JsonNode send(String operation, ObjectNode body) {
+        return SavedLogin.load()
+                .client()
+                .network("POST", "people/" + operation, body)
+                .orElseThrow(() -> new CommandFailure("this controller cannot " + operation + " people: upgrade it"));
+    }
+
+    private static void say(String line) {
+        Invocation.out().println(TerminalText.line(line));
+    }
+}

@@ -1,0 +1,82 @@
+package io.zitipekko.command.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.zitipekko.overlay.Commands;
+import io.zitipekko.transport.address.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The server of the README, and the manual's recipe for a stolen login of {@code admin}. */
+final class HardenedServerIT {
+    @TempDir
+    Path folder;
+
+    private Commands machine(String name) {
+        return new Commands(folder.resolve(name));
+    }
+
+    private Commands.Result logIn(Commands machine, String address, String password, String... options) {
+        String ca = folder.resolve("home/pki/root-ca/certs/root-ca.chain.pem").toString();
+        return machine.attempt(Stream.concat(
+                        Stream.of("login", address, "--ca", ca, "-u", "admin", "-p", password), Stream.of(options))
+                .toArray(String[]::new));
+    }
+
+    @Test
+    void aThiefOfAdminsLoginsIsOutAfterTheRecipeAndHardeningEndsPasswordLogins() throws IOException {
+        String address = "localhost:" + FreePorts.neighbors(2);
+        Commands cli = machine("server");
+        Path home = folder.resolve("home");
+        String second = "the second long password";
+        try (Commands.Background server = cli.server(home, "--address", address).awaitOutput("is running")) {
+            assertThat(server.out()).contains("log in as 'admin'");
+            String first = Files.readString(home.resolve("admin-password")).strip();
+            assertThat(logIn(machine("tokens"), address, first).code()).isZero();
+            assertThat(logIn(machine("legacy"), address, first, "--no-oidc").code())
+                    .isZero();
+            assertThat(cli.attempt("status").out()).contains("passwords may be short", "Closing it costs");
+
+            assertThat(cli.run("revoke", "--logins", "admin"))
+                    .contains("Ended all logins", "Routers: 1 of 1 confirmed");
+            assertThievesAreOut();
+
+            assertThat(logIn(machine("tokens"), address, first).code()).isZero();
+            assertThat(logIn(machine("legacy"), address, first, "--no-oidc").code())
+                    .isZero();
+            assertThat(logIn(machine("owner"), address, first).code()).isZero();
+            machine("owner").run("edge", "update", "authenticator", "updb", "--self", "-c", first, "-n", second);
+            assertThievesAreOut();
+            machine("owner").run("list", "identities");
+        }
+        try (Commands.Background server = cli.server(home, "--hardened").awaitOutput("is running")) {
+            assertThat(server.out()).doesNotContain("log in as 'admin'");
+            assertThat(machine("owner").attempt("list", "identities").code()).isEqualTo(1);
+            assertThat(logIn(machine("owner"), address, second).code()).isEqualTo(1);
+            assertThat(cli.attempt("status").out())
+                    .containsPattern("security +strict")
+                    .doesNotContain("passwords may be short");
+            assertThat(cli.run("direct")).contains("are on");
+            cli.run("edge", "create", "identity", "user");
+            assertThat(cli.refusal("edge", "create", "authenticator", "updb", "user", "user", "fourteen chars"))
+                    .contains("expected: 15");
+            assertThat(cli.run("invite", "db1", "--allow-target", "127.0.0.1:5432"))
+                    .endsWith(" --allow-target 127.0.0.1:5432" + System.lineSeparator());
+        }
+    }
+
+    private void assertThievesAreOut() {
+        for (String thief : List.of("tokens", "legacy")) {
+            assertThat(machine(thief)
+                            .attempt("edge", "create", "identity", "second", "--admin")
+                            .code())
+                    .as(thief)
+                    .isEqualTo(1);
+        }
+    }
+}
