@@ -682,12 +682,12 @@ public final class ZitiContext {
      * @return the {@code data} of the answer; fails when no controller can answer
      */
     public CompletionStage<JsonNode> get(String path) {
-        return keeper.session().thenCompose(session -> client.get("/" + path, session.token()));
+        return keeper.authenticated(session -> client.get("/" + path, session.token()));
     }
 
     /** Like {@link #get}, but posts this JSON. If a controller does not answer, another one gets the same call. */
     public CompletionStage<JsonNode> post(String path, JsonNode body) {
-        return keeper.session().thenCompose(session -> client.post("/" + path, body, session.token()));
+        return keeper.authenticated(session -> client.post("/" + path, body, session.token()));
     }
 
     /** Hosts a service with {@link BindOptions#DEFAULTS}, see {@link #bind(String, BindOptions)}. */
