@@ -142,10 +142,7 @@ abstract class HttpBehavior {
     @Test
     void aWebSocketHasItsOwnClient() {
         CompletableFuture<String> answer = new CompletableFuture<>();
-        OkHttpClient sockets = new OkHttpClient.Builder()
-                .socketFactory(SocketsIT.ziti.socketFactory())
-                .dns(SocketsIT.ziti::lookup)
-                .build();
+        OkHttpClient sockets = SocketsIT.okHttp();
         WebSocket socket =
                 sockets.newWebSocket(new Request.Builder().url("ws://api/").build(), new WebSocketListener() {
                     @Override

@@ -93,6 +93,16 @@ final class SocketsIT {
     @Nested
     final class Http extends HttpBehavior {}
 
+    /** OkHttp's own timeouts of 10 s would make a busy machine fail the test. */
+    static OkHttpClient okHttp() {
+        return new OkHttpClient.Builder()
+                .socketFactory(ziti.socketFactory())
+                .dns(ziti::lookup)
+                .connectTimeout(MiniOverlay.PATIENCE)
+                .readTimeout(MiniOverlay.PATIENCE)
+                .build();
+    }
+
     private static ObjectNode intercepting(String... hosts) {
         ObjectNode data = JsonNodeFactory.instance.objectNode();
         data.putArray("protocols").add("tcp");
@@ -282,10 +292,7 @@ final class SocketsIT {
     void anHttpClientUsesInterceptedAddresses() throws Exception {
         try (ServerSocket server = ziti.serverSocketFactory(WEB).createServerSocket(0)) {
             CompletableFuture<Void> served = CompletableFuture.runAsync(() -> serve(server, 2));
-            OkHttpClient http = new OkHttpClient.Builder()
-                    .socketFactory(ziti.socketFactory())
-                    .dns(ziti::lookup)
-                    .build();
+            OkHttpClient http = okHttp();
             try (Response response = http.newCall(new Request.Builder()
                             .url("http://www.shop.example:81/")
                             .build())

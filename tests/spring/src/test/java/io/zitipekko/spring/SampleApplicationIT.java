@@ -13,7 +13,6 @@ import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import okhttp3.OkHttpClient;
@@ -46,7 +45,8 @@ final class SampleApplicationIT {
         http = new OkHttpClient.Builder()
                 .socketFactory(client.socketFactory())
                 .dns(client::lookup)
-                .readTimeout(Duration.ofSeconds(60))
+                .connectTimeout(MiniOverlay.PATIENCE)
+                .readTimeout(MiniOverlay.PATIENCE)
                 .build();
     }
 
