@@ -70,6 +70,7 @@ expect server 'ziti-pekko list people' ' alice@example.com .* active +engineerin
 expect server 'ziti-pekko status' '^ok +certificates'
 say "the README's first commands work through port 443"
 
+on server 'ziti-pekko sso update company --apps'
 on laptop "LOGIN_UNTIL='Create an invitation' LOGIN_PICTURE=$work/portal.png $BROWSER https://net.example.com/#/add"
 zbarimg --quiet --nodbus --raw portal.png >phone.jwt
 on laptop "ziti-pekko enroll $work/phone.jwt"

@@ -66,7 +66,7 @@ enter() { # MACHINE COMMAND
     *)
       [[ $command != *REQUEST* ]] || command=${command/REQUEST/$(sed -n 's/.* approve //p' "$work/out")}
       on "$1" "$command" </dev/null | tee "$work/out"
-      mapfile -t -O "${#tokens[@]}" tokens < <(sed -n 's/^.*ziti-pekko up \(eyJ[^ ]*\)$/\1/p' "$work/out") ;;
+      mapfile -t -O "${#tokens[@]}" tokens < <(sed -n 's/^.*ziti-pekko up \(eyJ[^ ]*\)\( --allow-target .*\)\?$/\1/p' "$work/out") ;;
   esac
 }
 expect() { # MACHINE SCRIPT PATTERN

@@ -43,7 +43,6 @@ import io.zitipekko.actors.model.type.StrictModes;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.web.KeyReplacements;
 import io.zitipekko.sdk.ZitiContext;
-import io.zitipekko.sdk.ZitiOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,18 +94,9 @@ final class AccessEndsIT {
     @BeforeAll
     void start() throws IOException {
         net = new WebNetwork("{}");
-        net.expose("wiki", "--allow", "#nobody");
-        net.cli.run("expose", "shell", "--on", "#sshd", "--ssh", "root", "--allow", "#nobody");
-        net.overlay.hostEcho(
-                net.overlay.connect(net.overlay.network().enrollIdentity(MiniOverlay.HOST, "hosts"), ownClock()),
-                MiniOverlay.ECHO);
-        client = net.overlay.connect(net.overlay.client("client"), ownClock());
+        client = Victim.prepare(net);
         defineColumns();
         defineRows();
-    }
-
-    private ZitiOptions ownClock() {
-        return ZitiOptions.DEFAULTS.withClock(net.overlay.clock());
     }
 
     @AfterAll
@@ -115,18 +105,16 @@ final class AccessEndsIT {
     }
 
     private void defineColumns() {
-        columns.put("OIDC login", new Column(Set.of(TokenOrigin.class), victim -> victim.isLoggedIn(victim.oidc)));
-        columns.put("Its connections", new Column(Set.of(), victim -> isConnected(victim.oidc)));
-        columns.put("Legacy login", new Column(Set.of(StoredOrigin.class), victim -> victim.isLoggedIn(victim.legacy)));
-        columns.put("Legacy connections", new Column(Set.of(), victim -> isConnected(victim.legacy)));
+        columns.put(
+                "OIDC login", new Column(Set.of(TokenOrigin.class), victim -> victim.isLoggedIn(victim.oidc.token())));
+        columns.put("Its connections", new Column(Set.of(), victim -> victim.oidc.isConnected()));
+        columns.put(
+                "Legacy login",
+                new Column(Set.of(StoredOrigin.class), victim -> victim.isLoggedIn(victim.legacy.token())));
+        columns.put("Legacy connections", new Column(Set.of(), victim -> victim.legacy.isConnected()));
         columns.put("Browser in a web app", new Column(Set.of(BrowserOrigin.class), this::isInApp));
         columns.put("Portal", new Column(Set.of(PortalOrigin.class), Victim::isInPortal));
         columns.put("SSH commands", new Column(Set.of(CommandOrigin.class), Victim::commandGoesOn));
-    }
-
-    /** Both connections must end, the one that it has dialed and the one that it hosts. */
-    private static boolean isConnected(Victim.Login login) {
-        return login.dialed().isOpen() || login.hosted().isOpen();
     }
 
     /** A browser's open connection must end with its right to make new requests. */
@@ -347,7 +335,7 @@ final class AccessEndsIT {
                 }
             }
             for (Victim.Login login : List.of(victim.oidc, victim.legacy)) {
-                if (isConnected(login)) {
+                if (login.isConnected()) {
                     login.dialed().assertEchoes("still here");
                     login.hosted().assertEchoes("still here");
                 }

@@ -54,7 +54,14 @@ final class ProviderChangesIT {
     @Order(1)
     void aPolicyWithTotpClosesEarlierDevicesAndBrowsersAndTellsBrowsersWhy() throws IOException {
         WebClient browser = net.visitor("wiki", "ann");
-        net.cli.run("edge", "create", "auth-policy", "mfa", "--primary-cert-allowed", "--secondary-req-totp");
+        net.cli.run(
+                "edge",
+                "create",
+                "auth-policy",
+                "mfa",
+                "--primary-cert-allowed",
+                "--primary-ext-jwt-allowed",
+                "--secondary-req-totp");
         try (OverlayCircuit circuit = openFromNewDevice("ann");
                 WebClient.Connection socket = net.webSocket(browser, "wiki")) {
             net.cli.run("sso", "update", "company", "--auth-policy", "mfa");

@@ -66,10 +66,16 @@ final class Victim implements AutoCloseable {
     }
 
     /** A login, with a connection that it has dialed and one that it hosts. */
-    record Login(ZitiContext ziti, String id, String token, OverlayCircuit dialed, OverlayCircuit hosted) {}
+    record Login(ZitiContext ziti, String id, String token, OverlayCircuit dialed, OverlayCircuit hosted) {
+        /** Whether one of the two connections is still open. */
+        boolean isConnected() {
+            return dialed.isOpen() || hosted.isOpen();
+        }
+    }
 
     final String name;
     final IdentityId device;
+    final ZitiIdentityFile file;
     final PersonId person;
     final String authPolicy;
     final String provider;
@@ -116,7 +122,7 @@ final class Victim implements AutoCloseable {
         portal = net.portalSessionAt(name, browser, name);
         person = People.bySubject(net.view(), provider, name).orElseThrow().id();
         device = new IdentityId(name + "-device");
-        ZitiIdentityFile file = enroll(kind);
+        file = enroll(kind);
 
         sshHost = name + "-sshd";
         host = overlay.connect(overlay.network().enrollIdentity(sshHost, "hosts", "sshd"));
@@ -136,8 +142,8 @@ final class Victim implements AutoCloseable {
         routerPolicy = overlay.policy("edge-router-policies", name, "", List.of("@" + device), List.of("#a"));
         overlay.policy("edge-router-policies", name + "-browsers", "", List.of("#person:" + person), List.of("#b"));
 
-        oidc = logIn(file, kind, LoginKind.OIDC, client);
-        legacy = logIn(file, kind, LoginKind.LEGACY, client);
+        oidc = logIn(kind, LoginKind.OIDC, client);
+        legacy = logIn(kind, LoginKind.LEGACY, client);
         net.data(browser, "POST", "apps/wiki/login", "{}", portal);
         browser.navigate(net.origin("wiki") + "/");
         await().atMost(MiniOverlay.PATIENCE)
@@ -147,6 +153,17 @@ final class Victim implements AutoCloseable {
         JsonNode answer = askAsHost();
         assertThat(answer.path("allowed").booleanValue()).isTrue();
         command.set("origin", answer.get("origin"));
+    }
+
+    /** Creates the services that each victim uses, and gives a client for those that a victim hosts. */
+    static ZitiContext prepare(WebNetwork net) {
+        ZitiOptions options = ZitiOptions.DEFAULTS.withClock(net.overlay.clock());
+        net.expose("wiki", "--allow", "#nobody");
+        net.cli.run("expose", "shell", "--on", "#sshd", "--ssh", "root", "--allow", "#nobody");
+        net.overlay.hostEcho(
+                net.overlay.connect(net.overlay.network().enrollIdentity(MiniOverlay.HOST, "hosts"), options),
+                MiniOverlay.ECHO);
+        return net.overlay.connect(net.overlay.client("client"), options);
     }
 
     private ZitiIdentityFile enroll(Kind kind) {
@@ -176,11 +193,15 @@ final class Victim implements AutoCloseable {
         return overlay.network().keepIdentity(device.value(), ca.presented(leaf), keys.getPrivate());
     }
 
-    private Login logIn(ZitiIdentityFile file, Kind kind, LoginKind how, ZitiContext client) {
-        ZitiOptions options = ZitiOptions.DEFAULTS
+    static ZitiOptions options(MiniOverlay overlay, LoginKind how) {
+        return ZitiOptions.DEFAULTS
                 .withLogin(LoginOptions.DEFAULTS.withKind(how))
                 .withRenewal(false)
                 .withClock(overlay.clock());
+    }
+
+    private Login logIn(Kind kind, LoginKind how, ZitiContext client) {
+        ZitiOptions options = options(overlay, how);
         ZitiContext ziti = MiniOverlay.await(
                 kind == Kind.PASSWORD_USER
                         ? ZitiContext.connect(
@@ -211,12 +232,12 @@ final class Victim implements AutoCloseable {
         return net.view().get(People.TYPE, person).orElseThrow();
     }
 
-    boolean isLoggedIn(Login login) {
+    boolean isLoggedIn(String token) {
         SessionServices sessions = overlay.network().controller().context().sessions();
         try {
-            return (TokenSessions.isSigned(login.token())
-                            ? Optional.of(sessions.tokenSessions().resolve(login.token()))
-                            : sessions.apiSessions().resolve(login.token()))
+            return (TokenSessions.isSigned(token)
+                            ? Optional.of(sessions.tokenSessions().resolve(token))
+                            : sessions.apiSessions().resolve(token))
                     .filter(session -> session.authQueries().isEmpty())
                     .isPresent();
         } catch (InvalidTokenException ended) {
@@ -233,13 +254,9 @@ final class Victim implements AutoCloseable {
         try {
             return askAsHost().path("allowed").booleanValue();
         } catch (CompletionException failure) {
-            if (Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
-                    .anyMatch(cause -> ApiAnswers.loginRefusal(cause).isPresent())) {
-                return false;
-            }
-            // The host has not tried to log in again yet.
-            assertThat(failure).hasMessageContaining("HTTP 401");
-            return true;
+            assertThat(Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause))
+                    .anyMatch(cause -> ApiAnswers.loginRefusal(cause).isPresent());
+            return false;
         }
     }
 

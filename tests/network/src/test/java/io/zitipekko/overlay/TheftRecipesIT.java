@@ -1,0 +1,242 @@
+package io.zitipekko.overlay;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.zitipekko.command.local.UpFolder;
+import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.sdk.ZitiContext;
+import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.sdk.login.LoginException;
+import io.zitipekko.sdk.login.LoginKind;
+import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.pki.AlternativeNames;
+import io.zitipekko.transport.pki.CertificateAuthority;
+import io.zitipekko.transport.pki.CertificateSubject;
+import io.zitipekko.transport.pki.KeyPairs;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyPair;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/**
+ * Runs the manual's recipes for stolen devices and logins, with the commands that it prints. The thief has all that the victim has, and
+ * logs in again after each command. {@code StolenKeysIT} has the recipes for routers and controllers.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Execution(ExecutionMode.SAME_THREAD)
+final class TheftRecipesIT {
+    private static final Path PAGE = Path.of("../../docs/guides/revocation.md");
+    private static final Pattern WORD = Pattern.compile("'([^']*)'|\\S+");
+    private static final String THIEFS_KEY =
+            "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIHIo/SpnkznGvRK/8EyE5BcM00BOJTbg5m1ctdWayTGy";
+
+    private WebNetwork net;
+    private ZitiContext client;
+
+    @BeforeAll
+    void start() throws IOException {
+        net = new WebNetwork("{}");
+        client = Victim.prepare(net);
+    }
+
+    @AfterAll
+    void stop() throws IOException {
+        net.close();
+    }
+
+    @Test
+    void aStolenLaptopKeepsNothingAndItsOwnerReturns() throws IOException {
+        try (Victim victim = new Victim(net, client, "alice", Victim.Kind.SSO_DEVICE)) {
+            net.data(victim.browser, "POST", "ssh-keys", "{\"key\": \"" + THIEFS_KEY + "\"}", victim.portal);
+            List<String> recipe = recipe("A stolen laptop", 3);
+            Thief thief = new Thief(victim);
+            String alice = "person:alice@example.com";
+            String owner = "person:" + victim.person;
+
+            thief.after(run(net.cli, recipe.get(0), Map.of(alice, owner)));
+            String listed = thief.after(run(net.cli, recipe.get(1), Map.of(alice, owner)));
+            assertThat(listed).contains("device", "browsers", "SSH key");
+            List<String> ids = listed.lines()
+                    .filter(line -> line.endsWith("would work again"))
+                    .map(line -> line.split(" ", 2)[0])
+                    .toList();
+            thief.after(run(net.cli, recipe.get(2), Map.of(alice, owner, "ID,ID", String.join(",", ids))));
+
+            thief.assertHasNothing();
+            assertThat(victim.isInPortal()).isFalse();
+            victim.webSocket.awaitEnd();
+            assertThat(victim.browser.get(net.origin("wiki") + "/").status()).isNotEqualTo(200);
+            String session = net.portalSessionAt(victim.name, net.browser(), victim.name);
+            assertThat(net.data(net.browser(), "GET", "ssh-keys", "", session).toString())
+                    .doesNotContain("SHA256");
+        }
+    }
+
+    @Test
+    void aStolenMachineKeepsNothingAndItsSuccessorEnrolls(@TempDir Path home) throws IOException {
+        try (Victim victim = new Victim(net, client, "kiosk", Victim.Kind.MACHINE)) {
+            Thief thief = new Thief(victim);
+            List<String> said = recipe("A stolen device without SSO", 3).stream()
+                    .map(line -> thief.after(run(net.cli, line, Map.of("kiosk", victim.device.value()))))
+                    .toList();
+
+            thief.assertHasNothing();
+            String token = said.get(1).replaceFirst("(?s).*?(eyJ\\S+).*", "$1");
+            net.cli.run("up", token, "--enroll-only", "--home", home.toString());
+            ZitiIdentityFile successor =
+                    ZitiIdentityFile.read(new UpFolder(home).identityFiles().get(0));
+            assertThat(logIn(successor, LoginKind.OIDC)).isPresent();
+        }
+    }
+
+    @Test
+    void aStolenLoginOfTheDefaultAdministratorKeepsNothing(@TempDir Path folder) throws IOException {
+        try (MiniOverlay own = MiniOverlay.empty(1)) {
+            String url = own.network().home().apiUrl();
+            Commands owner = own.commands();
+            Commands byPassword = new Commands(folder.resolve("password"));
+            Commands byKey = new Commands(folder.resolve("key"));
+            String[] withPassword = {"edge", "login", url, "-u", MiniOverlay.USER, "-p", MiniOverlay.PASSWORD, "-y"};
+            owner.run(withPassword);
+            byPassword.run(withPassword);
+            String added = addCertificateToAdministrator(own);
+            String[] withKey = {
+                "login", "-f", own.network().home().identityFile("thief").toString()
+            };
+            byKey.run(withKey);
+            byKey.run("edge", "create", "identity", "proof");
+
+            for (String line : recipe("A stolen login by password", 4)) {
+                Commands typing = owner.withInput(new ByteArrayInputStream(
+                        "a new long password\n".repeat(2).getBytes(UTF_8)));
+                String said = run(typing, line, Map.of("ID", added));
+                if (line.contains(" list ")) {
+                    assertThat(said).contains(added);
+                }
+                assertThat(byPassword.attempt(withPassword).code()).isNotZero();
+                byKey.attempt(withKey);
+            }
+
+            for (Commands thief : List.of(byPassword, byKey)) {
+                assertThat(thief.refusal("edge", "create", "identity", "second", "--admin"))
+                        .containsPattern("log ?in");
+            }
+            assertThatThrownBy(() -> own.management().get("identities")).hasMessageContaining("401");
+            owner.run("edge", "login", url, "-u", MiniOverlay.USER, "-p", "a new long password", "-y");
+        }
+    }
+
+    /** Gives the authenticator's id. Its key is in the identity file "thief". */
+    private static String addCertificateToAdministrator(MiniOverlay own) {
+        KeyPair keys = KeyPairs.p256();
+        String admin = own.identityId("Default Admin");
+        CertificateAuthority ca =
+                new PkiFolder(own.network().home().folder().resolve("pki"), own.clock()).authority("intermediate-ca");
+        List<X509Certificate> chain = ca.presented(ca.issueClient(
+                CertificateSubject.of(admin, keys.getPublic(), AlternativeNames.NONE), Duration.ofDays(1)));
+        own.network().keepIdentity("thief", chain, keys.getPrivate());
+        return own.management()
+                .create(
+                        "authenticators",
+                        WebNetwork.JSON
+                                .createObjectNode()
+                                .put("method", "cert")
+                                .put("identityId", admin)
+                                .put("certPem", Pem.write(chain.subList(0, 1))))
+                .path("id")
+                .asText();
+    }
+
+    /** Has the victim's logins and key, and keeps each login that he gets later. */
+    private final class Thief {
+        private final Victim victim;
+        private final List<String> tokens = new ArrayList<>();
+
+        Thief(Victim victim) {
+            this.victim = victim;
+            tokens.addAll(List.of(victim.oidc.token(), victim.legacy.token()));
+            assertThat(logInAgain()).as("new logins before the recipe").hasSize(2);
+        }
+
+        String after(String said) {
+            logInAgain();
+            return said;
+        }
+
+        private List<String> logInAgain() {
+            List<String> fresh = Stream.of(LoginKind.OIDC, LoginKind.LEGACY)
+                    .flatMap(how -> logIn(victim.file, how).stream())
+                    .toList();
+            tokens.addAll(fresh);
+            return fresh;
+        }
+
+        void assertHasNothing() {
+            assertThat(logInAgain()).as("new logins").isEmpty();
+            assertThat(tokens.stream().map(victim::isLoggedIn))
+                    .as("whether each login lasts")
+                    .containsOnly(false);
+            assertThat(victim.commandGoesOn())
+                    .as("whether an SSH command goes on")
+                    .isFalse();
+            await().atMost(MiniOverlay.PATIENCE)
+                    .until(() -> !victim.oidc.isConnected() && !victim.legacy.isConnected());
+        }
+    }
+
+    /** The token of a new login; empty if the controller refuses it. The login stays open until the network stops. */
+    private Optional<String> logIn(ZitiIdentityFile file, LoginKind how) {
+        try {
+            return Optional.of(MiniOverlay.await(net.overlay
+                            .connect(file, Victim.options(net.overlay, how))
+                            .apiSession())
+                    .token());
+        } catch (CompletionException refused) {
+            assertThat(refused).hasCauseInstanceOf(LoginException.class);
+            return Optional.empty();
+        }
+    }
+
+    /** The commands of the section's blocks for a shell. */
+    private static List<String> recipe(String heading, int commands) throws IOException {
+        List<String> lines = Files.readAllLines(PAGE).stream()
+                .dropWhile(line -> !line.equals("### " + heading))
+                .skip(1)
+                .takeWhile(line -> !line.startsWith("#"))
+                .map(String::strip)
+                .filter(line -> line.startsWith("ziti-pekko ") && !line.contains("…"))
+                .toList();
+        assertThat(lines).hasSize(commands);
+        return lines;
+    }
+
+    /** @param values for the words that the reader replaces */
+    private static String run(Commands cli, String line, Map<String, String> values) {
+        return cli.run(WORD.matcher(line)
+                .results()
+                .skip(1)
+                .map(word -> word.group(1) == null ? word.group() : word.group(1))
+                .map(word -> values.getOrDefault(word, word))
+                .toArray(String[]::new));
+    }
+}
