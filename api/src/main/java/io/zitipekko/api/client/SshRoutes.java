@@ -44,7 +44,6 @@ import io.zitipekko.api.http.answer.ApiError;
 import io.zitipekko.api.http.answer.ApiErrors;
 import io.zitipekko.api.http.answer.ApiResponse;
 import io.zitipekko.api.http.caller.Access;
-import io.zitipekko.api.management.entity.Writes;
 import io.zitipekko.transport.ssh.SshNames;
 import io.zitipekko.transport.ssh.SshPublicKey;
 import java.time.Instant;
@@ -158,17 +157,18 @@ final class SshRoutes {
                         .filter(id -> EntityId.isPossible(id)
                                 && view.get(Identities.TYPE, new IdentityId(id)).isPresent())
                         .collect(Collectors.toSet());
-        return new Writes(context.api().model())
-                .derived(Proposal.Author.CONTROLLER, newest -> {
-                    SshCommands before =
-                            newest.get(RunningCommands.TYPE, host.id()).orElse(null);
-                    SshCommands after =
-                            new SshCommands(host.id(), Entity.Meta.created(request.now(), Map.of()), clients);
-                    return before != null && before.identities().equals(clients)
-                            ? List.of()
-                            : List.of(new Change.Put<>(RunningCommands.TYPE, after, before));
-                })
-                .thenApply(done -> ApiResponse.ok(Json.object().put("stored", true)));
+        SshCommands before = view.get(RunningCommands.TYPE, host.id()).orElse(null);
+        ApiResponse stored = ApiResponse.ok(Json.object().put("stored", true));
+        SshCommands after = new SshCommands(host.id(), Entity.Meta.created(request.now(), Map.of()), clients);
+        // After a conflict the host repeats its report.
+        return before != null && before.identities().equals(clients)
+                ? CompletableFuture.completedStage(stored)
+                : context.api()
+                        .model()
+                        .propose(new Proposal(
+                                List.of(new Change.Put<>(RunningCommands.TYPE, after, before)),
+                                Proposal.Author.CONTROLLER))
+                        .thenApply(done -> stored);
     }
 
     private CompletionStage<ApiResponse> report(RequestContext request) {

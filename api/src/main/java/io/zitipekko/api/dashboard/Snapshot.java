@@ -306,6 +306,10 @@ final class Snapshot {
         return people.stream()
                 .filter(person -> person.name().equalsIgnoreCase(name))
                 .findFirst()
+                .or(() -> people.stream()
+                        .filter(owner -> owner.person() != null
+                                && owner.person().id().value().equals(name))
+                        .findFirst())
                 .orElseThrow(() -> unknown("person", name));
     }
 

@@ -125,6 +125,8 @@ final class UserDirectory implements Directory<Person> {
         Person after = base.with()
                 .scimId(id)
                 .subject(subject)
+                // From here on, an address shows that the person has logged in.
+                .email(base.isPrepared() ? null : base.email())
                 .userName(userName)
                 .displayName(profile.path("displayName").asText(base.displayName()))
                 .profile(Json.mapper().convertValue(profile, PROFILE))

@@ -129,6 +129,18 @@ final class OnePersonTest {
     }
 
     @Test
+    void aPreparedColleagueWhoIsRevokedCannotBeDeletedAndSoStaysOut() {
+        Provider company = company("out.example");
+        data(manage("POST", "people/prepare", "{'name': 'ivy@out.example'}"));
+        PersonId ivy =
+                People.byIdOrName(view(), "ivy@out.example").orElseThrow().id();
+        data(manage("POST", "people/revoke", "{'who': 'person:" + ivy + "'}"));
+
+        assertThat(refusal(manage("DELETE", "people/" + ivy, "{}"))).contains("revoke --undo");
+        assertThat(refusal(join(company, "ivy", "ivy@out.example", true))).contains("revoked");
+    }
+
+    @Test
     void twinsAreShownAndMerged() {
         Provider company = company("twin.example");
         IdentityId laptop = new IdentityId(invite("fay@twin.example", ", 'provider': 'none'"));

@@ -25,6 +25,7 @@ import io.zitipekko.actors.model.writer.Draft;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.api.oidc.LoginClient.Answer;
 import io.zitipekko.api.oidc.SsoNetwork.Provider;
+import io.zitipekko.provider.TotpApp;
 import io.zitipekko.transport.identity.LoginNonce.Purpose;
 import io.zitipekko.transport.pki.KeyPairs;
 import java.security.KeyPair;
@@ -179,19 +180,15 @@ final class ProviderPolicyTest {
 
         give(company, totp());
 
-        for (String session : List.of(earlier, portalSession(company))) {
-            assertThat(List.of(
-                            "devices",
-                            "devices/" + laptop.id + "/renew",
-                            "requests",
-                            "requests/any/approve",
-                            "ssh-keys"))
-                    .allSatisfy(path -> assertThat(refusal(portal(session, "POST", path)))
-                            .startsWith("403")
-                            .contains("TOTP", "give one"));
-            assertThat(portal(session, "GET", "me").json().at("/data/totpApps").isArray())
-                    .isTrue();
-        }
+        assertThat(portal(earlier, "GET", "devices").status()).isEqualTo(401);
+        String session = portalSession(company);
+        assertThat(List.of(
+                        "devices", "devices/" + laptop.id + "/renew", "requests", "requests/any/approve", "ssh-keys"))
+                .allSatisfy(path -> assertThat(refusal(portal(session, "POST", path)))
+                        .startsWith("403")
+                        .contains("TOTP", "give one"));
+        assertThat(portal(session, "GET", "me").json().at("/data/totpApps").isArray())
+                .isTrue();
     }
 
     @Test
@@ -238,8 +235,8 @@ final class ProviderPolicyTest {
     void aRefusedLoginToAWebAppIsReportedUnderItsPerson() {
         Provider company = company();
         net.idp.logins.user = claims -> claims.subject("fay");
-        String session = portalSession(company);
         give(company, totp());
+        String session = portalSession(company);
         List<AuthenticationEvent> logins = new CopyOnWriteArrayList<>();
         net.world.events.subscribe(AuthenticationEvent.class, logins::add);
 

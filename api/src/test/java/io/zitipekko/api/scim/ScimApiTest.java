@@ -1,21 +1,28 @@
 package io.zitipekko.api.scim;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.actors.controller.diagnosis.Gaps;
 import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.PersonId;
+import io.zitipekko.actors.model.id.SsoProviderId;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.ScimTokens;
+import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.api.management.ManagementWorld;
 import io.zitipekko.api.management.ManagementWorld.Answer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -155,6 +162,30 @@ class ScimApiTest {
                 .hasSize(1);
         company.patch("Users/" + user, DEACTIVATE).ok();
         assertThat(identity(laptop).disabledAt()).isNotNull();
+    }
+
+    @Test
+    void aPreparedColleagueKeepsTheirGroupsWhenTheExternalIdIsCorrected() {
+        SsoProvider provider = world.model
+                .view()
+                .get(SsoProviders.TYPE, new SsoProviderId(company.name))
+                .orElseThrow();
+        PersonId pam = new PersonId("prepared-pam");
+        Person prepared = People.create(world.model.view(), pam, provider, null, "pam@example.com", Instant.now())
+                .withEmail("pam@example.com")
+                .withLocalGroups(Set.of("finance"));
+        world.model
+                .propose(new Proposal(
+                        List.of(new Change.Put<>(People.TYPE, prepared, null)), Proposal.Author.CONTROLLER))
+                .toCompletableFuture()
+                .join();
+
+        company.patch("Users/" + company.user("pam@example.com", "pam"), link("pams-object-id"))
+                .ok();
+
+        assertThat(world.model.view().findAll(People.TYPE, People.BY_PROVIDER, company.name))
+                .extracting(Person::id, Person::subject)
+                .containsExactly(tuple(pam, "pams-object-id"));
     }
 
     @Test

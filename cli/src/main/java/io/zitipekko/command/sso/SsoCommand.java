@@ -217,7 +217,7 @@ public final class SsoCommand {
                 Invocation.out()
                         .println(
                                 "The auth policy also counts for the devices and sessions that exist. If it demands TOTP,"
-                                        + " the portal changes nothing, and web apps refuse browsers.");
+                                        + " each device needs a code, and so does each login to the portal.");
             }
             if (options.apps != null || options.appGrants != null) {
                 printApps(changed);

@@ -38,6 +38,7 @@ import io.zitipekko.actors.model.policy.verdict.Origin;
 import io.zitipekko.actors.model.policy.verdict.PortalOrigin;
 import io.zitipekko.actors.model.policy.verdict.StoredOrigin;
 import io.zitipekko.actors.model.policy.verdict.TokenOrigin;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.Sessions;
 import io.zitipekko.actors.model.type.StrictModes;
 import io.zitipekko.actors.model.type.people.People;
@@ -245,6 +246,13 @@ final class AccessEndsIT {
             Files.write(data.resolve(NetworkMarker.FILE), NetworkMarker.ofBackup(data));
             net.overlay.network().startController();
             net.overlay.network().login(MiniOverlay.USER, MiniOverlay.PASSWORD);
+            assertThat(Verdicts.ofNextLogin(
+                                    net.view(),
+                                    victim.device,
+                                    net.overlay.clock().instant())
+                            .cause())
+                    .as("the device's login at its provider")
+                    .contains(LOGGED_OUT);
         });
         row(
                 "Strict mode begins, for a login by password",

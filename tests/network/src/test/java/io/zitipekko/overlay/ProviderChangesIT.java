@@ -3,6 +3,8 @@ package io.zitipekko.overlay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.provider.TotpApp;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.enroll.Enrollment;
 import java.io.IOException;
@@ -78,6 +80,23 @@ final class ProviderChangesIT {
                                 "Sec-Fetch-Site: same-origin")
                         .body())
                 .contains("demands a TOTP code");
+        WebClient withCode = net.browser();
+        String session = net.portalSession(withCode, "ann", "staff");
+        JsonNode setup = net.data(withCode, "POST", "totp/setup", "{}", session);
+        String code = WebNetwork.JSON
+                .createObjectNode()
+                .put("id", setup.path("id").asText())
+                .put(
+                        "code",
+                        new TotpApp(setup.path("secret").asText())
+                                .code(net.overlay.clock().instant()))
+                .toString();
+        String passed = "Authorization: Bearer "
+                + net.data(withCode, "POST", "totp", code, session)
+                        .path("token")
+                        .asText();
+        net.data(withCode, "POST", "apps/wiki/login", "{}", passed);
+        assertThat(withCode.navigate(net.origin("wiki") + "/").status()).isEqualTo(200);
 
         net.cli.run("sso", "update", "company", "--auth-policy", "Default");
         assertThat(browser.get(net.origin("wiki") + "/").status()).isEqualTo(401);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.command.local.UpFolder;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.sdk.ZitiContext;
@@ -28,7 +29,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -70,25 +73,27 @@ final class TheftRecipesIT {
             net.data(victim.browser, "POST", "ssh-keys", "{\"key\": \"" + THIEFS_KEY + "\"}", victim.portal);
             List<String> recipe = recipe("A stolen laptop", 3);
             Thief thief = new Thief(victim);
+            String idToken = net.idToken(victim.name, victim.name);
+            net.overlay.clock().advance(Duration.ofSeconds(2));
             String alice = "person:alice@example.com";
             String owner = "person:" + victim.person;
 
             thief.after(run(net.cli, recipe.get(0), Map.of(alice, owner)));
             String listed = thief.after(run(net.cli, recipe.get(1), Map.of(alice, owner)));
-            assertThat(listed).contains("device", "browsers", "SSH key");
-            List<String> ids = listed.lines()
-                    .filter(line -> line.endsWith("would work again"))
-                    .map(line -> line.split(" ", 2)[0])
-                    .toList();
-            thief.after(run(net.cli, recipe.get(2), Map.of(alice, owner, "ID,ID", String.join(",", ids))));
+            assertThat(listed).contains("device", "SSH key");
+            thief.after(run(net.cli, recipe.get(2), Map.of(alice, owner, "ID,ID", ids(listed, row -> true))));
 
             thief.assertHasNothing();
             assertThat(victim.isInPortal()).isFalse();
+            assertThatThrownBy(() -> net.portalSessionBy(net.browser(), idToken))
+                    .hasMessageContaining("logged out after");
             victim.webSocket.awaitEnd();
             assertThat(victim.browser.get(net.origin("wiki") + "/").status()).isNotEqualTo(200);
             String session = net.portalSessionAt(victim.name, net.browser(), victim.name);
             assertThat(net.data(net.browser(), "GET", "ssh-keys", "", session).toString())
                     .doesNotContain("SHA256");
+            WebClient returned = net.browser();
+            net.data(returned, "POST", "apps/wiki/login", "{}", session);
         }
     }
 
@@ -96,12 +101,24 @@ final class TheftRecipesIT {
     void aStolenMachineKeepsNothingAndItsSuccessorEnrolls(@TempDir Path home) throws IOException {
         try (Victim victim = new Victim(net, client, "kiosk", Victim.Kind.MACHINE)) {
             Thief thief = new Thief(victim);
-            List<String> said = recipe("A stolen device without SSO", 3).stream()
-                    .map(line -> thief.after(run(net.cli, line, Map.of("kiosk", victim.device.value()))))
-                    .toList();
+            net.cli.run(
+                    "edge",
+                    "create",
+                    "authenticator",
+                    "updb",
+                    victim.device.value(),
+                    "thief",
+                    "the thief's own password");
+            List<String> said = new ArrayList<>(List.of(""));
+            for (String line : recipe("A stolen device without SSO", 4)) {
+                String others = ids(said.get(said.size() - 1), row -> !row.contains("enrollment token"));
+                said.add(thief.after(run(net.cli, line, Map.of("kiosk", victim.device.value(), "ID,ID", others))));
+            }
 
             thief.assertHasNothing();
-            String token = said.get(1).replaceFirst("(?s).*?(eyJ\\S+).*", "$1");
+            assertThat(net.view().findAll(Authenticators.TYPE, Authenticators.BY_IDENTITY, victim.device))
+                    .isEmpty();
+            String token = said.get(2).replaceFirst("(?s).*?(eyJ\\S+).*", "$1");
             net.cli.run("up", token, "--enroll-only", "--home", home.toString());
             ZitiIdentityFile successor =
                     ZitiIdentityFile.read(new UpFolder(home).identityFiles().get(0));
@@ -119,35 +136,45 @@ final class TheftRecipesIT {
             String[] withPassword = {"edge", "login", url, "-u", MiniOverlay.USER, "-p", MiniOverlay.PASSWORD, "-y"};
             owner.run(withPassword);
             byPassword.run(withPassword);
-            String added = addCertificateToAdministrator(own);
+            addCertificateToAdministrator(own);
+            String token = own.management()
+                    .create(
+                            "enrollments",
+                            WebNetwork.JSON
+                                    .createObjectNode()
+                                    .put("method", "ott")
+                                    .put("identityId", own.identityId("Default Admin"))
+                                    .put("expiresAt", "2100-01-01T00:00:00Z"))
+                    .path("id")
+                    .asText();
             String[] withKey = {
                 "login", "-f", own.network().home().identityFile("thief").toString()
             };
             byKey.run(withKey);
             byKey.run("edge", "create", "identity", "proof");
 
-            for (String line : recipe("A stolen login by password", 4)) {
+            String said = "";
+            for (String line : recipe("A stolen login by password", 3)) {
                 Commands typing = owner.withInput(new ByteArrayInputStream(
                         "a new long password\n".repeat(2).getBytes(UTF_8)));
-                String said = run(typing, line, Map.of("ID", added));
-                if (line.contains(" list ")) {
-                    assertThat(said).contains(added);
-                }
+                said = run(typing, line, Map.of("ID,ID", ids(said, row -> !row.contains("password"))));
                 assertThat(byPassword.attempt(withPassword).code()).isNotZero();
                 byKey.attempt(withKey);
             }
 
+            assertThat(said).contains("password").doesNotContain("certificate", token);
             for (Commands thief : List.of(byPassword, byKey)) {
                 assertThat(thief.refusal("edge", "create", "identity", "second", "--admin"))
                         .containsPattern("log ?in");
             }
             assertThatThrownBy(() -> own.management().get("identities")).hasMessageContaining("401");
             owner.run("edge", "login", url, "-u", MiniOverlay.USER, "-p", "a new long password", "-y");
+            assertThat(owner.run("edge", "list", "enrollments")).doesNotContain(token);
         }
     }
 
-    /** Gives the authenticator's id. Its key is in the identity file "thief". */
-    private static String addCertificateToAdministrator(MiniOverlay own) {
+    /** Its key is in the identity file "thief". */
+    private static void addCertificateToAdministrator(MiniOverlay own) {
         KeyPair keys = KeyPairs.p256();
         String admin = own.identityId("Default Admin");
         CertificateAuthority ca =
@@ -155,16 +182,14 @@ final class TheftRecipesIT {
         List<X509Certificate> chain = ca.presented(ca.issueClient(
                 CertificateSubject.of(admin, keys.getPublic(), AlternativeNames.NONE), Duration.ofDays(1)));
         own.network().keepIdentity("thief", chain, keys.getPrivate());
-        return own.management()
+        own.management()
                 .create(
                         "authenticators",
                         WebNetwork.JSON
                                 .createObjectNode()
                                 .put("method", "cert")
                                 .put("identityId", admin)
-                                .put("certPem", Pem.write(chain.subList(0, 1))))
-                .path("id")
-                .asText();
+                                .put("certPem", Pem.write(chain.subList(0, 1))));
     }
 
     /** Has the victim's logins and key, and keeps each login that he gets later. */
@@ -215,6 +240,15 @@ final class TheftRecipesIT {
             assertThat(refused).hasCauseInstanceOf(LoginException.class);
             return Optional.empty();
         }
+    }
+
+    /** Those in a list of credentials, as {@code --without} takes them. */
+    private static String ids(String listed, Predicate<String> rows) {
+        return listed.lines()
+                .filter(row -> row.endsWith("would work again") || row.endsWith("can log in"))
+                .filter(rows)
+                .map(row -> row.split(" ", 2)[0])
+                .collect(Collectors.joining(","));
     }
 
     /** The commands of the section's blocks for a shell. */

@@ -75,6 +75,9 @@ final class ArchitectureIT {
             // These judge one token of a login: that of a service session, or a refresh token that was replaced.
             "NamedSession",
             "PresentedTokens",
+            "ReplacedToken",
+            // This marks the revocations that came before a login.
+            "EarlierRevocations",
             // These show a field, or compare two states of the model.
             "IdentityJson",
             "PersonResource",

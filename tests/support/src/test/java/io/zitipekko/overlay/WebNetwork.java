@@ -142,16 +142,23 @@ final class WebNetwork implements AutoCloseable {
     }
 
     String portalSessionAt(String issuer, WebClient browser, String user, String... groups) throws IOException {
+        return portalSessionBy(browser, idToken(issuer, user, groups));
+    }
+
+    /** One for a login to the portal. */
+    String idToken(String issuer, String user, String... groups) {
         String nonce = LoginNonce.of(
                         LoginNonce.Purpose.PORTAL,
                         NetworkCa.of(overlay.network().controller().context().settings())
                                 .own(),
                         Optional.empty())
                 .fresh();
-        String token =
-                provider.sign(provider.claims(issuer, user, overlay.clock().instant())
-                        .claim("groups", List.of(groups))
-                        .claim("nonce", nonce));
+        return provider.sign(provider.claims(issuer, user, overlay.clock().instant())
+                .claim("groups", List.of(groups))
+                .claim("nonce", nonce));
+    }
+
+    String portalSessionBy(WebClient browser, String token) throws IOException {
         return "Authorization: Bearer "
                 + data(browser, "POST", "session", "{}", "Authorization: Bearer " + token)
                         .path("token")

@@ -2,6 +2,7 @@ package io.zitipekko.api.http.answer;
 
 import io.zitipekko.actors.controller.enrollment.EnrollmentException;
 import io.zitipekko.actors.controller.login.TokenAnswer;
+import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.entity.ExternalJwtSigner;
 import io.zitipekko.api.http.caller.Challenge;
@@ -121,6 +122,13 @@ public final class ApiErrors {
     public static ApiError canNotBeDeleted(String why) {
         return ApiError.of("ENTITY_CAN_NOT_BE_DELETED", 400, "The entity requested for delete can not be deleted")
                 .because("UNHANDLED", why);
+    }
+
+    public static ApiError of(BoundedWork.Overloaded refusal) {
+        return refusal.reasonForClient()
+                .map(reason ->
+                        ApiError.of("SERVER_TOO_MANY_REQUESTS", 429, reason).withHeader("Retry-After", "2"))
+                .orElseGet(ApiErrors::tooManyRequests);
     }
 
     public static ApiError tooManyRequests() {

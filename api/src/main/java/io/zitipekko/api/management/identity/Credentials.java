@@ -20,6 +20,7 @@ import io.zitipekko.transport.ssh.SshPublicKey;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Finds all that lets somebody in again when their revocation is undone. */
 final class Credentials {
@@ -50,9 +51,7 @@ final class Credentials {
         view.findAll(Enrollments.TYPE, Enrollments.BY_IDENTITY, identity.id()).stream()
                 .filter(token -> token.expiresAt().isAfter(now))
                 .forEach(token -> all.add(deleted(Enrollments.TYPE, token, "enrollment token", token.method())));
-        view.find(Mfas.TYPE, Mfas.BY_IDENTITY, identity.id().value())
-                .filter(Mfa::verified)
-                .ifPresent(app -> all.add(deleted(Mfas.TYPE, app, "TOTP app", identity.name())));
+        totpApp(view, identity).ifPresent(all::add);
         String externalId = identity.externalId();
         if (externalId != null) {
             Identity without =
@@ -75,18 +74,28 @@ final class Credentials {
         List<Credential> all = new ArrayList<>();
         for (Identity device : Devices.suspended(view, person.id())) {
 
-            all.add(new Credential(
-                    device.id().value(),
-                    BrowserDevices.isOne(view, device.id()) ? "browsers" : "device",
-                    device.name(),
-                    device.meta().createdAt(),
-                    Devices.disable(device, now, null, view)));
+            // The browsers have no key, and their sessions have ended.
+            if (!BrowserDevices.isOne(view, device.id())) {
+                all.add(new Credential(
+                        device.id().value(),
+                        "device",
+                        device.name(),
+                        device.meta().createdAt(),
+                        Devices.disable(device, now, null, view)));
+            }
+            totpApp(view, device).ifPresent(all::add);
         }
         for (SshKey key : SshKeys.of(view, person.id())) {
             String name = SshPublicKey.parse(key.key()).fingerprint() + " " + key.name();
             all.add(deleted(SshKeys.TYPE, key, "SSH key", name.strip()));
         }
         return all;
+    }
+
+    private static Optional<Credential> totpApp(ModelView view, Identity identity) {
+        return view.find(Mfas.TYPE, Mfas.BY_IDENTITY, identity.id().value())
+                .filter(Mfa::verified)
+                .map(app -> deleted(Mfas.TYPE, app, "TOTP app", identity.name()));
     }
 
     private static Credential deleted(EntityType<?> type, Entity entity, String kind, String name) {

@@ -105,19 +105,36 @@ public final class IdentityActions {
     /** It also works for the default administrator, who cannot be disabled. */
     private CompletionStage<ApiResponse> logOut(RequestContext request) {
         Identity identity = administered(request);
-        return context.fabric()
-                .revoke(
-                        view -> Set.of(identity.id()),
-                        () -> context.writes()
-                                .derived(
-                                        request.author(),
-                                        view -> loggingOut(
-                                                view,
-                                                IdentityLookup.existing(
-                                                        view, identity.id().value()),
-                                                request.now())),
-                        CONFIRMED_WITHIN)
-                .thenApply(receipt -> ApiResponse.ok(json(receipt).setAll(summary(identity))));
+        Restoration options = Restoration.of(request);
+        if (options.dryRun()) {
+            throw ApiErrors.couldNotValidate(
+                    "dryRun", "only undo-revocation has it, and lists the same credentials", true);
+        }
+        return options.leaveOut(context, request, view -> credentials(view, identity, request))
+                .thenCompose(removed -> context.fabric()
+                        .revoke(
+                                view -> Set.of(identity.id()),
+                                () -> context.writes()
+                                        .derived(
+                                                request.author(),
+                                                view -> loggingOut(
+                                                        view,
+                                                        IdentityLookup.existing(
+                                                                view,
+                                                                identity.id().value()),
+                                                        request.now())),
+                                CONFIRMED_WITHIN))
+                .thenApply(receipt -> {
+                    // The list comes last, so that it has whatever a thief has added meanwhile.
+                    ObjectNode answer = options.json(credentials(context.model().view(), identity, request));
+                    answer.setAll(json(receipt));
+                    return ApiResponse.ok(answer.setAll(summary(identity)));
+                });
+    }
+
+    private static List<Credentials.Credential> credentials(ModelView view, Identity identity, RequestContext request) {
+        return Credentials.ofIdentity(
+                view, IdentityLookup.existing(view, identity.id().value()), request.now());
     }
 
     static List<Change> loggingOut(ModelView view, Identity identity, Instant now) {
@@ -138,14 +155,7 @@ public final class IdentityActions {
     private CompletionStage<ApiResponse> restore(RequestContext request) {
         Identity identity = administered(request);
         return Restoration.of(request)
-                .run(
-                        context,
-                        request,
-                        view -> Credentials.ofIdentity(
-                                view,
-                                IdentityLookup.existing(view, identity.id().value()),
-                                request.now()),
-                        view -> enabling(view, request))
+                .run(context, request, view -> credentials(view, identity, request), view -> enabling(view, request))
                 .thenApply(answer -> ApiResponse.ok(answer.setAll(summary(identity))));
     }
 

@@ -70,8 +70,8 @@ public final class PeopleActions {
         ModelView view = context.model().view();
         String who = who(request);
         Selection found = Selection.of(view, who)
-                .orElseThrow(() ->
-                        ApiErrors.notFound("'" + PlainText.of(who) + "' is no identity or person: see 'list people'"));
+                .orElseThrow(() -> ApiErrors.notFound("'" + PlainText.of(who)
+                        + "' is no identity or person: see 'list people'. Only --logins takes a user name"));
         if (found.people(view).isEmpty() && (!undoing || deleted(found, view).isEmpty())) {
             throw ApiErrors.notFound(PlainText.of(found.described()) + " has no members: see 'list groups'");
         }
@@ -100,7 +100,8 @@ public final class PeopleActions {
                         view -> identities(who, view).map(Identity::id).collect(Collectors.toSet()),
                         () -> context.writes().derived(request.author(), view -> Stream.concat(
                                         who.people(view).stream()
-                                                .map(person -> People.endPortalSessions(person, request.now())),
+                                                .<Change>map(person -> new Change.Put<>(
+                                                        People.TYPE, People.loggedOut(person, request.now()), person)),
                                         identities(who, view)
                                                 .flatMap(device ->
                                                         IdentityActions.loggingOut(view, device, request.now())
@@ -172,7 +173,8 @@ public final class PeopleActions {
     private static Person restored(Person person, Instant now) {
         Map<String, Object> tags = new HashMap<>(person.meta().tags());
         tags.remove(REVOKED_WITH);
-        return person.withMeta(person.meta().updated(now, tags)).withRevokedAt(null);
+        return People.loggedOut(
+                person.withMeta(person.meta().updated(now, tags)).withRevokedAt(null), now);
     }
 
     /** The state after the change. */

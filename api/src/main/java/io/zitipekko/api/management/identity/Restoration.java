@@ -18,7 +18,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * A request to undo a revocation. The credentials that it leaves out are removed first, so they never work in between.
+ * A request to undo a revocation, or to end an identity's logins. The credentials that it leaves out are removed first, so they never work in between.
  *
  * @param without their ids
  */
@@ -40,13 +40,19 @@ record Restoration(Set<String> without, boolean dryRun) {
         if (dryRun) {
             return CompletableFuture.completedStage(answer);
         }
-        return context.writes()
-                .derived(request.author(), view -> checked(credentials.apply(view)).stream()
-                        .filter(credential -> without.contains(credential.id()))
-                        .flatMap(credential -> credential.removal().stream())
-                        .toList())
+        return leaveOut(context, request, credentials)
                 .thenCompose(removed -> context.writes().derived(request.author(), undo))
                 .thenApply(undone -> answer);
+    }
+
+    CompletionStage<?> leaveOut(
+            ManagementContext context,
+            RequestContext request,
+            Function<ModelView, List<Credentials.Credential>> credentials) {
+        return context.writes().derived(request.author(), view -> checked(credentials.apply(view)).stream()
+                .filter(credential -> without.contains(credential.id()))
+                .flatMap(credential -> credential.removal().stream())
+                .toList());
     }
 
     /** A typing error must not let the thief's credential back in. */
@@ -56,14 +62,14 @@ record Restoration(Set<String> without, boolean dryRun) {
                 throw ApiErrors.couldNotValidate(
                         "without",
                         "'" + PlainText.of(id)
-                                + "' is none of the credentials, so nothing was changed: 'revoke --undo --dry-run' lists their ids",
+                                + "' is none of the credentials, so nothing was changed: --dry-run lists their ids",
                         id);
             }
         }
         return all;
     }
 
-    private ObjectNode json(List<Credentials.Credential> all) {
+    ObjectNode json(List<Credentials.Credential> all) {
         ObjectNode out = Json.object();
         ArrayNode rows = out.putArray("credentials");
         all.forEach(credential -> rows.addObject()

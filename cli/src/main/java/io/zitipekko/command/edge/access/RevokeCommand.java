@@ -51,10 +51,11 @@ public final class RevokeCommand implements Callable<Integer> {
             names = "--without",
             paramLabel = "ID",
             split = ",",
-            description = "With --undo: delete this credential first, or keep this device revoked. Repeatable.")
+            description =
+                    "With --undo or --logins: delete this credential first, or keep this device revoked. Repeatable.")
     List<String> without = List.of();
 
-    @Option(names = "--dry-run", description = "With --undo: only list the credentials that would work again.")
+    @Option(names = "--dry-run", description = "With --undo or --logins: only list the credentials.")
     boolean dryRun;
 
     @Option(
@@ -71,19 +72,27 @@ public final class RevokeCommand implements Callable<Integer> {
         if (undo && logins) {
             throw new CommandFailure("logins that have ended stay ended: leave out --undo or --logins");
         }
-        if (!undo && (dryRun || !without.isEmpty())) {
-            throw new CommandFailure("--without and --dry-run need --undo");
+        if (!undo && !logins && (dryRun || !without.isEmpty())) {
+            throw new CommandFailure("--without and --dry-run need --undo or --logins");
         }
         ManagementClient client = SavedLogin.load().client();
         Optional<String> identity = userName(client)
                 .or(() -> identity(client))
                 .map(id -> "identities/"
                         + URLEncoder.encode(id, StandardCharsets.UTF_8).replace("+", "%20"));
-        if (undo) {
-            new UndoRevocation(client, who, without, dryRun, json).run(identity);
+        if (logins && identity.isEmpty() && (dryRun || !without.isEmpty())) {
+            throw new CommandFailure("with --logins, --without and --dry-run take only an identity: revoke '" + who
+                    + "' instead, and use them with --undo");
+        }
+        if (undo || dryRun) {
+            new UndoRevocation(client, who, without, dryRun, json)
+                    .run(identity, logins ? CredentialTable.STILL : dryRun ? "would work again" : "works again");
             return 0;
         }
         ObjectNode body = JsonNodeFactory.instance.objectNode();
+        if (!without.isEmpty()) {
+            without.forEach(body.putArray("without")::add);
+        }
         String path = identity.orElse("people");
         if (identity.isEmpty()) {
             body.put("who", who);
@@ -172,6 +181,7 @@ public final class RevokeCommand implements Callable<Integer> {
         if (!logins && !people && receipt.hasNonNull("provider")) {
             printRecipe(receipt);
         }
+        CredentialTable.print(receipt.path("credentials"), CredentialTable.STILL);
     }
 
     private static void printRecipe(JsonNode receipt) {
@@ -183,7 +193,7 @@ public final class RevokeCommand implements Callable<Integer> {
         say("  1. " + Launcher.typed() + " revoke " + person);
         say("  2. At the provider, end the owner's sessions and reset their password.");
         say("  3. List what would work again: " + Launcher.typed() + " revoke --undo --dry-run " + person);
-        say("  4. 15 minutes after step 2: " + Launcher.typed() + " revoke --undo " + person
+        say("  4. Let the owner in again: " + Launcher.typed() + " revoke --undo " + person
                 + " --without ID, for each that is not the owner's");
     }
 

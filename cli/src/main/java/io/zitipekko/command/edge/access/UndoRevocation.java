@@ -6,11 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
-import io.zitipekko.command.Table;
 import io.zitipekko.command.TerminalText;
 import io.zitipekko.management.ManagementClient;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,8 +17,11 @@ import java.util.Optional;
  * @param without ids of the credentials that must not work again
  */
 record UndoRevocation(ManagementClient client, String who, List<String> without, boolean dryRun, JsonOutput json) {
-    /** @param identity its path; empty for a person or a group */
-    void run(Optional<String> identity) {
+    /**
+     * @param identity its path; empty for a person or a group
+     * @param state of the credentials that are not left out
+     */
+    void run(Optional<String> identity, String state) {
         JsonNode answer = send(identity);
         if (json.isRequested()) {
             json.printData(answer);
@@ -30,7 +30,10 @@ record UndoRevocation(ManagementClient client, String who, List<String> without,
         if (!dryRun) {
             say(identity.isPresent() ? "Identity '" + who + "' is enabled." : restored(answer));
         }
-        print(answer.path("credentials"));
+        if (dryRun && answer.path("credentials").isEmpty()) {
+            say("No credential would work again.");
+        }
+        CredentialTable.print(answer.path("credentials"), state);
     }
 
     private JsonNode send(Optional<String> identity) {
@@ -55,26 +58,6 @@ record UndoRevocation(ManagementClient client, String who, List<String> without,
         return "Undid the revocation of " + answer.path("who").asText() + ". Devices enabled: "
                 + (devices - answer.path("disabledDevices").asInt()) + " of " + devices + "."
                 + (blocked == 0 ? "" : " People who stay revoked or deactivated: " + blocked + "; see 'list people'.");
-    }
-
-    private void print(JsonNode credentials) {
-        if (credentials.isEmpty()) {
-            if (dryRun) {
-                say("No credential would work again.");
-            }
-            return;
-        }
-        String works = dryRun ? "would work again" : "works again";
-        List<Table.Column<JsonNode>> columns = List.of(
-                new Table.Column<>("ID", each -> each.path("id").asText()),
-                new Table.Column<>("CREDENTIAL", each -> each.path("kind").asText()),
-                new Table.Column<>("NAME", each -> each.path("name").asText()),
-                new Table.Column<>(
-                        "SINCE", each -> Instant.parse(each.path("since").asText())
-                                .truncatedTo(ChronoUnit.SECONDS)
-                                .toString()),
-                new Table.Column<>("STATE", each -> each.path("leftOut").asBoolean() ? "left out" : works));
-        Table.of(columns, credentials.valueStream().toList()).print(Invocation.out());
     }
 
     private static void say(String line) {

@@ -13,6 +13,7 @@ import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.HistoryLosses;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Logouts;
 import io.zitipekko.actors.model.type.PostureAnswers;
 import io.zitipekko.actors.model.type.RemovedControllers;
 import io.zitipekko.actors.model.type.Revocations;
@@ -20,6 +21,7 @@ import io.zitipekko.actors.model.type.Sessions;
 import io.zitipekko.actors.model.type.WebKeys;
 import io.zitipekko.actors.model.type.access.JobIdentities;
 import io.zitipekko.actors.model.type.registry.EntityTypes;
+import io.zitipekko.actors.model.type.ssh.RunningCommands;
 import io.zitipekko.actors.model.type.trust.RetiredRouters;
 import io.zitipekko.actors.model.type.trust.RouterExclusions;
 import io.zitipekko.actors.model.type.trust.SpentTokens;
@@ -50,6 +52,8 @@ public final class StoreComparison {
             PostureAnswers.TYPE,
             Sessions.TYPE,
             Revocations.TYPE,
+            Logouts.TYPE,
+            RunningCommands.TYPE,
             SpentTokens.TYPE,
             JobIdentities.TYPE,
             RouterExclusions.TYPE,
@@ -141,6 +145,10 @@ public final class StoreComparison {
 
     /** The names of the fields with other values. */
     static List<String> changed(Entity was, Entity is) {
+        if (isWeak(was) && !isWeak(is) && was.meta().equals(is.meta())) {
+            // A login has only given the same password a stronger hash.
+            return List.of();
+        }
         Map<String, Object> before = fields(was);
         Map<String, Object> now = fields(is);
         return Arrays.stream(is.getClass().getRecordComponents())
@@ -148,6 +156,12 @@ public final class StoreComparison {
                 .filter(field -> !FIELDS_OF_PROGRAMS.contains(field))
                 .filter(field -> !Objects.equals(before.get(field), now.get(field)))
                 .toList();
+    }
+
+    private static boolean isWeak(Entity entity) {
+        return entity instanceof Authenticator authenticator
+                && authenticator.credential() instanceof Authenticator.Password password
+                && !password.strong();
     }
 
     private static Map<String, Object> fields(Entity entity) {

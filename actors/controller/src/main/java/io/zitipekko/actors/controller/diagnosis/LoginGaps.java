@@ -49,7 +49,7 @@ final class LoginGaps {
                                                                 .requiredSigner()
                                                         == null)
                                         .map(Identity::name),
-                                "rights need only a password, past the provider, for %s: start a server once with --hardened, and give others an auth policy without passwords"),
+                                "rights need only a password, past the provider, for %s: give them an auth policy without passwords, as 'server --hardened' does for admin"),
                         gap(
                                 Kind.PASSWORDS,
                                 users.stream()

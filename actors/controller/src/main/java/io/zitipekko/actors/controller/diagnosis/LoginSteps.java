@@ -29,6 +29,7 @@ import io.zitipekko.actors.model.type.Mfas;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.LoginPeriods;
+import io.zitipekko.actors.model.type.people.ProviderPolicies;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -214,7 +215,7 @@ record LoginSteps(ModelView view, Identity identity, boolean connected, Instant 
         }
         Optional<Mfa> totp =
                 view.find(Mfas.TYPE, Mfas.BY_IDENTITY, identity.id().value()).filter(Mfa::verified);
-        if (Mfas.demanded(view, identity) && totp.isEmpty()) {
+        if (ProviderPolicies.demandsTotp(view, identity) && totp.isEmpty()) {
             return MFA.failed("auth policy " + quoted(policy().name()) + " requires TOTP, but " + name()
                             + " has not set it up")
                     .fix("Let the user set up MFA at the next login.");

@@ -8,6 +8,7 @@ import io.zitipekko.actors.model.id.ExternalJwtSignerId;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.Mfas;
+import io.zitipekko.actors.model.type.people.ProviderPolicies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +41,7 @@ public sealed interface AuthQuery {
             ModelView view, Identity identity, boolean totpDone, Set<ExternalJwtSignerId> signers) {
         List<AuthQuery> outstanding = new ArrayList<>(2);
         Optional<AuthPolicy> policy = view.get(AuthPolicies.TYPE, identity.authPolicyId());
-        if (!totpDone && Mfas.demanded(view, identity)) {
+        if (!totpDone && ProviderPolicies.demandsTotp(view, identity)) {
             outstanding.add(new Totp(Mfas.enrolled(view, identity.id())));
         }
         ExternalJwtSignerId required =

@@ -2,18 +2,23 @@ package io.zitipekko.actors.controller.raft;
 
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.type.ApiSessions;
+import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.Revocations;
+import io.zitipekko.actors.model.type.people.Devices;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 
 /** Ends all logins after a restore, because the backup lacks the revocations since. A controller does this before it serves. */
 final class RestoredLogins {
-    private static final int SESSIONS_AT_ONCE = 250;
+    private static final int CHANGES_AT_ONCE = 250;
 
     private RestoredLogins() {}
 
@@ -21,19 +26,23 @@ final class RestoredLogins {
     static CompletionStage<Void> end(Model model, Instant now, Executor executor) {
         List<Change> revocations = Revocations.ofAll(model.view(), now);
         return revocations.isEmpty()
-                ? deleteSessions(model, executor)
+                ? endStored(model, now, executor)
                 : model.propose(new Proposal(revocations, Proposal.Author.CONTROLLER))
-                        .thenComposeAsync(revoked -> deleteSessions(model, executor), executor);
+                        .thenComposeAsync(revoked -> endStored(model, now, executor), executor);
     }
 
-    private static CompletionStage<Void> deleteSessions(Model model, Executor executor) {
-        List<Change> some = model.view().all(ApiSessions.TYPE).stream()
-                .limit(SESSIONS_AT_ONCE)
-                .<Change>map(session -> new Change.Delete(ApiSessions.TYPE, session.id()))
-                .toList();
+    private static CompletionStage<Void> endStored(Model model, Instant now, Executor executor) {
+        ModelView view = model.view();
+        Stream<Change> sessions =
+                view.all(ApiSessions.TYPE).stream().map(session -> new Change.Delete(ApiSessions.TYPE, session.id()));
+        Stream<Change> devices = view.all(Devices.TYPE).stream()
+                .flatMap(device -> Devices.endLoginPeriod(device, now, view).stream())
+                .filter(change -> Controllers.allHave(view, CapabilityLevel.LOGOUTS));
+        List<Change> some =
+                Stream.concat(sessions, devices).limit(CHANGES_AT_ONCE).toList();
         return some.isEmpty()
                 ? CompletableFuture.completedStage(null)
                 : model.propose(new Proposal(some, Proposal.Author.CONTROLLER))
-                        .thenComposeAsync(deleted -> deleteSessions(model, executor), executor);
+                        .thenComposeAsync(deleted -> endStored(model, now, executor), executor);
     }
 }

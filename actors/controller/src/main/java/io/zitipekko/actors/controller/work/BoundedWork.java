@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.work;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -58,8 +59,24 @@ public final class BoundedWork {
     public static final class Overloaded extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
+        private final boolean forClient;
+
         public Overloaded(String what) {
-            super("too much " + what + " in progress: try again later", null, false, false);
+            this("too much " + what + " in progress: try again later", false);
+        }
+
+        private Overloaded(String message, boolean forClient) {
+            super(message, null, false, false);
+            this.forClient = forClient;
+        }
+
+        /** A refusal whose reason the client is told. */
+        public static Overloaded because(String reason) {
+            return new Overloaded(reason, true);
+        }
+
+        public Optional<String> reasonForClient() {
+            return Optional.ofNullable(getMessage()).filter(reason -> forClient);
         }
     }
 }

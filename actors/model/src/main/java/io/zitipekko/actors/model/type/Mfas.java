@@ -9,7 +9,6 @@ import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Mfa;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.MfaId;
-import io.zitipekko.actors.model.type.people.BrowserDevices;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -44,12 +43,10 @@ public final class Mfas {
      * authentication policy requires one, or if this policy does not exist.
      */
     public static boolean demanded(Entities entities, Identity identity) {
-        // Only the gateway logs in as a person's browsers. Each browser has given its code in the portal.
-        return (enrolled(entities, identity.id())
-                        || entities.get(AuthPolicies.TYPE, identity.authPolicyId())
-                                .map(policy -> policy.secondary().totp())
-                                .orElse(true))
-                && !BrowserDevices.isOne(entities, identity.id());
+        return enrolled(entities, identity.id())
+                || entities.get(AuthPolicies.TYPE, identity.authPolicyId())
+                        .map(policy -> policy.secondary().totp())
+                        .orElse(true);
     }
 
     /** Whether the user of a legacy API session has given a TOTP code, or needs none. */

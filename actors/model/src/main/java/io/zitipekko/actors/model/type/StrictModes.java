@@ -59,13 +59,22 @@ public final class StrictModes {
             Instant now = mode.meta().createdAt();
             Stream<Change> ofPasswords = entities.all(Authenticators.TYPE).stream()
                     .filter(each -> each.credential() instanceof Authenticator.Password)
-                    .flatMap(each -> entities.get(Identities.TYPE, each.identityId()).stream())
-                    .flatMap(user -> Revocations.ofIdentity(user, now, entities).stream());
+                    .flatMap(each -> revocations(each, now, entities).stream());
             Stream<Change> ofSigners = entities.all(ExternalJwtSigners.TYPE).stream()
                     .flatMap(signer ->
                             Revocations.of(Revocation.Type.CREDENTIAL, signer.id(), now, signer.meta(), entities)
                                     .stream());
             return Stream.concat(ofPasswords, ofSigners).toList();
+        }
+
+        /** An identity's revocation spares legacy logins at the management API, and a password's spares logins by certificate. */
+        private static List<Change> revocations(Authenticator password, Instant now, Entities entities) {
+            return entities.findAll(Authenticators.TYPE, Authenticators.BY_IDENTITY, password.identityId())
+                                    .size()
+                            > 1
+                    ? Revocations.of(Revocation.Type.CREDENTIAL, password.id(), now, password.meta(), entities)
+                    : Revocations.ofIdentity(
+                            entities.get(Identities.TYPE, password.identityId()).orElseThrow(), now, entities);
         }
     }
 }

@@ -51,7 +51,6 @@ import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.ExposedParts;
 import io.zitipekko.actors.model.type.Identities;
-import io.zitipekko.actors.model.type.Mfas;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.Grants;
@@ -59,6 +58,7 @@ import io.zitipekko.actors.model.type.access.RequestedGrants;
 import io.zitipekko.actors.model.type.people.DeviceInvitations;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
+import io.zitipekko.actors.model.type.people.ProviderPolicies;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.actors.model.type.people.RevokedAccounts;
 import io.zitipekko.actors.model.type.people.SsoProviders;
@@ -181,7 +181,7 @@ final class Records {
     private String stillNeeded(AuthenticationEvent login) {
         return Optional.ofNullable(login.identityId())
                 .flatMap(id -> view.get(Identities.TYPE, id))
-                .filter(identity -> Mfas.demanded(view, identity))
+                .filter(identity -> ProviderPolicies.demandsTotp(view, identity))
                 .map(any -> "; a session also needs a TOTP code")
                 .orElse("");
     }

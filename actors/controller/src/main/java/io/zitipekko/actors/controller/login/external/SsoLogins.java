@@ -14,6 +14,7 @@ import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.SsoProviderId;
+import io.zitipekko.actors.model.policy.verdict.EndCause;
 import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.GroupNames;
@@ -182,7 +183,7 @@ public final class SsoLogins {
         if (known.isEmpty() || claims.domain().isEmpty()) {
             claims.checkDomain();
         }
-        known.ifPresent(person -> checkAllowed(person, view, now));
+        known.ifPresent(person -> checkAllowed(person, claims.issuedAt(), view, now));
         checkNotRevoked(token, view);
         if (ScimTokens.provisions(view, provider.id())) {
             // Without a look at the groups claim, which Entra leaves out for somebody in many groups.
@@ -215,7 +216,11 @@ public final class SsoLogins {
                 });
     }
 
-    private static void checkAllowed(Person person, ModelView view, Instant now) {
+    private static void checkAllowed(Person person, Instant issuedAt, ModelView view, Instant now) {
+        if (Verdicts.of(person, issuedAt).endedBy(EndCause.LOGGED_OUT)) {
+            throw new SsoRefusal("'" + person.name()
+                    + "' was logged out after this token was issued: log in again, or check the provider's clock");
+        }
         if (!Verdicts.of(person).holds()) {
             throw new SsoRefusal("'" + person.name() + "' is "
                     + (person.active() ? "revoked" : "deactivated at the provider") + ": ask an administrator");

@@ -8,8 +8,10 @@ import io.zitipekko.transport.refusal.AddressQuota;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -18,80 +20,98 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Slows down an address that has sent many wrong passwords. It disables no user, so a stranger can lock nobody out. The right
- * password waits too, or the delay would tell that a guess is wrong. Thread-safe.
+ * Slows down an address that has sent many wrong passwords for one user, or very many for all. It disables no user, so a stranger can
+ * lock nobody out. It holds back the answer, so guesses that run side by side gain nothing. The right password waits too, or the delay
+ * would tell that a guess is wrong. Thread-safe.
  */
 public final class GuessLimit {
-    static final int FREE = 20;
-    static final Duration INTERVAL = Duration.ofSeconds(2);
+    static final int FREE_FOR_ONE_USER = 20;
+    static final int FREE_FOR_ALL_USERS = 100;
 
     /** Leaves the time for the answer within a client's timeout. */
-    static final Duration LONGEST_WAIT = Duration.ofSeconds(6);
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(6);
 
-    /** Beyond this, the address that was wrong longest ago is forgotten. */
-    private static final int MOST_ADDRESSES = 100_000;
+    private record Target(Object address, String username) {}
 
     private final boolean enabled;
     private final InstantSource clock;
-
-    /** When each address has all its free guesses again, the least recent address first. */
-    private final Map<Object, Instant> restored = new LinkedHashMap<>();
+    private final Allowance targets = new Allowance(FREE_FOR_ONE_USER, Duration.ofSeconds(2));
+    private final Allowance addresses = new Allowance(FREE_FOR_ALL_USERS, Duration.ofMillis(500));
 
     public GuessLimit(boolean enabled, InstantSource clock) {
         this.enabled = enabled;
         this.clock = clock;
     }
 
-    /** Fails with {@link BoundedWork.Overloaded} if the address would have to wait too long. */
-    CompletionStage<LoginCheck> run(String from, Supplier<CompletionStage<LoginCheck>> check) {
+    /** Fails with {@link BoundedWork.Overloaded} if the answer would have to wait too long. */
+    CompletionStage<LoginCheck> run(String from, String username, Supplier<CompletionStage<LoginCheck>> check) {
         if (!enabled) {
             return check.get();
         }
-        Object address = key(from);
-        Duration wait = reserve(address);
-        if (wait.compareTo(LONGEST_WAIT) > 0) {
-            return CompletableFuture.failedStage(new BoundedWork.Overloaded("password checking for one address"));
-        }
-        boolean reserved = !wait.isZero();
-        CompletionStage<LoginCheck> result = reserved
-                ? CompletableFuture.runAsync(
-                                () -> {}, CompletableFuture.delayedExecutor(wait.toMillis(), TimeUnit.MILLISECONDS))
-                        .thenCompose(waited -> check.get())
-                : check.get();
-        return result.whenComplete((checked, failure) -> {
-            boolean wrong = checked instanceof LoginCheck.Failed;
-            if (wrong != reserved) {
-                charge(address, wrong ? INTERVAL : INTERVAL.negated());
-            }
-        });
+        Target target = new Target(key(from), username);
+        // An attempt that would be refused anyway costs no hash.
+        return CompletableFuture.completedStage(target)
+                .thenApply(asking -> turn(asking, false))
+                .thenCompose(soon -> check.get())
+                .thenCompose(result -> {
+                    Duration wait = turn(target, result instanceof LoginCheck.Failed);
+                    return wait.isZero()
+                            ? CompletableFuture.completedStage(result)
+                            : CompletableFuture.supplyAsync(
+                                    () -> result,
+                                    CompletableFuture.delayedExecutor(wait.toMillis(), TimeUnit.MILLISECONDS));
+                });
     }
 
-    /** Guesses that run side by side are charged when they fail, so that many right logins at once need not wait. */
-    private synchronized Duration reserve(Object address) {
+    /** How long an answer must wait. */
+    private synchronized Duration turn(Target target, boolean wrong) {
         Instant now = clock.instant();
-        Duration wait =
-                Duration.between(now, restored.getOrDefault(address, now)).minus(INTERVAL.multipliedBy(FREE - 1));
-        if (wait.isNegative() || wait.isZero()) {
-            return Duration.ZERO;
+        Duration wait = Collections.max(
+                List.of(Duration.ZERO, targets.delay(target, now), addresses.delay(target.address(), now)));
+        if (wait.compareTo(LONGEST_WAIT) > 0) {
+            throw BoundedWork.Overloaded.because(
+                    "this address has sent too many wrong passwords: try again in a few seconds");
         }
-        if (wait.compareTo(LONGEST_WAIT) <= 0) {
-            charge(address, INTERVAL);
+        if (wrong) {
+            targets.charge(target, now);
+            addresses.charge(target.address(), now);
         }
         return wait;
-    }
-
-    private synchronized void charge(Object address, Duration time) {
-        Instant now = clock.instant();
-        Instant before = Objects.requireNonNullElse(restored.remove(address), now);
-        restored.put(address, (before.isAfter(now) ? before : now).plus(time));
-        Iterator<Instant> oldest = restored.values().iterator();
-        while (oldest.hasNext() && (!oldest.next().isAfter(now) || restored.size() > MOST_ADDRESSES)) {
-            oldest.remove();
-        }
     }
 
     private static Object key(String from) {
         String host = HostPort.tryParse(from, 1).map(HostPort::host).orElse(from);
         return IpLiteral.parse(host).<Object>map(AddressQuota::key).orElse(host);
+    }
+
+    /** Each key has some free guesses, and gets one back in each interval. */
+    private static final class Allowance {
+        /** Beyond this, the key that was wrong longest ago is forgotten. */
+        private static final int MOST_KEYS = 100_000;
+
+        private final int free;
+        private final Duration interval;
+
+        /** When each key has all its free guesses again, the least recent key first. */
+        private final Map<Object, Instant> restored = new LinkedHashMap<>();
+
+        Allowance(int free, Duration interval) {
+            this.free = free;
+            this.interval = interval;
+        }
+
+        /** Not positive while a guess is free. */
+        Duration delay(Object key, Instant now) {
+            return Duration.between(now, restored.getOrDefault(key, now)).minus(interval.multipliedBy(free - 1L));
+        }
+
+        void charge(Object key, Instant now) {
+            Instant before = Objects.requireNonNullElse(restored.remove(key), now);
+            restored.put(key, (before.isAfter(now) ? before : now).plus(interval));
+            Iterator<Instant> oldest = restored.values().iterator();
+            while (oldest.hasNext() && (!oldest.next().isAfter(now) || restored.size() > MOST_KEYS)) {
+                oldest.remove();
+            }
+        }
     }
 }

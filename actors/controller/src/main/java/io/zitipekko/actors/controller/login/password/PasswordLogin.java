@@ -59,7 +59,8 @@ public final class PasswordLogin {
      * @param from the client's IP address, perhaps with a port
      */
     public CompletionStage<LoginCheck> check(String username, String password, String from) {
-        return guesses.run(from, () -> check(username, password));
+        String counted = username.substring(0, Math.min(username.length(), LONGEST_USERNAME));
+        return guesses.run(from, counted, () -> check(username, password));
     }
 
     private CompletionStage<LoginCheck> check(String username, String password) {

@@ -22,8 +22,11 @@ public final class PasswordRules {
                 view.get(Identities.TYPE, identity).flatMap(known -> view.get(AuthPolicies.TYPE, known.authPolicyId()));
         int shortest = policy.map(known -> Math.max(known.updbMinPasswordLength(), PasswordHashing.SHORTEST))
                 .orElse(PasswordHashing.SHORTEST);
-        if (password.length() < shortest || password.length() > PasswordHashing.LONGEST) {
-            return Optional.of("a password of " + password.length() + " characters (expected: " + shortest + " to "
+        int length = password.length() > PasswordHashing.LONGEST
+                ? password.length()
+                : password.codePointCount(0, password.length());
+        if (length < shortest || length > PasswordHashing.LONGEST) {
+            return Optional.of("a password of " + length + " characters (expected: " + shortest + " to "
                     + PasswordHashing.LONGEST + ")");
         }
         List<String> missing =

@@ -28,11 +28,12 @@ final class GuessLimitTest {
     private GuessLimit limit = new GuessLimit(true, () -> now);
 
     private CompletableFuture<LoginCheck> attempt(String from, LoginCheck result) {
-        return limit.run(from, () -> CompletableFuture.completedStage(result)).toCompletableFuture();
+        return limit.run(from, "anna", () -> CompletableFuture.completedStage(result))
+                .toCompletableFuture();
     }
 
     private void useUpFreeGuesses(String from) {
-        IntStream.range(0, GuessLimit.FREE)
+        IntStream.range(0, GuessLimit.FREE_FOR_ONE_USER)
                 .forEach(i -> assertThat(attempt(from, WRONG)).isCompleted());
     }
 
@@ -49,6 +50,35 @@ final class GuessLimitTest {
         assertThat(attempt("192.0.2.2:1000", RIGHT)).isCompletedWithValue(RIGHT);
         now = now.plus(Duration.ofMinutes(1));
         assertThat(attempt("192.0.2.1:1000", RIGHT)).isCompletedWithValue(RIGHT);
+    }
+
+    @Test
+    void guessesThatRunSideBySideGainNothingAndLeaveNoDebt() {
+        CompletableFuture<LoginCheck> hashed = new CompletableFuture<>();
+        List<CompletableFuture<LoginCheck>> answers = IntStream.range(0, 60)
+                .mapToObj(i -> limit.run("192.0.2.1:1000", "anna", () -> hashed).toCompletableFuture())
+                .toList();
+
+        hashed.complete(WRONG);
+
+        assertThat(answers)
+                .filteredOn(CompletableFuture::isCompletedExceptionally)
+                .hasSize(60 - GuessLimit.FREE_FOR_ONE_USER - 3);
+        now = now.plusSeconds(8);
+        assertThat(attempt("192.0.2.1:1000", RIGHT)).isCompletedWithValue(RIGHT);
+    }
+
+    @Test
+    void anotherUserBehindTheSameAddressWaitsOnlyIfManyUsersAreTried() {
+        IntStream.range(0, 200)
+                .forEach(i -> assertThat(attempt("192.0.2.1:1000", WRONG)).isNotNull());
+        assertThat(limit.run("192.0.2.1:1000", "ben", () -> CompletableFuture.completedStage(RIGHT)))
+                .isCompletedWithValue(RIGHT);
+
+        assertThat(IntStream.range(0, GuessLimit.FREE_FOR_ALL_USERS).mapToObj(i -> limit.run(
+                                "192.0.2.1:1000", "user" + i, () -> CompletableFuture.completedStage(WRONG))
+                        .toCompletableFuture()))
+                .anyMatch(CompletableFuture::isCompletedExceptionally);
     }
 
     @Test

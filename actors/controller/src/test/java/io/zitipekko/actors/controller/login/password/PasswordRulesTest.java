@@ -41,6 +41,7 @@ class PasswordRulesTest {
     @ParameterizedTest
     @CsvSource({
         "Ab1!, 4 characters",
+        "Ab1!\uD83D\uDD11\uD83D\uDD11, 6 characters",
         "abcdef1!, mixed case",
         "ABCDEF1!, mixed case",
         "Abcdefg!, a digit",

@@ -174,6 +174,11 @@ public final class Verdicts {
                 .and(unless(!person.active(), EndCause.PERSON_DEACTIVATED));
     }
 
+    /** Whether a person may log in with an ID token that their provider has issued at this time. */
+    public static Verdict of(Person person, Instant issuedAt) {
+        return of(person).and(unless(issuedAt.isBefore(People.loggedOutAt(person)), EndCause.LOGGED_OUT));
+    }
+
     private static Verdict token(ModelView view, TokenOrigin token, Instant now) {
         FirstFactor factor = token.firstFactor().orElse(null);
         boolean bySso = factor != null && factor.methods().contains(FirstFactor.Method.EXTERNAL_TOKEN);
@@ -268,6 +273,9 @@ public final class Verdicts {
                         EndCause.MAY_NOT_JOIN))
                 .and(unless(!PortalOrigin.version(person).equals(portal.version()), EndCause.LOGGED_OUT))
                 .and(revoked(view, ofPolicy))
+                .and(unless(
+                        ProviderPolicies.demandsTotp(view, provider) && !portal.needsTotp(),
+                        EndCause.SECOND_FACTOR_MISSING))
                 .and(until(LoginPeriods.end(provider, portal.loginAt()), EndCause.SSO_LOGIN_EXPIRED, now));
     }
 

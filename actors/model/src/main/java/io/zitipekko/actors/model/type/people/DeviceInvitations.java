@@ -141,7 +141,12 @@ public final class DeviceInvitations {
     /** The rule for a new device with an invitation. */
     static void checkAllowed(SsoProvider provider, Entities entities) {
         if (!provider.allowsApps()) {
-            throw new ModelException(Kind.INVALID, Apps.refusal(provider), "provider", provider.name());
+            throw new ModelException(
+                    Kind.INVALID,
+                    Apps.refusal(provider)
+                            + ", who can prepare a colleague with 'sso prepare', or allow apps with 'sso update --apps'",
+                    "provider",
+                    provider.name());
         }
         if (!Controllers.allHave(entities, CapabilityLevel.PORTAL)) {
             throw new ModelException(

@@ -152,9 +152,16 @@ public final class Devices {
     public static List<Change> logOut(Identity identity, Logout.Reason reason, Instant now, Entities entities) {
         List<Change> changes = new ArrayList<>(Logouts.of(identity, reason, now, entities));
         entities.get(TYPE, identity.id())
-                .filter(device -> LoginPeriods.provider(entities, device.id()).isPresent())
-                .ifPresent(device -> changes.add(new Change.Put<>(TYPE, device.withLoggedOutAt(now), device)));
+                .flatMap(device -> endLoginPeriod(device, now, entities))
+                .ifPresent(changes::add);
         return changes;
+    }
+
+    /** Makes a device need a new login at its provider; empty if it has no provider, or needs one already. */
+    public static Optional<Change> endLoginPeriod(Device device, Instant now, Entities entities) {
+        return LoginPeriods.provider(entities, device.id())
+                .filter(provider -> device.loggedOutAt() == null)
+                .map(provider -> new Change.Put<>(TYPE, device.withLoggedOutAt(now), device));
     }
 
     /** The identities that are disabled only because their person is blocked. */

@@ -11,6 +11,7 @@ import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,9 +25,14 @@ public final class Leavers {
     private Leavers() {}
 
     public static boolean includes(Entities entities, Person person, Instant now) {
-        SsoProvider provider = SsoProviders.of(entities, person).orElse(null);
+        return SsoProviders.of(entities, person)
+                .filter(provider -> includes(entities, provider, person, now))
+                .isPresent();
+    }
+
+    private static boolean includes(Entities entities, SsoProvider provider, Person person, Instant now) {
         // Somebody who is only prepared has shown no groups yet.
-        if (provider == null || person.isPrepared()) {
+        if (person.isPrepared()) {
             return false;
         }
         boolean unlinked = !person.provisioned()
@@ -48,6 +54,7 @@ public final class Leavers {
     /** The logouts that follow from a proposal. A person may pass through a state without groups between two of its changes. */
     static List<Change> after(List<Change> outcomes, Entities entities) {
         Map<PersonId, Instant> touched = new LinkedHashMap<>();
+
         for (Change change : outcomes) {
             if (change instanceof Change.Put<?> put && put.entity() instanceof Person person) {
                 touched.put(person.id(), person.meta().updatedAt());
@@ -64,12 +71,25 @@ public final class Leavers {
                 .toList();
     }
 
-    /** After a change of Google's domains, a new login must show whether somebody with another address may still join. */
-    static List<Change> afterNewDomains(SsoProvider provider, Entities entities) {
-        return entities.findAll(People.TYPE, People.BY_PROVIDER, provider.id()).stream()
-                .filter(person -> !hasDomain(provider, person))
-                .flatMap(person -> logouts(entities, person, provider.meta().updatedAt()))
-                .toList();
+    /**
+     * Ends the sessions in the portal of those whom new rules keep out, so that the old rules do not bring them back. After a change of
+     * Google's domains, a new login must also show whether somebody with another address may still join.
+     */
+    static List<Change> afterNewRules(SsoProvider provider, SsoProvider before, Entities entities) {
+        Instant now = provider.meta().updatedAt();
+        boolean newWorkspaces = provider.preset() == SsoProvider.Preset.GOOGLE
+                && !provider.domains().containsAll(before.domains());
+        List<Change> changes = new ArrayList<>();
+        for (Person person : entities.findAll(People.TYPE, People.BY_PROVIDER, provider.id())) {
+            boolean doubtful = newWorkspaces && !hasDomain(provider, person);
+            if (doubtful) {
+                logouts(entities, person, now).forEach(changes::add);
+            }
+            if (doubtful || (includes(entities, provider, person, now) && !includes(entities, before, person, now))) {
+                changes.add(People.endPortalSessions(person, now));
+            }
+        }
+        return changes;
     }
 
     /** Finds those whose time to be linked is over, and those whom an older release has left logged in. */

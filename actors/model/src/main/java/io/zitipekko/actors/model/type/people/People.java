@@ -4,6 +4,7 @@ import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.EntityType.Key;
+import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.entity.Entity.Meta;
 import io.zitipekko.actors.model.entity.Group;
 import io.zitipekko.actors.model.entity.Person;
@@ -19,6 +20,7 @@ import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The entity type of people. OpenZiti has none. A change of a person changes all their devices in the same commit. */
 public final class People {
+    /** A tag, because controllers of every release keep those. */
+    private static final String LOGGED_OUT_AT = "loggedOutAt";
 
     /** For each of the three sources of groups. */
     public static final int MAX_GROUPS = 1_000;
@@ -154,6 +158,21 @@ public final class People {
         return entities.find(TYPE, BY_USER_NAME, scoped(providerId, lower(userName)));
     }
 
+    /** The person, whose ID tokens from before now are of no use any more. */
+    public static Person loggedOut(Person person, Instant now) {
+        Map<String, Object> tags = new HashMap<>(person.meta().tags());
+        tags.put(LOGGED_OUT_AT, Long.toString(now.getEpochSecond()));
+        Instant later = Collections.max(List.of(now, person.meta().updatedAt().plusMillis(1)));
+        return person.withMeta(person.meta().updated(later, tags));
+    }
+
+    /** In whole seconds, as tokens have their times; {@link Instant#MIN} for never. */
+    public static Instant loggedOutAt(Person person) {
+        return person.meta().tags().get(LOGGED_OUT_AT) instanceof String seconds && seconds.matches("[0-9]{1,12}")
+                ? Instant.ofEpochSecond(Long.parseLong(seconds))
+                : Instant.MIN;
+    }
+
     /** A session in the portal lasts only as long as its person is unchanged. */
     public static Change endPortalSessions(Person person, Instant now) {
         Instant later = Collections.max(List.of(now, person.meta().updatedAt().plusMillis(1)));
@@ -257,6 +276,14 @@ public final class People {
 
         @Override
         public void checkAllowed(Person person, @Nullable Person after, Entities entities) {
+            if (after == null && person.isPrepared() && person.revokedAt() != null) {
+                throw new ModelException(
+                        ModelException.Kind.INVALID,
+                        "person '" + person.name()
+                                + "' is revoked and has never logged in, so only this entry keeps them out: run 'revoke --undo' first, if they may join",
+                        "person",
+                        person.name());
+            }
             if (after != null && person.blocked() && !after.blocked()) {
                 Devices.of(entities, person.id()).forEach(device -> Devices.checkResumable(device, entities));
             }

@@ -10,6 +10,7 @@ import io.zitipekko.actors.model.id.ExternalJwtSignerId;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.FieldRules;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Mfas;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -22,6 +23,11 @@ import java.util.stream.Stream;
  */
 public final class ProviderPolicies {
     private ProviderPolicies() {}
+
+    /** Whether the identity's logins need a TOTP code. Only the gateway logs in as a person's browsers, which give theirs in the portal. */
+    public static boolean demandsTotp(Entities entities, Identity identity) {
+        return Mfas.demanded(entities, identity) && !BrowserDevices.isOne(entities, identity.id());
+    }
 
     public static boolean demandsTotp(Entities entities, SsoProvider provider) {
         return policy(entities, provider.authPolicyId()).secondary().totp();

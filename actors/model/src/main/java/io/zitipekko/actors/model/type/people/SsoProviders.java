@@ -145,9 +145,7 @@ public final class SsoProviders {
                                 provider.meta().updatedAt())
                         .toList());
             }
-            if (provider.preset() == Preset.GOOGLE && !provider.domains().containsAll(before.domains())) {
-                changes.addAll(Leavers.afterNewDomains(provider, entities));
-            }
+            changes.addAll(Leavers.afterNewRules(provider, before, entities));
             if (!Objects.equals(before.adminGroup(), provider.adminGroup())) {
                 people(provider, entities).forEach(person -> changes.addAll(People.inStep(person, entities)));
             }

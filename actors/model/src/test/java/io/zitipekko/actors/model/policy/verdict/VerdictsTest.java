@@ -273,6 +273,18 @@ final class VerdictsTest {
         world.edit(SsoProviders.TYPE, provider -> provider.withJoinGroups(List.of("others")));
 
         assertEnded(EndCause.MAY_NOT_JOIN, all);
+
+        world.edit(SsoProviders.TYPE, provider -> provider.withJoinGroups(List.of()));
+        assertThat(all).noneMatch(origin -> verdict(origin).holds());
+    }
+
+    @Test
+    void anIdTokenFromBeforeALogoutOpensNoLogin() {
+        Person loggedOut = People.loggedOut(alice(), START.plusMillis(1500));
+
+        assertThat(Verdicts.of(alice(), START).holds()).isTrue();
+        assertThat(Verdicts.of(loggedOut, START).cause()).contains(EndCause.LOGGED_OUT);
+        assertThat(Verdicts.of(loggedOut, START.plusSeconds(1)).holds()).isTrue();
     }
 
     @Test
@@ -439,6 +451,7 @@ final class VerdictsTest {
 
         assertThat(assuming(totp, browser(false)).cause()).contains(EndCause.SECOND_FACTOR_MISSING);
         assertThat(assuming(totp, browser(true)).holds()).isTrue();
+        assertThat(assuming(totp, portal("example.com")).cause()).contains(EndCause.SECOND_FACTOR_MISSING);
         assertThat(assuming(put(AuthPolicies.TYPE, usual.withCertAllowed(false)), browser(true))
                         .holds())
                 .isFalse();
