@@ -11,6 +11,7 @@ import io.zitipekko.actors.model.entity.AuthPolicy;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.AuthPolicies;
+import io.zitipekko.actors.model.type.Revocations;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import io.zitipekko.actors.token.SignedTokens;
 import io.zitipekko.actors.token.SigningKey;
@@ -118,6 +119,8 @@ final class DevicePassTest {
             assertThat(pass.current()).isPresent();
         }
         demandTotp();
+        // As if its login had come just after the revocation that the new policy brings.
+        model.view().all(Revocations.TYPE).forEach(each -> commit(new Change.Delete(Revocations.TYPE, each.id())));
 
         assertThat(pass.current()).isEmpty();
         assertThatThrownBy(this::pass).hasMessageContaining("lacks a second factor");

@@ -125,8 +125,8 @@ final class AuthenticationRoutes {
             AuthenticatedSession session = authenticated.session();
             return factors.missing(session, request.bearers()).thenApply(missing -> answer(session, missing));
         }
-        if (result instanceof AuthenticationResult.Busy) {
-            throw ApiErrors.tooManyRequests();
+        if (result instanceof AuthenticationResult.Busy busy) {
+            throw ApiErrors.of(busy.why());
         }
         if (result instanceof AuthenticationResult.Refused refused && refused.token() != null) {
             List<ExternalJwtSigner> signers = context.view().all(ExternalJwtSigners.TYPE).stream()

@@ -288,8 +288,8 @@ public final class RequestPipeline {
         if (cause instanceof EnrollmentException refusal) {
             return ApiErrors.of(refusal);
         }
-        if (cause instanceof BoundedWork.Overloaded refusal) {
-            return ApiErrors.of(refusal);
+        if (cause instanceof BoundedWork.Overloaded) {
+            return ApiErrors.tooManyRequests();
         }
         if (cause instanceof TooSlowException) {
             return ApiErrors.timeout().because("UNHANDLED", Cause.text(cause));

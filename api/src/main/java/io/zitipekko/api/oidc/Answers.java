@@ -88,8 +88,8 @@ public final class Answers {
                     if (cause instanceof OidcException refusal) {
                         return refusal(request, refusal);
                     }
-                    if (cause instanceof BoundedWork.Overloaded overloaded) {
-                        throw ApiErrors.of(overloaded);
+                    if (cause instanceof BoundedWork.Overloaded) {
+                        throw ApiErrors.tooManyRequests();
                     }
                     throw new CompletionException(cause);
                 });

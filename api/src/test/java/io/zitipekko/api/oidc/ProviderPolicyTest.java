@@ -189,6 +189,15 @@ final class ProviderPolicyTest {
                         .contains("TOTP", "give one"));
         assertThat(portal(session, "GET", "me").json().at("/data/totpApps").isArray())
                 .isTrue();
+
+        give(
+                company,
+                net.world
+                        .model
+                        .view()
+                        .get(AuthPolicies.TYPE, AuthPolicies.DEFAULT)
+                        .orElseThrow());
+        assertThat(portal(earlier, "GET", "devices").status()).isEqualTo(401);
     }
 
     @Test

@@ -116,8 +116,8 @@ public final class LoginRoutes {
             return challenges.isEmpty() ? next : next.withHeader("WWW-Authenticate", Challenge.header(challenges));
         }
         boolean busy = step instanceof LoginStep.Busy;
-        ApiError refusal = busy
-                ? ApiErrors.tooManyRequests()
+        ApiError refusal = step instanceof LoginStep.Busy waiting
+                ? ApiErrors.of(waiting.why())
                 : step instanceof LoginStep.Refused refused && refused.token() != null
                         ? ApiErrors.refusedToken(
                                 refused.token(), refused.reason(), refused.signers(), context.portalUrl())

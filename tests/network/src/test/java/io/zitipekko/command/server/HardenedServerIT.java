@@ -1,13 +1,19 @@
 package io.zitipekko.command.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.zitipekko.overlay.Commands;
+import io.zitipekko.overlay.MiniOverlay;
 import io.zitipekko.transport.address.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +73,26 @@ final class HardenedServerIT {
                     .contains("expected: 15");
             assertThat(cli.run("invite", "db1", "--allow-target", "127.0.0.1:5432"))
                     .endsWith(" --allow-target 127.0.0.1:5432" + System.lineSeparator());
+            assertGuessesAreRefused(address);
+            assertGuessesAreRefused(address, "--no-oidc");
+        }
+    }
+
+    /** After the free guesses, the fourth that waits at the same time is refused. */
+    private void assertGuessesAreRefused(String address, String... options) {
+        ExecutorService guessers = Executors.newFixedThreadPool(8);
+        Set<String> said = ConcurrentHashMap.newKeySet();
+        try {
+            for (int i = 0; i < 200; i++) {
+                Commands guesser = machine("guesser" + i);
+                guessers.execute(() -> said.add(
+                        logIn(guesser, address, "a wrong guess", options).err()));
+            }
+            await().atMost(MiniOverlay.PATIENCE)
+                    .untilAsserted(() -> assertThat(said).anyMatch(text -> text.contains("too many wrong passwords")));
+        } finally {
+            guessers.shutdownNow();
+            await().atMost(MiniOverlay.PATIENCE).until(guessers::isTerminated);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.zitipekko.actors.controller.session;
 
 import io.zitipekko.actors.controller.login.TokenAnswer;
+import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.transport.identity.LoginRefusal;
 import org.jspecify.annotations.Nullable;
 
@@ -24,5 +25,5 @@ public sealed interface AuthenticationResult {
     }
 
     /** This controller handles too many log-ins at once. The caller gets 429 and may try again later. */
-    record Busy() implements AuthenticationResult {}
+    record Busy(BoundedWork.Overloaded why) implements AuthenticationResult {}
 }

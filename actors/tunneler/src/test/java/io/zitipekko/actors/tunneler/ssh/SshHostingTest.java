@@ -31,6 +31,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +73,7 @@ final class SshHostingTest {
 
     private Path folder;
     private ServerSocketChannel script;
+    private Thread answering;
     private SshServer server;
     private Engine engine;
 
@@ -89,7 +91,8 @@ final class SshHostingTest {
         folder = temporary;
         script = ServerSocketChannel.open(StandardProtocolFamily.UNIX)
                 .bind(UnixDomainSocketAddress.of(folder.resolve("s")));
-        new Thread(this::answer).start();
+        answering = new Thread(this::answer);
+        answering.start();
         server = new SshServer(List.of("deploy"), key(3), new RootScript(folder.resolve("s")), folder);
         engine = Engine.start(
                 kit.system(), EngineSettings.BARE.withHosting(HostSettings.BY_CONFIGS.withSsh(Optional.of(server))));
@@ -203,6 +206,63 @@ final class SshHostingTest {
         assertThat(request())
                 .contains(" deploy %2Do%20x%0Akey%20%24%28id%29 unknown c1\n")
                 .doesNotContain("key y");
+    }
+
+    @Test
+    void aClientLearnsHowToReachTheOtherUsers() throws InterruptedException {
+        ArrayNode others = login.putArray("others");
+        others.addObject()
+                .put("service", "db1-root")
+                .put("user", "root")
+                .put("address", "db1-root.ziti")
+                .put("ask", true);
+        others.addObject().put("service", "db1-web").put("user", "web").put("address", "db1-web.ziti");
+
+        connect();
+
+        assertThat(request())
+                .contains("ziti-pekko request db1-root", "note To log in as web, use: ssh web@db1-web.ziti\n");
+    }
+
+    @Test
+    void aDeviceHasALimitOfOpenConnectionsAndIsReportedAtOnce() throws Exception {
+        BlockingQueue<String> calls = new LinkedBlockingQueue<>();
+        host.controller = (path, body) -> {
+            calls.add(body.toString());
+            return login;
+        };
+        script.close();
+        answering.join();
+        Files.delete(folder.resolve("s"));
+        script = ServerSocketChannel.open(StandardProtocolFamily.UNIX)
+                .bind(UnixDomainSocketAddress.of(folder.resolve("s")));
+        List<SocketChannel> accepted = new ArrayList<>();
+        try {
+            while (accepted.size() < SshLogins.MAX_PER_DEVICE) {
+                accepted.add(hold());
+            }
+            assertThatThrownBy(this::hold).hasMessageContaining("limit of 100");
+            Awaitility.await().untilAsserted(() -> assertThat(calls).contains("{\"identityIds\":[\"laptop\"]}"));
+
+            accepted.remove(0).close();
+
+            Awaitility.await().ignoreExceptions().until(() -> accepted.add(hold()));
+            assertThatThrownBy(this::hold).hasMessageContaining("limit of 100");
+        } finally {
+            for (SocketChannel each : accepted) {
+                each.close();
+            }
+        }
+    }
+
+    /** The script's end of a new connection, which stays open until that end closes. */
+    private SocketChannel hold() throws IOException {
+        await(Source.<ByteString>never()
+                .viaMat(engine.dials().named("db1", new Client(Protocol.TCP, PROGRAM, PROGRAM)), Keep.right())
+                .to(Sink.ignore())
+                .run(kit.system())
+                .opened());
+        return script.accept();
     }
 
     @Test

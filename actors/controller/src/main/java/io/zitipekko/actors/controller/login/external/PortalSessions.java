@@ -37,7 +37,6 @@ public final class PortalSessions {
     private static final String VERSION = "z_pv";
     private static final String DOMAIN = "z_dom";
     private static final String EARLIER = "z_rev";
-    private static final String NEEDS_TOTP = "z_mfa";
     private static final String TOTP = "z_totp";
 
     private final Model model;
@@ -111,7 +110,6 @@ public final class PortalSessions {
                 .claim(VERSION, origin.version())
                 .claim(EARLIER, origin.earlier())
                 .claim(DOMAIN, origin.domain())
-                .claim(NEEDS_TOTP, origin.needsTotp())
                 .claim(TOTP, totp)
                 .expirationTime(Date.from(origin.loginAt().plus(LIFETIME)))
                 .claim("z_t", TYPE)
@@ -135,8 +133,6 @@ public final class PortalSessions {
                 String.valueOf(claims.getClaim(VERSION)),
                 claims.getClaim(EARLIER) instanceof String earlier ? earlier : "",
                 claims.getClaim(DOMAIN) instanceof String domain ? domain : null,
-                // An older controller does not say, and its sessions change nothing under such a policy.
-                !Boolean.FALSE.equals(claims.getClaim(NEEDS_TOTP)),
                 claims.getExpirationTime().toInstant().minus(LIFETIME));
         if (!Verdicts.of(view, origin, clock.instant()).holds()) {
             return Optional.empty();

@@ -2,6 +2,7 @@ package io.zitipekko.actors.controller.oidc.login;
 
 import io.zitipekko.actors.controller.login.AuthQuery;
 import io.zitipekko.actors.controller.login.TokenAnswer;
+import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.entity.ExternalJwtSigner;
 import io.zitipekko.transport.identity.LoginRefusal;
 import java.util.List;
@@ -41,5 +42,5 @@ public sealed interface LoginStep {
     }
 
     /** This controller is handling too many log-ins. The client may try again later. */
-    record Busy() implements LoginStep {}
+    record Busy(BoundedWork.Overloaded why) implements LoginStep {}
 }

@@ -134,8 +134,8 @@ public final class Logins {
                 .check(username, password, by.details().remoteAddress())
                 .thenCompose(check -> admit(request, check, Method.PASSWORD, TokenLogins.PASSWORD, by, before))
                 .exceptionally(failure -> {
-                    if (Cause.of(failure) instanceof BoundedWork.Overloaded) {
-                        return new LoginStep.Busy();
+                    if (Cause.of(failure) instanceof BoundedWork.Overloaded why) {
+                        return new LoginStep.Busy(why);
                     }
                     throw new CompletionException(Cause.of(failure));
                 });

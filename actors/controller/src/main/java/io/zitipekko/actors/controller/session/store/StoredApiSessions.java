@@ -93,8 +93,8 @@ public record StoredApiSessions(
                 .check(username, password, request.remoteAddress())
                 .thenCompose(check -> admit(check, Method.PASSWORD, request, before))
                 .exceptionally(failure -> {
-                    if (Cause.of(failure) instanceof BoundedWork.Overloaded) {
-                        return new AuthenticationResult.Busy();
+                    if (Cause.of(failure) instanceof BoundedWork.Overloaded why) {
+                        return new AuthenticationResult.Busy(why);
                     }
                     throw new CompletionException(Cause.of(failure));
                 });

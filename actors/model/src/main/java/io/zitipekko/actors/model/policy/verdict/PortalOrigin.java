@@ -5,7 +5,6 @@ import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.policy.EarlierRevocations;
-import io.zitipekko.actors.model.type.people.ProviderPolicies;
 import java.time.Instant;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -16,17 +15,14 @@ import org.jspecify.annotations.Nullable;
  * @param version that of the person at the login. A revocation that was undone leaves no other trace
  * @param earlier the {@linkplain EarlierRevocations#marks marks} of the revocations before the login
  * @param domain of the account; null in tokens of release 0.4.0
- * @param needsTotp whether the auth policy demanded a TOTP code at the login
  */
-public record PortalOrigin(
-        PersonId person, String version, String earlier, @Nullable String domain, boolean needsTotp, Instant loginAt)
+public record PortalOrigin(PersonId person, String version, String earlier, @Nullable String domain, Instant loginAt)
         implements Origin {
     /** A login that begins now. */
     public static PortalOrigin of(Entities entities, Person person, SsoProvider provider, String domain, Instant now) {
         String earlier = EarlierRevocations.marks(
                 entities, Stream.of(provider.authPolicyId().value()), Instant.MIN);
-        return new PortalOrigin(
-                person.id(), version(person), earlier, domain, ProviderPolicies.demandsTotp(entities, provider), now);
+        return new PortalOrigin(person.id(), version(person), earlier, domain, now);
     }
 
     static String version(Person person) {

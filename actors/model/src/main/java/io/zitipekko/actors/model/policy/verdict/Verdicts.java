@@ -273,9 +273,6 @@ public final class Verdicts {
                         EndCause.MAY_NOT_JOIN))
                 .and(unless(!PortalOrigin.version(person).equals(portal.version()), EndCause.LOGGED_OUT))
                 .and(revoked(view, ofPolicy))
-                .and(unless(
-                        ProviderPolicies.demandsTotp(view, provider) && !portal.needsTotp(),
-                        EndCause.SECOND_FACTOR_MISSING))
                 .and(until(LoginPeriods.end(provider, portal.loginAt()), EndCause.SSO_LOGIN_EXPIRED, now));
     }
 

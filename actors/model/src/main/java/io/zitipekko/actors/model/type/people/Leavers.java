@@ -72,20 +72,24 @@ public final class Leavers {
     }
 
     /**
-     * Ends the sessions in the portal of those whom new rules keep out, so that the old rules do not bring them back. After a change of
+     * Ends the sessions in the portal of those whom new rules keep out or ask for a TOTP code, so that the old rules do not bring them back. After a change of
      * Google's domains, a new login must also show whether somebody with another address may still join.
      */
     static List<Change> afterNewRules(SsoProvider provider, SsoProvider before, Entities entities) {
         Instant now = provider.meta().updatedAt();
         boolean newWorkspaces = provider.preset() == SsoProvider.Preset.GOOGLE
                 && !provider.domains().containsAll(before.domains());
+        boolean newTotp =
+                ProviderPolicies.demandsTotp(entities, provider) && !ProviderPolicies.demandsTotp(entities, before);
         List<Change> changes = new ArrayList<>();
         for (Person person : entities.findAll(People.TYPE, People.BY_PROVIDER, provider.id())) {
             boolean doubtful = newWorkspaces && !hasDomain(provider, person);
             if (doubtful) {
                 logouts(entities, person, now).forEach(changes::add);
             }
-            if (doubtful || (includes(entities, provider, person, now) && !includes(entities, before, person, now))) {
+            if (doubtful
+                    || newTotp
+                    || (includes(entities, provider, person, now) && !includes(entities, before, person, now))) {
                 changes.add(People.endPortalSessions(person, now));
             }
         }

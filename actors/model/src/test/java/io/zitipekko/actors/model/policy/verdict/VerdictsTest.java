@@ -192,6 +192,8 @@ final class VerdictsTest {
         assertThat(verdict(token(LAPTOP, FirstFactor.Method.CERTIFICATE, null, false))
                         .deadline())
                 .isEqualTo(START.plus(PERIOD).plusSeconds(5));
+        assertThat(verdict(stored(LAPTOP, "key")).deadline())
+                .isEqualTo(START.plus(PERIOD).plusSeconds(5));
     }
 
     private Device device() {
@@ -288,6 +290,22 @@ final class VerdictsTest {
     }
 
     @Test
+    void theLatestRevocationOfATokenCountsAndNamesItsOwnCause() {
+        TokenOrigin token = token(KIOSK, "password");
+        assertThat(token.isRevoked(view())).isFalse();
+
+        world.change(Devices.logOut(identity(KIOSK), Logout.Reason.ORDERED, START, view()));
+        assertThat(token.isRevoked(view())).isTrue();
+        world.change(Revocations.ofIdentity(identity(KIOSK), START.plusSeconds(5), view()));
+        assertEnded(EndCause.REVOKED, token);
+
+        world.change(Revocations.ofAll(view(), START.plusSeconds(2)));
+        assertThat(token.revokedUntil(view())).isEqualTo(START.plusSeconds(5));
+        world.change(Revocations.ofAll(view(), START.plusSeconds(8)));
+        assertThat(token.revokedUntil(view())).isEqualTo(START.plusSeconds(8));
+    }
+
+    @Test
     void aForbiddenAppEndsButNotTheBrowser() {
         world.edit(SsoProviders.TYPE, provider -> provider.withAppsForbidden(true));
 
@@ -357,6 +375,7 @@ final class VerdictsTest {
         world.now = end;
         assertEnded(EndCause.CERTIFICATE_EXPIRED, command);
         assertThat(command(KIOSK).credentials()).containsExactly("password");
+        assertHold(command(KIOSK));
     }
 
     @Test
@@ -368,7 +387,25 @@ final class VerdictsTest {
                 .orElseThrow()
                 .certFingerprints()
                 .get(0);
-        world.change(put(ApiSessionCertificates.TYPE, other));
+        world.change(put(
+                ApiSessionCertificates.TYPE,
+                new ApiSessionCertificate(
+                        other.id(),
+                        other.meta(),
+                        other.apiSessionId(),
+                        other.subject(),
+                        other.fingerprint(),
+                        other.validFrom(),
+                        world.now,
+                        other.pem())));
+        Change strict = put(
+                AuthPolicies.TYPE,
+                view().get(AuthPolicies.TYPE, AuthPolicies.DEFAULT)
+                        .orElseThrow()
+                        .withCertAllowExpired(false));
+        assertThat(assuming(strict, session).holds())
+                .as("with an expired certificate for routers")
+                .isTrue();
         world.change(put(
                 ApiSessionCertificates.TYPE,
                 new ApiSessionCertificate(
@@ -381,12 +418,6 @@ final class VerdictsTest {
                         world.now,
                         other.pem())));
         assertHold(session);
-
-        Change strict = put(
-                AuthPolicies.TYPE,
-                view().get(AuthPolicies.TYPE, AuthPolicies.DEFAULT)
-                        .orElseThrow()
-                        .withCertAllowExpired(false));
 
         assertThat(assuming(strict, session).cause()).contains(EndCause.CERTIFICATE_EXPIRED);
         assertEnded(
@@ -451,7 +482,7 @@ final class VerdictsTest {
 
         assertThat(assuming(totp, browser(false)).cause()).contains(EndCause.SECOND_FACTOR_MISSING);
         assertThat(assuming(totp, browser(true)).holds()).isTrue();
-        assertThat(assuming(totp, portal("example.com")).cause()).contains(EndCause.SECOND_FACTOR_MISSING);
+
         assertThat(assuming(put(AuthPolicies.TYPE, usual.withCertAllowed(false)), browser(true))
                         .holds())
                 .isFalse();
@@ -520,6 +551,12 @@ final class VerdictsTest {
         assertThat(Verdicts.ofGrantOnApp(view(), LAPTOP, vault, LAPTOP).holds())
                 .as("a host that demands no proof")
                 .isTrue();
+    }
+
+    @Test
+    void theOriginOfACommandHasALimit() {
+        assertThat(CommandOrigin.read(KIOSK, "/" + "x".repeat(65_535))).isPresent();
+        assertThat(CommandOrigin.read(KIOSK, "/" + "x".repeat(65_536))).isEmpty();
     }
 
     @ParameterizedTest

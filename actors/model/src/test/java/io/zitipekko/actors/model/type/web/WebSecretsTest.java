@@ -9,8 +9,10 @@ import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Semantic;
+import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.entity.WebSecret;
+import io.zitipekko.actors.model.id.ConfigId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import java.util.List;
@@ -75,5 +77,24 @@ final class WebSecretsTest {
 
         assertThatCode(() -> commit(put(bind("further", Semantic.ANY_OF, "#hosts", "@plain"))))
                 .doesNotThrowAnyException();
+        assertThat(catchThrowable(() -> commit(put(bind("named", Semantic.ANY_OF, "@other", "@wiki")))))
+                .as("another app")
+                .hasMessageContaining("secret header");
+    }
+
+    @Test
+    void anAppLacksEachHeaderThatHasNoValue() {
+        commit(put(Samples.config(
+                "web",
+                WebApps.CONFIG_TYPE,
+                "{\"name\": \"web\", \"target\": \"http://a:80\", \"headers\": [\"A\", \"B\"]}")));
+        Service service = Samples.service("web", "web", List.of(new ConfigId("web")));
+        WebApp app = WebApps.of(model.view(), service).orElseThrow();
+
+        assertThat(WebSecrets.lack(app, WebSecrets.of(model.view(), new ServiceId("wiki"))))
+                .get()
+                .asString()
+                .contains("--web-header B=FILE");
+        assertThat(WebSecrets.lack(app, Map.of("a", "1", "b", "2"))).isEmpty();
     }
 }
