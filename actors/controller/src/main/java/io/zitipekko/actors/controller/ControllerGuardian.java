@@ -96,8 +96,9 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
      * A model that is ready for use.
      *
      * @param cluster the controllers that keep it
+     * @param election the longest that an ordinary election of theirs takes
      */
-    public record OpenModel(Model model, ControllerCluster cluster) {}
+    public record OpenModel(Model model, ControllerCluster cluster, Duration election) {}
 
     private final ActorSystem<?> system;
     private final ControllerSettings settings;
@@ -155,7 +156,7 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
         try {
             ControllerCluster cluster = ready.open().cluster();
             GrantClock grants = new GrantClock(clock, System::nanoTime);
-            Model model = new ExpiringModel(gated(ready.open().model(), cluster), grants);
+            Model model = new ExpiringModel(gated(ready.open()), grants);
             EventBus events = new EventBus();
             model.subscribe(
                     new ModelAudit(events, clock, cluster, settings.version().version()));
@@ -278,11 +279,12 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
     }
 
     /** A lone controller always leads, so its model needs no gate. */
-    private Model gated(Model model, ControllerCluster cluster) {
-        if (cluster.members().stream().allMatch(member -> member.address().isEmpty())) {
-            return model;
+    private Model gated(OpenModel open) {
+        if (open.cluster().members().stream()
+                .allMatch(member -> member.address().isEmpty())) {
+            return open.model();
         }
-        LeaderGate gate = new LeaderGate(model, cluster, System::nanoTime);
+        LeaderGate gate = new LeaderGate(open.model(), open.cluster(), open.election(), System::nanoTime);
         system.scheduler()
                 .scheduleWithFixedDelay(
                         LOOK_FOR_LEADER_EVERY, LOOK_FOR_LEADER_EVERY, gate::look, system.executionContext());

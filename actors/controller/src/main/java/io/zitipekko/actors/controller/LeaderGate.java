@@ -16,42 +16,49 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * The model of one of several controllers. Refuses changes when no controller has led for some seconds, because they
- * would wait in vain. An ordinary election is shorter, so changes during an election wait for the new leader.
- * {@link #look} must run about once a second. Thread-safe.
+ * The model of one of several controllers. Refuses changes when no controller has led for longer than an election takes, because they
+ * would wait in vain. {@link #look} must run about once a second. Thread-safe.
  */
-final class LeaderGate implements Model {
-    static final Duration PATIENCE = Duration.ofSeconds(3);
+public final class LeaderGate implements Model {
+    /** A longer time between two looks means that this process was paused. It could elect nobody then, so that does not count. */
+    private static final Duration LONGEST_STEP = Duration.ofMillis(1500);
 
     private final Model model;
     private final ControllerCluster cluster;
+    private final Duration election;
     private final LongSupplier nanos;
     /** The answers to changes that the log has not decided yet. */
     private final Set<CompletableFuture<Commit>> waiting = ConcurrentHashMap.newKeySet();
 
-    private volatile long lastLed;
+    private long lastLook;
+    private Duration leaderless = Duration.ZERO;
 
-    /** @param nanos a clock like {@link System#nanoTime} */
-    LeaderGate(Model model, ControllerCluster cluster, LongSupplier nanos) {
+    /**
+     * @param election the longest that an ordinary one takes
+     * @param nanos a clock like {@link System#nanoTime}
+     */
+    public LeaderGate(Model model, ControllerCluster cluster, Duration election, LongSupplier nanos) {
+        this.election = election;
         this.model = model;
         this.cluster = cluster;
         this.nanos = nanos;
-        this.lastLed = nanos.getAsLong();
+        this.lastLook = nanos.getAsLong();
     }
 
     /** Notes whether a controller leads at this time. Refuses the waiting changes if none has led for too long. */
     void look() {
-        note();
+        leaderless(cluster.leader().isPresent());
         if (!waiting.isEmpty() && model.fault().isEmpty()) {
             fault().ifPresent(reason -> waiting.forEach(answer -> answer.completeExceptionally(new ModelException(
                     ModelException.Kind.NO_LEADER, reason + "; the next leader may still apply this change"))));
         }
     }
 
-    private void note() {
-        if (cluster.leader().isPresent()) {
-            lastLed = nanos.getAsLong();
-        }
+    private synchronized Duration leaderless(boolean led) {
+        long now = nanos.getAsLong();
+        leaderless = led ? Duration.ZERO : leaderless.plusNanos(Math.min(now - lastLook, LONGEST_STEP.toNanos()));
+        lastLook = now;
+        return leaderless;
     }
 
     @Override
@@ -60,11 +67,10 @@ final class LeaderGate implements Model {
         if (fault.isPresent()) {
             return fault;
         }
-        note();
-        long seconds = Duration.ofNanos(nanos.getAsLong() - lastLed).toSeconds();
-        return seconds < PATIENCE.toSeconds()
+        Duration time = leaderless(cluster.leader().isPresent());
+        return time.compareTo(election) < 0
                 ? Optional.empty()
-                : Optional.of("no Raft leader for " + seconds
+                : Optional.of("no Raft leader for " + time.toSeconds()
                         + " s: quorum is needed, so a majority of the controllers must be running and connected to"
                         + " each other");
     }

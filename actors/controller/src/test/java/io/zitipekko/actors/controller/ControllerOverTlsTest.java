@@ -111,8 +111,8 @@ class ControllerOverTlsTest {
         system = ActorSystem.create(
                 ControllerGuardian.create(
                         settings,
-                        s -> CompletableFuture.completedFuture(
-                                new ControllerGuardian.OpenModel(model, ControllerCluster.alone("test"))),
+                        s -> CompletableFuture.completedFuture(new ControllerGuardian.OpenModel(
+                                model, ControllerCluster.alone("test"), Duration.ZERO)),
                         SigningKeys.only(signing),
                         Clock.systemUTC(),
                         started),

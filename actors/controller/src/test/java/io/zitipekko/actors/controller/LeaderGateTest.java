@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
+import io.zitipekko.actors.controller.raft.RaftSettings;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.Samples;
@@ -27,10 +28,18 @@ class LeaderGateTest {
                 assertThat(method.getName()).isEqualTo("leader");
                 return leader;
             });
-    private final LeaderGate gate = new LeaderGate(InMemoryModel.create(), cluster, nanos::get);
+    private final LeaderGate gate =
+            new LeaderGate(InMemoryModel.create(), cluster, RaftSettings.Timing.DEFAULT.longestElection(), nanos::get);
 
     private void pass(Duration time) {
         nanos.addAndGet(time.toNanos());
+    }
+
+    private void lookFor(int seconds, LeaderGate at) {
+        for (int i = 0; i < seconds; i++) {
+            pass(Duration.ofSeconds(1));
+            at.look();
+        }
     }
 
     private void write(String id) {
@@ -40,12 +49,25 @@ class LeaderGateTest {
     }
 
     @Test
-    void refusesChangesAtOnceAfterThreeSecondsWithoutALeaderUntilThereIsOne() {
+    void aPauseOfThisProcessDoesNotUseUpTheTimeOfTheElectionThatItCauses() {
+        pass(Duration.ofMinutes(1));
+        leader = Optional.empty();
+        write("after-the-pause");
+        lookFor(3, gate);
+
+        write("during-the-election");
+        assertThat(gate.view().count(Services.TYPE)).isEqualTo(2);
+    }
+
+    @Test
+    void refusesChangesAtOnceAfterFiveSecondsWithoutALeaderUntilThereIsOne() {
         pass(Duration.ofHours(1));
         gate.look();
         leader = Optional.empty();
-        pass(Duration.ofMillis(2900));
+        lookFor(4, gate);
+        pass(Duration.ofMillis(900));
         write("during-an-election");
+
         pass(Duration.ofMillis(200));
 
         assertThatThrownBy(() -> write("too-late"))
@@ -74,16 +96,14 @@ class LeaderGateTest {
                 Model.class.getClassLoader(),
                 new Class<?>[] {Model.class},
                 (proxy, method, arguments) -> method.getName().equals("fault") ? Optional.empty() : undecided);
-        LeaderGate waiting = new LeaderGate(silent, cluster, nanos::get);
+        LeaderGate waiting = new LeaderGate(silent, cluster, RaftSettings.Timing.DEFAULT.longestElection(), nanos::get);
         leader = Optional.empty();
         CompletableFuture<Model.Commit> answer =
                 waiting.propose(Samples.proposal()).toCompletableFuture();
 
-        pass(Duration.ofSeconds(2));
-        waiting.look();
+        lookFor(4, waiting);
         assertThat(answer).isNotDone();
-        pass(Duration.ofSeconds(1));
-        waiting.look();
+        lookFor(1, waiting);
 
         assertThat(answer).isCompletedExceptionally();
         assertThatThrownBy(answer::join)

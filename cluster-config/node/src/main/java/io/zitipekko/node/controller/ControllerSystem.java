@@ -168,8 +168,8 @@ final class ControllerSystem {
                                             model.complete(m);
                                             certificates.open();
                                             return m.endRestoredLogins(clock.instant())
-                                                    .thenApply(
-                                                            ended -> new ControllerGuardian.OpenModel(m, m.cluster()));
+                                                    .thenApply(ended -> new ControllerGuardian.OpenModel(
+                                                            m, m.cluster(), m.longestElection()));
                                         }),
                                 signingKeys,
                                 clock,

@@ -25,7 +25,7 @@ final class LogLink implements ReplicatedLog, ReplicatedLog.Listener {
     private final AtomicBoolean reported = new AtomicBoolean();
     private volatile @Nullable ReplicatedLog log;
     private volatile @Nullable ActorRef<ModelWriterActor.Command> writer;
-    private volatile long leaderSeen = System.nanoTime();
+
     private volatile Runnable onNewLeader = () -> {};
     private volatile Runnable onRemoved = () -> {};
     private final Leadership leadership = new Leadership();
@@ -41,11 +41,6 @@ final class LogLink implements ReplicatedLog, ReplicatedLog.Listener {
         if (leadingEarly) {
             begin();
         }
-    }
-
-    /** Time since a leader was last known. Other controllers' beats make this node look once a second. */
-    Duration leaderless() {
-        return leader().isPresent() ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - leaderSeen);
     }
 
     void onNewLeader(Runnable action) {
@@ -88,11 +83,7 @@ final class LogLink implements ReplicatedLog, ReplicatedLog.Listener {
     public Optional<String> leader() {
         ReplicatedLog started = log;
         // A log that has failed still names the leader that it heard last.
-        Optional<String> leader = started == null || failure.isDone() ? Optional.empty() : started.leader();
-        if (leader.isPresent()) {
-            leaderSeen = System.nanoTime();
-        }
-        return leader;
+        return started == null || failure.isDone() ? Optional.empty() : started.leader();
     }
 
     @Override

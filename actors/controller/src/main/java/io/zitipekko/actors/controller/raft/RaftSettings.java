@@ -124,6 +124,11 @@ public record RaftSettings(
                         "election timeout: " + electionMin + " to " + electionMax + " (expected: 0 < min < max)");
             }
         }
+
+        /** A leader that has lost its quorum waits for one timeout before it runs again, and then like any member. */
+        public Duration longestElection() {
+            return electionMax.multipliedBy(2).plus(electionMin);
+        }
     }
 
     /**

@@ -61,8 +61,6 @@ public final class ReplicatedModel implements Model, AutoCloseable {
     private static final DispatcherSelector DISPATCHER = DispatcherSelector.fromConfig("ziti.model-log.dispatcher");
 
     private static final int MAX_EXAMINATIONS = 1000;
-    /** An election takes less time. A change that comes later than this is refused at once. */
-    private static final Duration NO_LEADER = Duration.ofSeconds(3);
 
     private static final Duration READY_POLL = Duration.ofMillis(5);
 
@@ -366,12 +364,7 @@ public final class ReplicatedModel implements Model, AutoCloseable {
         if (failed != null) {
             return CompletableFuture.failedFuture(unwritable(failed));
         }
-        if (link.leaderless().compareTo(NO_LEADER) >= 0) {
-            return CompletableFuture.failedFuture(new ModelException(
-                    ModelException.Kind.NO_LEADER,
-                    "no Raft leader for " + NO_LEADER.toSeconds() + " s, " + ModelException.UNTOUCHED
-                            + ": quorum is needed, so check that a majority of the controllers is running"));
-        }
+
         PendingCalls.Waiting waiting;
         try {
             if (proposal.changes().size() > MANY_CHANGES && !leader().equals(Optional.of(settings.nodeId()))) {
@@ -429,6 +422,10 @@ public final class ReplicatedModel implements Model, AutoCloseable {
     public ControllerCluster cluster() {
         return members.<ControllerCluster>map(several -> several)
                 .orElseGet(() -> ControllerCluster.alone(settings.nodeId()));
+    }
+
+    public Duration longestElection() {
+        return settings.timing().longestElection();
     }
 
     /** The leading controller, as far as this one knows. */

@@ -7,6 +7,7 @@ import static io.zitipekko.actors.model.Samples.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.zitipekko.actors.controller.LeaderGate;
 import io.zitipekko.actors.controller.cluster.ClusterMember;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.ControllerMessage;
@@ -352,12 +353,13 @@ class HighAvailabilityIT {
         write("n1", "one");
         controllers.kill("n2");
         ReplicatedModel left = controllers.model("n1");
+        LeaderGate gate = new LeaderGate(left, left.cluster(), Duration.ofSeconds(3), System::nanoTime);
 
         Awaitility.await().untilAsserted(() -> assertThat(
-                        left.propose(proposal(put(service("two")))).toCompletableFuture())
+                        gate.propose(proposal(put(service("two")))).toCompletableFuture())
                 .failsWithin(Duration.ofMillis(500))
                 .withThrowableThat()
-                .withMessageContaining("no Raft leader for 3 s"));
+                .withMessageContaining("no Raft leader for "));
 
         controllers.restart("n2");
         Awaitility.await().until(() -> left.leader().isPresent());
