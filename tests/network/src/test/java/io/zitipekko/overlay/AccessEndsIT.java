@@ -325,11 +325,11 @@ final class AccessEndsIT {
                         table.get(number).get(0), () -> run("v" + number, table.get(0), table.get(number))));
     }
 
-    /** A busy machine may miss a cell's time, so this only waits for the end. The benchmarks measure it. */
     private void run(String name, List<String> heading, List<String> cells) throws IOException {
         Row row = Objects.requireNonNull(rows.get(cells.get(0)), cells.get(0));
         try (Victim victim = new Victim(net, client, name, row.kind())) {
             row.action().run(victim);
+            Stopwatch since = new Stopwatch();
 
             for (String time : List.of(AT_ONCE, "1 s", "5 s", "10 s", STAYS)) {
                 for (int i = 1; i < cells.size(); i++) {
@@ -338,7 +338,8 @@ final class AccessEndsIT {
                                 victim,
                                 cells.get(0) + ": " + heading.get(i),
                                 columns.get(heading.get(i)).lasts(),
-                                time);
+                                time,
+                                since);
                     }
                 }
             }
@@ -346,16 +347,35 @@ final class AccessEndsIT {
                 if (login.isConnected()) {
                     login.dialed().assertEchoes("still here");
                     login.hosted().assertEchoes("still here");
+                } else {
+                    await("the peer's end")
+                            .atMost(MiniOverlay.PATIENCE)
+                            .pollDelay(Duration.ZERO)
+                            .until(() -> !login.hosted().isOpen());
                 }
             }
         }
     }
 
-    private static void check(Victim victim, String cell, Check lasts, String time) throws IOException {
+    private static void check(Victim victim, String cell, Check lasts, String time, Stopwatch since)
+            throws IOException {
         if (time.equals(STAYS) || time.equals(AT_ONCE)) {
             assertThat(lasts.test(victim)).as("whether it lasts: %s", cell).isEqualTo(time.equals(STAYS));
         } else {
-            await(cell).atMost(MiniOverlay.PATIENCE).pollDelay(Duration.ZERO).until(() -> !lasts.test(victim));
+            Duration limit = Duration.ofSeconds(Long.parseLong(time.replace(" s", "")));
+            await(cell)
+                    .atMost(MiniOverlay.PATIENCE)
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofMillis(20))
+                    .until(() -> {
+                        // The time is read first, so that a slow look counts for the product.
+                        Duration passed = since.running();
+                        boolean goesOn = lasts.test(victim);
+                        assertThat(goesOn ? passed : Duration.ZERO)
+                                .as("how long it has lasted: %s", cell)
+                                .isLessThan(limit);
+                        return !goesOn;
+                    });
         }
     }
 }

@@ -31,6 +31,7 @@ import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.ZitiOptions;
 import io.zitipekko.sdk.auth.ApiAnswers;
+import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.sdk.login.LoginKind;
 import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.transport.identity.Fingerprint;
@@ -49,8 +50,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.util.ByteString;
 
 /** Somebody with one of each thing that lasts. They have a provider, an auth policy and service policies of their own. */
 final class Victim implements AutoCloseable {
@@ -65,11 +70,22 @@ final class Victim implements AutoCloseable {
         PASSWORD_USER
     }
 
-    /** A login, with a connection that it has dialed and one that it hosts. */
-    record Login(ZitiContext ziti, String id, String token, OverlayCircuit dialed, OverlayCircuit hosted) {
+    /**
+     * A login, with a connection that it has dialed and one that it hosts.
+     *
+     * @param hosted the client's end
+     * @param serving completes when the victim's own end of that has ended
+     */
+    record Login(
+            ZitiContext ziti,
+            String id,
+            String token,
+            OverlayCircuit dialed,
+            OverlayCircuit hosted,
+            CompletableFuture<?> serving) {
         /** Whether one of the two connections is still open. */
         boolean isConnected() {
-            return dialed.isOpen() || hosted.isOpen();
+            return dialed.isOpen() || !serving.isDone();
         }
     }
 
@@ -210,10 +226,20 @@ final class Victim implements AutoCloseable {
                                 new io.zitipekko.sdk.auth.Credentials.Password(name, PASSWORD),
                                 options)
                         : ZitiContext.connect(overlay.applications(), file, options));
-        overlay.hostEcho(ziti, name + "-" + how);
+        CompletableFuture<Void> serving = new CompletableFuture<>();
+        Flow<ByteString, ByteString, ?> echo = Flow.of(ByteString.class)
+                .watchTermination((none, ended) -> ended.whenComplete((done, failure) -> serving.complete(null)));
+        MiniOverlay.await(ziti.bind(name + "-" + how, BindOptions.DEFAULTS.withKeepsTrying(true))
+                .to(Sink.foreach(connection -> connection.handleWith(echo, overlay.applications())))
+                .run(overlay.applications()));
         var session = MiniOverlay.await(ziti.apiSession());
         return new Login(
-                ziti, session.id(), session.token(), open(ziti, MiniOverlay.ECHO), open(client, name + "-" + how));
+                ziti,
+                session.id(),
+                session.token(),
+                open(ziti, MiniOverlay.ECHO),
+                open(client, name + "-" + how),
+                serving);
     }
 
     /** A new policy takes a moment to reach the routers. */

@@ -15,8 +15,10 @@ import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.ApiSessions;
+import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Logouts;
 import io.zitipekko.actors.model.type.Mfas;
 import io.zitipekko.actors.model.type.Revocations;
 import io.zitipekko.actors.model.type.Services;
@@ -109,6 +111,11 @@ public final class IdentityActions {
         if (options.dryRun()) {
             throw ApiErrors.couldNotValidate(
                     "dryRun", "only undo-revocation has it, and lists the same credentials", true);
+        }
+        // Older controllers would refuse the logout only after the credentials are gone.
+        if (!options.without().isEmpty() && !Controllers.allHave(context.model().view(), Logouts.TYPE.since())) {
+            throw ApiErrors.canNotBeUpdated(
+                    "a logout needs 0.6.0 on all controllers, so nothing was changed: upgrade the others first");
         }
         return options.leaveOut(context, request, view -> credentials(view, identity, request))
                 .thenCompose(removed -> context.fabric()

@@ -57,7 +57,11 @@ final class SessionSweeper extends AbstractBehavior<SessionSweeper.Command> {
     private static final Duration RETRY = Duration.ofMillis(500);
     private static final Duration LONGEST_TIMER = Duration.ofDays(100);
 
-    /** Each sweep reads the clock. After a longer time the clock was set forward, or the process stood still. */
+    /** Timers miss that the clock was set forward, or that the machine has slept. So it is read this often. */
+    private static final Duration READ_CLOCK_EVERY = Duration.ofMillis(500);
+    /** After a longer step of the clock, all timers are late. */
+    private static final Duration SMALL_STEP = Duration.ofSeconds(2);
+    /** After a longer one, sessions may have had no chance to be used. */
     private static final Duration LONGEST_STEP = SWEEP_EVERY.multipliedBy(3);
 
     /** Later deadlines are left to a later sweep. */
@@ -86,6 +90,7 @@ final class SessionSweeper extends AbstractBehavior<SessionSweeper.Command> {
 
     private enum Step implements Command {
         SWEEP,
+        READ_CLOCK,
         SWEEP_MORE,
         CHECK_MORE
     }
@@ -122,6 +127,7 @@ final class SessionSweeper extends AbstractBehavior<SessionSweeper.Command> {
         shared.snapshots().term().set(term);
         this.subscription = shared.model().subscribe(commit -> context.getSelf().tell(new Committed(commit)));
         timers.startTimerWithFixedDelay(Step.SWEEP, Duration.ZERO, SWEEP_EVERY);
+        timers.startTimerWithFixedDelay(Step.READ_CLOCK, READ_CLOCK_EVERY);
     }
 
     static Behavior<Command> create(
@@ -139,6 +145,10 @@ final class SessionSweeper extends AbstractBehavior<SessionSweeper.Command> {
                 .onMessage(Served.class, this::onServed)
                 .onMessageEquals(Step.SWEEP, this::sweep)
                 .onMessageEquals(Step.SWEEP_MORE, this::sweepSome)
+                .onMessageEquals(Step.READ_CLOCK, () -> {
+                    readClock();
+                    return this;
+                })
                 .onMessageEquals(Step.CHECK_MORE, this::checkSome)
                 .onSignal(PostStop.class, signal -> onEnd())
                 .onSignal(PreRestart.class, signal -> onEnd())
@@ -261,6 +271,9 @@ final class SessionSweeper extends AbstractBehavior<SessionSweeper.Command> {
         now = shared.clock().instant();
         if (now.isAfter(before.plus(LONGEST_STEP)) || now.isBefore(countedFrom)) {
             countedFrom = now;
+        }
+        if (now.isAfter(before.plus(SMALL_STEP))) {
+            getContext().getSelf().tell(Step.SWEEP);
         }
     }
 

@@ -38,6 +38,7 @@ import io.zitipekko.actors.model.type.ServiceEdgeRouterPolicies;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.Sessions;
+import io.zitipekko.actors.model.type.StrictModes;
 import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.people.Apps;
 import io.zitipekko.actors.model.type.people.SsoAdministrators;
@@ -73,6 +74,7 @@ public record LostAccess(boolean everything, Set<EntityId> concerned) {
             Revocations.TYPE,
             Logouts.TYPE,
             SsoProviders.TYPE,
+            StrictModes.TYPE,
             ExternalJwtSigners.TYPE,
             EdgeRouterPolicies.TYPE,
             ServiceEdgeRouterPolicies.TYPE);
@@ -159,6 +161,10 @@ public record LostAccess(boolean everything, Set<EntityId> concerned) {
                     SsoProviders.TYPE, id, before, after, (was, is) -> Apps.takeGrants(is) || !Apps.takeGrants(was))) {
                 after.all(Grants.TYPE).forEach(grant -> concerned.add(grant.serviceId()));
             }
+        } else if (type == StrictModes.TYPE) {
+            after.all(ApiSessions.TYPE).stream()
+                    .filter(session -> !ApiSessions.byStrictMode(after, session))
+                    .forEach(session -> concerned.add(session.id()));
         } else if (type == Logouts.TYPE) {
             concerned.add(id);
         } else if (type == Revocations.TYPE) {

@@ -337,7 +337,10 @@ public final class Verdicts {
                         .orElse(EndCause.REVOKED);
             case CREDENTIAL ->
                 view.get(Authenticators.TYPE, new AuthenticatorId(id)).isPresent()
-                        ? EndCause.NEW_PASSWORD
+                        ? (StrictModes.since(view)
+                                        .equals(Optional.of(revocation.meta().createdAt()))
+                                ? EndCause.STRICT_MODE
+                                : EndCause.NEW_PASSWORD)
                         : view.get(AuthPolicies.TYPE, new AuthPolicyId(id)).isPresent()
                                 ? EndCause.REVOKED
                                 : EndCause.CREDENTIAL_REFUSED;

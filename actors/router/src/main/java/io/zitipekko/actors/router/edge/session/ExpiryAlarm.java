@@ -15,7 +15,7 @@ public final class ExpiryAlarm {
      * Rights expire by the clock, but timers measure elapsed time. This interval limits the delay after the clock was
      * set forward.
      */
-    private static final Duration LOOK_AT_LEAST_EVERY = Duration.ofSeconds(1);
+    private static final Duration LOOK_AT_LEAST_EVERY = Duration.ofMillis(500);
 
     private final InstantSource clock;
     private final CircuitTimer timer;
