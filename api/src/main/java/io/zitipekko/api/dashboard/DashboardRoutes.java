@@ -2,7 +2,6 @@ package io.zitipekko.api.dashboard;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.diagnosis.Diagnosis;
-import io.zitipekko.actors.controller.diagnosis.Gaps;
 import io.zitipekko.actors.controller.diagnosis.RecentRefusals;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.controller.history.query.ClusterHistory;
@@ -134,7 +133,7 @@ public final class DashboardRoutes {
                 owner.map(who -> access.of(who, type, search)).orElseGet(() -> access.to(service.get(), type, search));
         return switch (request.variable("name")) {
             case "counts" -> Overview.Counts.of(network);
-            case "gaps" -> Gaps.of(network.view, request.now());
+            case "gaps" -> diagnosis.gaps();
             case "administrators" ->
                 search.in(
                         new Settings(network.view, request.now()).administrators(),

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.diagnosis.Answer;
 import io.zitipekko.actors.controller.diagnosis.DeviceVerdict;
 import io.zitipekko.actors.controller.diagnosis.Diagnosis;
-import io.zitipekko.actors.controller.diagnosis.Gaps;
 import io.zitipekko.actors.controller.diagnosis.Health;
 import io.zitipekko.actors.controller.diagnosis.Question;
 import io.zitipekko.actors.controller.diagnosis.Step;
@@ -273,10 +272,7 @@ public final class DiagnosisRoutes {
         status.put(
                 "noDirectPaths",
                 DirectRule.refusal(context.api().model().view()).orElse(""));
-        return ApiResponse.ok(status.set(
-                "security",
-                Json.tree(Gaps.of(
-                        context.api().model().view(), context.api().clock().instant()))));
+        return ApiResponse.ok(status.set("security", Json.tree(diagnosis.gaps())));
     }
 
     private <E extends Entity> E named(

@@ -117,6 +117,27 @@ final class GatewayDevicesIT {
     }
 
     @Test
+    void statusNamesOnlyTheHostsThatReachAnyTarget() {
+        for (String host : List.of("open-host", "narrow-host")) {
+            Path identity = machine(host);
+            net.cli.run("expose", "on-" + host, "--on", host, "--to", "127.0.0.1:7", "--allow", "#nobody");
+            tunnelers.add(net.cli.start(
+                    "tunnel",
+                    "host",
+                    "-i",
+                    identity.toString(),
+                    "--allow-target",
+                    host.equals("open-host") ? "any" : "127.0.0.1:7"));
+            await().atMost(MiniOverlay.PATIENCE)
+                    .until(() -> net.cli.run("list", "terminators").contains("on-" + host));
+        }
+
+        assertThat(net.cli.attempt("status").out())
+                .containsPattern("targets are not limited at the hosts .*open-host")
+                .doesNotContainPattern("targets are not limited.*narrow-host");
+    }
+
+    @Test
     void overHttp2ItCountsOnlyForTheAppOfItsConnection() throws Exception {
         try (Http2Client client = new Http2Client(on(pat), wiki)) {
             // A stranger would get fewer.

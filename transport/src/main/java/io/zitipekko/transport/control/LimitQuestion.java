@@ -23,6 +23,9 @@ public record LimitQuestion(String identity, boolean hosts, String service, Stri
     /** A host's reason ends with this if its server has accepted a connection, and closed it without a byte. */
     public static final String CLOSED_AT_ONCE = "the server closed the connection at once, without a response";
 
+    /** The answer to {@link #ofTargets} where the owner has named none. */
+    public static final String ANY_TARGET = "any target";
+
     private static final Pattern OPTION = Pattern.compile("--allow-(?:target|name|route|ssh)");
 
     public LimitQuestion(String identity, boolean hosts, String service, String appData) {
@@ -32,6 +35,15 @@ public record LimitQuestion(String identity, boolean hosts, String service, Stri
     /** Asks a client how its connections to a service travel. The value is a clause for people. Releases before 0.5.0 ignore it. */
     public static LimitQuestion ofPaths(String identity, String service, String serviceName) {
         return new LimitQuestion(identity, false, service, serviceName, false);
+    }
+
+    /** Asks a host whether its owner has limited its targets at all. Releases before 0.6.0 give no value. */
+    public static LimitQuestion ofTargets(String identity) {
+        return new LimitQuestion(identity, true, "", "", false);
+    }
+
+    public boolean isOfTargets() {
+        return equals(ofTargets(identity));
     }
 
     /** Then {@link #appData} is the service's name. */

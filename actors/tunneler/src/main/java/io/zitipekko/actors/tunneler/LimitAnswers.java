@@ -37,6 +37,10 @@ record LimitAnswers(ActorSystem<?> system, EngineState state, AllowedTargets tar
 
     /** Never fails. */
     CompletionStage<Optional<String>> to(String key, LimitQuestion question) {
+        if (question.isOfTargets()) {
+            return CompletableFuture.completedStage(
+                    Optional.of(LimitQuestion.ANY_TARGET).filter(any -> targets.isOpen()));
+        }
         return ofLimits(key, question)
                 .thenApply(reason ->
                         reason.filter(text -> LimitQuestion.option(text).isPresent()))

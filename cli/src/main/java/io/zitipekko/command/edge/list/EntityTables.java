@@ -75,7 +75,7 @@ final class EntityTables {
                         NAME,
                         Field.of("FULL NAME", EntityTables::fullName),
                         at("PROVIDER", "/provider"),
-                        at("STATE", "/state"),
+                        Field.of("STATE", EntityTables::personState),
                         at("GROUPS", "/groups"),
                         Field.of("DEVICES", person -> Field.items(person.path("devices"))
                                 .map(EntityTables::device)
@@ -367,5 +367,10 @@ final class EntityTables {
                         : " [" + hostName + "]")
                 + (system.isEmpty() ? "" : " with " + system)
                 + " (" + device.path("state").asText() + ")";
+    }
+
+    private static String personState(JsonNode person) {
+        String state = person.path("state").asText();
+        return state.equals("active") && person.path("prepared").asBoolean() ? "prepared" : state;
     }
 }

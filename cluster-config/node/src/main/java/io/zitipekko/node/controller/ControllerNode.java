@@ -299,6 +299,12 @@ public final class ControllerNode {
                         LOOK_AT_CERTIFICATES_EVERY,
                         certificates::look,
                         controller.system().dispatchers().lookup(DispatcherSelector.blocking()));
+        controller
+                .running()
+                .diagnosis()
+                .watchRootKey(() -> CompletableFuture.supplyAsync(
+                        () -> RootKeys.beside(file.certificates()).map(Path::toString),
+                        controller.system().dispatchers().lookup(DispatcherSelector.blocking())));
         Optional<ControllerMetrics> metrics = metrics(file, controller, certificates);
         webhooks.watch(all -> {
             metrics.ifPresent(measured -> measured.watch(all));

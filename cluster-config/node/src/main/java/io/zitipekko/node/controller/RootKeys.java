@@ -5,12 +5,14 @@ import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.identity.pem.PemBlock;
 import io.zitipekko.transport.pki.KeyPairs;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -41,6 +43,14 @@ final class RootKeys {
                 ofCa = false;
             }
         });
+    }
+
+    /** The root's key in the PKI folder that has one of these certificates. Blocks. */
+    static Optional<Path> beside(List<Path> certificates) {
+        return certificates.stream()
+                .map(file -> file.resolve("../../../root-ca/keys/root-ca.key").normalize())
+                .filter(Files::isRegularFile)
+                .findFirst();
     }
 
     boolean isIn(Path file, String text) {

@@ -86,6 +86,8 @@ final class SsoIT {
                             shell, "sso add other --no-trial --anyone --client-id ziti --issuer " + issuer + "2"))
                     .contains("could use their token", "sso update other --bound-only");
             LineCommands.run(shell, "sso remove other");
+            LineCommands.run(shell, "sso prepare eve@example.com");
+            assertThat(LineCommands.run(shell, "list people")).containsPattern("eve@example.com .* prepared");
             LineCommands.run(shell, "expose db --on router1 --to 127.0.0.1:5432 --allow group:engineering");
             LineCommands.run(shell, "expose books --on router1 --to 127.0.0.1:5432 --allow group:finance");
 

@@ -66,7 +66,10 @@ final class HardenedServerIT {
             assertThat(logIn(machine("owner"), address, second).code()).isEqualTo(1);
             assertThat(cli.attempt("status").out())
                     .containsPattern("security +strict")
+                    .contains("root CA's key is on this server")
                     .doesNotContain("passwords may be short");
+            Files.delete(home.resolve("pki/root-ca/keys/root-ca.key"));
+            assertThat(cli.attempt("status").out()).doesNotContain("root CA's key");
             assertThat(cli.run("direct")).contains("are on");
             cli.run("edge", "create", "identity", "user");
             assertThat(cli.refusal("edge", "create", "authenticator", "updb", "user", "user", "fourteen chars"))

@@ -105,6 +105,7 @@ public final class Diagnosis {
     private final WebResults webResults;
     private final ServerHealth servers;
     private final ProviderHealth providers;
+    private final MachineGaps machines;
 
     /** A host that loses its right leaves no other trace, and the fix must name it. */
     private final Map<ServiceId, IdentityId> lastHosts = new ConcurrentHashMap<>();
@@ -139,6 +140,7 @@ public final class Diagnosis {
         events.subscribe(refusals::on);
         this.dials = new DialResults(clock);
         this.servers = new ServerHealth(this.fabric, dials, clock);
+        this.machines = new MachineGaps(this.fabric, clock);
         this.providers = new ProviderHealth(externalTokens::discover, clock);
         this.webResults =
                 new WebResults(model::view, cluster, CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS), clock);
@@ -196,6 +198,17 @@ public final class Diagnosis {
                 clock.instant());
     }
 
+    /** @param file the path of the root CA's key, while it is on this machine; must neither block nor fail */
+    public void watchRootKey(Supplier<CompletionStage<Optional<String>>> file) {
+        machines.rootKey = file;
+    }
+
+    /** What the machines have said is as new as the last {@link #checkedHealth}, or some seconds old. */
+    public Gaps gaps() {
+        ModelView view = model.view();
+        return Gaps.of(view, machines.known(view), clock.instant());
+    }
+
     public void watchHistory(History own) {
         history = own;
     }
@@ -221,6 +234,7 @@ public final class Diagnosis {
                         .whenComplete((done, failure) -> quota.finished())
                 : CompletableFuture.completedStage(null);
         return tried.thenComposeAsync(done -> servers.ask(model.view(), true))
+                .thenCombine(machines.ask(model.view()), (hosts, limits) -> hosts)
                 .thenCombineAsync(providers.ask(model.view()), (hosts, sso) -> health(limit));
     }
 

@@ -48,6 +48,8 @@ public record Gaps(boolean strict, List<Gap> open) {
         LEAVERS("the setup of SCIM, or a login each day"),
         VERIFICATION("OpenZiti's SDKs and apps cannot use these services"),
         UNVERIFIED("OpenZiti's SDKs and apps cannot use these services"),
+        ROOT("keeping one file elsewhere, and fetching it for a rotation"),
+        TARGETS("each new target needs the host's owner"),
         STRICT("logins by password or external JWT in OpenZiti's SDKs, and direct paths until you run 'direct on'"),
         NAMES("a router's new name needs an administrator"),
         EXPIRED("a machine that was away for longer than its certificate lasts must re-enroll"),
@@ -60,8 +62,13 @@ public record Gaps(boolean strict, List<Gap> open) {
         }
     }
 
+    /** Only those that the model shows. */
     public static Gaps of(ModelView view, Instant now) {
-        List<Gap> open = new ArrayList<>();
+        return of(view, List.of(), now);
+    }
+
+    static Gaps of(ModelView view, List<Gap> ofMachines, Instant now) {
+        List<Gap> open = new ArrayList<>(ofMachines);
         Stream.of(strictMode(view), exclusions(view), routerNames(view))
                 .flatMap(Optional::stream)
                 .forEach(open::add);

@@ -142,6 +142,15 @@ record LimitSteps(
                 .orElse(CompletableFuture.completedStage(""));
     }
 
+    /** False also if the host cannot tell. Never fails. */
+    static CompletionStage<Boolean> reachesAnyTarget(FabricDirectory fabric, Identity host, RouterId router) {
+        return ask(
+                        fabric,
+                        List.of(router),
+                        LimitQuestion.ofTargets(host.id().value()).name())
+                .thenApply(LimitQuestion.ANY_TARGET::equals);
+    }
+
     static Optional<Identity> answeringHost(ModelView view, Terminator terminator) {
         return Optional.ofNullable(terminator.hostId())
                 .flatMap(id -> view.get(Identities.TYPE, id))
