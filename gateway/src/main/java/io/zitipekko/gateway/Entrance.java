@@ -124,7 +124,7 @@ record Entrance(
         if (program && !request.wantsPage()) {
             return toProgram("programs reach " + origin() + " only on a device that runs 'ziti-pekko up " + portal
                     + "'. If it runs, its login or its access may have ended: 'ziti-pekko explain " + origin()
-                    + "' tells what is missing");
+                    + "' tells what is missing. Or it belongs to another account: see 'up --allow-web-user'");
         }
         // A script cannot follow a redirect to a login, and would report it as a fault of CORS.
         if (session == null) {

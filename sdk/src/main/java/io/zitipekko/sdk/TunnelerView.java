@@ -88,6 +88,11 @@ public final class TunnelerView {
         return context.gateways().openAtLeastForBrowsers(service, app);
     }
 
+    /** See {@link GatewayDialer#openForBrowsers}. */
+    public CompletionStage<Flow<ByteString, ByteString, NotUsed>> toGatewayForBrowsers(HostPort app) {
+        return context.gateways().openForBrowsers(app);
+    }
+
     /** For requests to this identity's controllers before its login. Presents no certificate. Blocks. */
     public static SSLContext controllerTls(ZitiIdentityFile identity) {
         return SslContexts.anonymousClientOfControllers(

@@ -4,6 +4,7 @@ import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.actors.tunneler.allow.AllowList.Kind;
 import io.zitipekko.command.CommandFailure;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options by which a machine's owner limits what the network may do with it. */
@@ -28,6 +29,14 @@ public final class LimitOptions {
                     + " addresses. May be repeated (default: any).")
     List<String> routes = List.of();
 
+    @Option(
+            names = AllowList.WEB_USER,
+            paramLabel = "USER",
+            description =
+                    "Let only this account and root use web apps as the device. Others must log in with a browser (default: any; on a person's device, whoever joined with sudo).")
+    @Nullable
+    String webUser;
+
     @Option(names = "--no-host", description = "Host nothing, not even on loopback.")
     boolean noHost;
 
@@ -36,8 +45,16 @@ public final class LimitOptions {
         if (noHost && !targets.isEmpty()) {
             throw new CommandFailure("--no-host contradicts --allow-target: leave out one of them");
         }
-        AllowList limits = with(AllowList.OPEN, Kind.TARGET, noHost ? List.of(AllowList.NONE) : targets);
+        AllowList limits = with(ofWebUser(), Kind.TARGET, noHost ? List.of(AllowList.NONE) : targets);
         return with(with(limits, Kind.NAME, names), Kind.ROUTE, routes);
+    }
+
+    private AllowList ofWebUser() {
+        try {
+            return webUser == null ? AllowList.OPEN : AllowList.OPEN.withWebUser(webUser);
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailure(AllowList.WEB_USER + ": " + e.getMessage(), e);
+        }
     }
 
     private static AllowList with(AllowList limits, Kind kind, List<String> values) {

@@ -71,7 +71,9 @@ public record ServiceUser(String name) {
                 "env"));
         // By name, so that the proxy's password stays out of the arguments.
         System.getenv().keySet().stream()
-                .filter(variable -> !PROXY_VARIABLES.contains(variable) && !variable.startsWith("SSL_CERT_"))
+                .filter(variable -> !PROXY_VARIABLES.contains(variable)
+                        && !variable.startsWith("SSL_CERT_")
+                        && !variable.equals("SUDO_USER"))
                 .forEach(variable -> command.add("--unset=" + variable));
         command.add("PATH=/usr/bin:/bin");
         command.addAll(environment());

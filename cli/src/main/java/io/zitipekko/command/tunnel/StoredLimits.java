@@ -40,10 +40,14 @@ public record StoredLimits(Path home) {
     }
 
     /**
-     * Sets the default of a person's device, unless its owner has named targets. Call it after {@link #update} and before
+     * Sets the defaults of a person's device, unless its owner has given those options. Call it after {@link #update} and before
      * the identity file is written, and {@link #read} the limits afterwards.
      */
-    public void hostNothingByDefault() {
+    public void makePersonal() {
+        String caller = System.getenv("SUDO_USER");
+        if (caller != null && read().webUser().isEmpty()) {
+            update(AllowList.OPEN.withWebUser(caller), false);
+        }
         if (!read().given().containsKey(AllowList.Kind.TARGET)) {
             update(AllowList.OPEN.with(AllowList.Kind.TARGET, List.of(AllowList.NONE)), false);
             Invocation.err()
@@ -68,6 +72,6 @@ public record StoredLimits(Path home) {
     /** The limits that {@link #update} would store. */
     public AllowList with(AllowList given, boolean notStrict) {
         AllowList before = read();
-        return given.after(notStrict ? new AllowList(false, before.given(), before.direct()) : before);
+        return given.after(notStrict ? before.notStrict() : before);
     }
 }

@@ -170,7 +170,7 @@ record UpLogin(UpHome home, Optional<NetworkUrl> network, CredentialOptions how,
                         MachineName.read(),
                         keyUrl)
                 .toJson();
-        new StoredLimits(home.folder()).hostNothingByDefault();
+        new StoredLimits(home.folder()).makePersonal();
         PkiFolder.write(file, identity, "rw-------");
         for (UpIdentityFile old : former) {
             old.setAside();

@@ -78,9 +78,16 @@ public final class GatewayDialer {
 
     /** Like {@link #open}. If the device's login has ended, the tunnel still serves browsers, which have their own. */
     public CompletionStage<Flow<ByteString, ByteString, NotUsed>> openAtLeastForBrowsers(String service, HostPort app) {
-        return open(service, app).exceptionallyCompose(failure -> keeper.certificate()
-                .map(own -> atAny(own, app, "").exceptionallyCompose(again -> CompletableFuture.failedStage(failure)))
-                .orElseGet(() -> CompletableFuture.failedStage(failure)));
+        return open(service, app).exceptionallyCompose(failure -> openForBrowsers(app)
+                .exceptionallyCompose(again -> CompletableFuture.failedStage(failure)));
+    }
+
+    /** A tunnel without the device's login, so its clients need their own. */
+    public CompletionStage<Flow<ByteString, ByteString, NotUsed>> openForBrowsers(HostPort app) {
+        return keeper.certificate()
+                .map(own -> atAny(own, app, ""))
+                .orElseGet(() -> CompletableFuture.failedStage(new ZitiException(
+                        "a tunnel to a web gateway needs a certificate, and this identity has none")));
     }
 
     private CompletionStage<Flow<ByteString, ByteString, NotUsed>> atAny(Identity own, HostPort app, String headers) {

@@ -233,7 +233,9 @@ public final class SdkOverlay implements Overlay {
             HostPort app = new HostPort(
                     Intercept.normalized(client.hostname()),
                     client.destination().getPort());
-            var tunnel = TunnelerView.of(ziti).toGatewayForAnyClient(webApp.get(), app);
+            TunnelerView view = TunnelerView.of(ziti);
+            var tunnel =
+                    client.guest() ? view.toGatewayForBrowsers(app) : view.toGatewayForAnyClient(webApp.get(), app);
             return Circuit.of(Flow.completionStageFlow(tunnel).mapMaterializedValue(made -> tunnel));
         }
         String service = dial.service().name();

@@ -16,11 +16,14 @@ import java.util.stream.Stream;
  * @param strict allows loopback, the names below {@code ziti} and neither a route nor a direct path, besides what the options add
  * @param given no rules for {@code none}
  * @param direct whether it may take direct paths; empty without an option
+ * @param webUser the {@link WebUser}, or {@code any}; empty without an option
  */
-public record AllowList(boolean strict, Map<Kind, List<AllowRule>> given, Optional<Boolean> direct) {
-    public static final AllowList OPEN = new AllowList(false, Map.of(), Optional.empty());
-    public static final AllowList STRICT = new AllowList(true, Map.of(), Optional.empty());
+public record AllowList(
+        boolean strict, Map<Kind, List<AllowRule>> given, Optional<Boolean> direct, Optional<String> webUser) {
+    public static final AllowList OPEN = new AllowList(false, Map.of(), Optional.empty(), Optional.empty());
+    public static final AllowList STRICT = new AllowList(true, Map.of(), Optional.empty(), Optional.empty());
     public static final String NONE = "none";
+    public static final String WEB_USER = "--allow-web-user";
 
     private static final String STRICT_OPTION = "--strict";
     private static final String NO_HOST = "--no-host";
@@ -94,11 +97,28 @@ public record AllowList(boolean strict, Map<Kind, List<AllowRule>> given, Option
                 || (rules.size() > 1 && rules.contains(AllowRule.ANY))) {
             throw new IllegalArgumentException(words + " (expected: any or none alone)");
         }
-        return new AllowList(false, Map.of(kind, rules), Optional.empty()).over(this);
+        return new AllowList(false, Map.of(kind, rules), Optional.empty(), Optional.empty()).over(this);
     }
 
     public AllowList withDirect(Optional<Boolean> option) {
-        return new AllowList(strict, given, option);
+        return new AllowList(strict, given, option, webUser);
+    }
+
+    /** @throws IllegalArgumentException if it is no user name */
+    public AllowList withWebUser(String name) {
+        if (!name.matches("(?U)[^\\s\\p{Cntrl},]{1,256}")) {
+            throw new IllegalArgumentException("'" + name + "' (expected: one user name or user id, or any)");
+        }
+        return new AllowList(strict, given, direct, Optional.of(name));
+    }
+
+    /** Empty if all accounts use web apps as the device. */
+    public Optional<String> onlyWebUser() {
+        return webUser.filter(name -> !name.equalsIgnoreCase("any"));
+    }
+
+    public AllowList notStrict() {
+        return new AllowList(false, given, direct, webUser);
     }
 
     public boolean allowsDirect() {
@@ -110,7 +130,7 @@ public record AllowList(boolean strict, Map<Kind, List<AllowRule>> given, Option
         Map<Kind, List<AllowRule>> both = new EnumMap<>(Kind.class);
         both.putAll(other.given);
         both.putAll(given);
-        return new AllowList(strict || other.strict, both, direct.or(other::direct));
+        return new AllowList(strict || other.strict, both, direct.or(other::direct), webUser.or(other::webUser));
     }
 
     /** Like {@link #over}, but {@code --strict} takes back what earlier runs have allowed. */
@@ -118,7 +138,8 @@ public record AllowList(boolean strict, Map<Kind, List<AllowRule>> given, Option
         Map<Kind, List<AllowRule>> kept = new EnumMap<>(Kind.class);
         kept.putAll(earlier.given);
         kept.values().removeIf(rules -> strict && !rules.isEmpty());
-        return over(new AllowList(earlier.strict, kept, earlier.direct.filter(allowed -> !strict || !allowed)));
+        return over(new AllowList(
+                earlier.strict, kept, earlier.direct.filter(allowed -> !strict || !allowed), earlier.webUser));
     }
 
     /** Empty if the kind is open. */
@@ -168,6 +189,7 @@ public record AllowList(boolean strict, Map<Kind, List<AllowRule>> given, Option
             Optional.ofNullable(given.get(kind)).ifPresent(rules -> options.add(option(kind, rules)));
         }
         direct.ifPresent(allowed -> options.add(allowed ? DIRECT : NO_DIRECT));
+        webUser.ifPresent(name -> options.add(WEB_USER + "=" + name));
         return options;
     }
 
@@ -175,7 +197,7 @@ public record AllowList(boolean strict, Map<Kind, List<AllowRule>> given, Option
     public AllowList spelledOut() {
         Map<Kind, List<AllowRule>> all = new EnumMap<>(Kind.class);
         Stream.of(Kind.values()).forEach(kind -> rules(kind).ifPresent(rules -> all.put(kind, rules)));
-        return new AllowList(false, all, allowsDirect() ? Optional.empty() : Optional.of(false));
+        return new AllowList(false, all, allowsDirect() ? Optional.empty() : Optional.of(false), webUser);
     }
 
     private static String option(Kind kind, List<AllowRule> rules) {
@@ -195,6 +217,7 @@ public record AllowList(boolean strict, Map<Kind, List<AllowRule>> given, Option
         boolean strict = false;
         List<String> lines = text.lines().map(String::strip).toList();
         Map<Kind, List<String>> values = new EnumMap<>(Kind.class);
+        AllowList user = OPEN;
         for (String line : lines) {
             strict |= line.equals(STRICT_OPTION);
             if (line.isEmpty()
@@ -203,6 +226,10 @@ public record AllowList(boolean strict, Map<Kind, List<AllowRule>> given, Option
                 continue;
             }
             String[] words = (line.equals(NO_HOST) ? Kind.TARGET.option() + "=" + NONE : line).split("[=\\s]", 2);
+            if (words.length == 2 && words[0].equals(WEB_USER)) {
+                user = OPEN.withWebUser(words[1].strip());
+                continue;
+            }
             Kind kind = Stream.of(Kind.values())
                     .filter(known -> words.length == 2 && known.option().equals(words[0]))
                     .findAny()
@@ -211,6 +238,7 @@ public record AllowList(boolean strict, Map<Kind, List<AllowRule>> given, Option
             values.computeIfAbsent(kind, first -> new ArrayList<>()).add(words[1]);
         }
         AllowList list = (strict ? STRICT : OPEN)
+                .over(user)
                 .withDirect(Stream.of(NO_DIRECT, DIRECT)
                         .filter(lines::contains)
                         .findFirst()
@@ -230,6 +258,10 @@ public record AllowList(boolean strict, Map<Kind, List<AllowRule>> given, Option
                         .map(kind -> kind.plural() + " "
                                 + rules(kind).map(rules -> text(rules, ", ")).orElse("open"))
                         .collect(Collectors.joining("; "));
-        return allowsDirect() ? kinds : kinds + "; no direct paths";
+        return kinds
+                + (allowsDirect() ? "" : "; no direct paths")
+                + onlyWebUser()
+                        .map(name -> "; only " + name + " and root use web apps as the device")
+                        .orElse("");
     }
 }

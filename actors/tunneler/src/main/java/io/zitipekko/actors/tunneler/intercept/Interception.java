@@ -1,6 +1,9 @@
 package io.zitipekko.actors.tunneler.intercept;
 
 import io.zitipekko.actors.tunneler.Engine;
+import io.zitipekko.actors.tunneler.allow.SocketOwners;
+import io.zitipekko.actors.tunneler.allow.WebUser;
+import io.zitipekko.actors.tunneler.dial.Dials;
 import io.zitipekko.actors.tunneler.dns.AddressPool;
 import io.zitipekko.actors.tunneler.dns.NameListener;
 import io.zitipekko.actors.tunneler.dns.NameServer;
@@ -11,6 +14,7 @@ import io.zitipekko.actors.tunneler.dns.PoolRange;
 import io.zitipekko.actors.tunneler.dns.RealAddresses;
 import io.zitipekko.actors.tunneler.dns.Upstreams;
 import io.zitipekko.actors.tunneler.dns.WantedNames;
+import io.zitipekko.actors.tunneler.overlay.Client;
 import io.zitipekko.actors.tunneler.resolver.MachineNameServers;
 import io.zitipekko.actors.tunneler.resolver.SystemResolver;
 import io.zitipekko.actors.tunneler.status.MachineProblems;
@@ -38,6 +42,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -45,6 +50,8 @@ import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.util.ByteString;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,6 +90,17 @@ public final class Interception {
     private volatile WantedNames names = WantedNames.NONE;
     private volatile List<InetSocketAddress> diverted = List.of();
 
+    private Function<Client, Flow<ByteString, ByteString, ?>> circuits(ActorSystem<?> system, Engine engine) {
+        Executor blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
+        Dials dials = engine.dials();
+        Function<Client, Flow<ByteString, ByteString, ?>> all =
+                settings.lanInterfaces().isEmpty() ? new GoneAddresses(dials, blocking)::watched : dials::intercepted;
+        Optional<String> owner = engine.allowed().onlyWebUser();
+        return owner.isEmpty()
+                ? all
+                : new Guests(new WebUser(owner.get(), SocketOwners.LINUX), dials, all, blocking)::marked;
+    }
+
     private Interception(ActorSystem<?> system, Engine engine, InterceptionSettings settings) throws IOException {
         Preflight.check();
         this.settings = settings;
@@ -96,16 +114,7 @@ public final class Interception {
                 .searching(new MachineNameServers()::search);
         PathProbes probes = new PathProbes();
         clients = new InterceptedClients(
-                system,
-                engine.dials(),
-                settings.lanInterfaces().isEmpty()
-                        ? new GoneAddresses(engine.dials(), system.dispatchers().lookup(DispatcherSelector.blocking()))
-                                ::watched
-                        : engine.dials()::intercepted,
-                pool,
-                this::nameServerAt,
-                probes,
-                settings.udpIdle());
+                system, engine.dials(), circuits(system, engine), pool, this::nameServerAt, probes, settings.udpIdle());
         tproxy = await(Tproxy.start(system, clients.sinks()));
         try {
             listener = await(NameListener.open(system, server, bound()));

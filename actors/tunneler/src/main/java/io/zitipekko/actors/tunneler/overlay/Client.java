@@ -9,8 +9,18 @@ import java.net.InetSocketAddress;
  * @param source the program's address
  * @param destination the address that it has dialed; unresolved if it has given only a name, as SOCKS allows
  * @param hostname the name behind the destination; empty for none
+ * @param guest whether a web app must not take it for the device
  */
-public record Client(Protocol protocol, InetSocketAddress source, InetSocketAddress destination, String hostname) {
+public record Client(
+        Protocol protocol, InetSocketAddress source, InetSocketAddress destination, String hostname, boolean guest) {
+    public Client(Protocol protocol, InetSocketAddress source, InetSocketAddress destination, String hostname) {
+        this(protocol, source, destination, hostname, false);
+    }
+
+    public Client asGuest() {
+        return new Client(protocol, source, destination, hostname, true);
+    }
+
     /** A client that has dialed an IP address. */
     public Client(Protocol protocol, InetSocketAddress source, InetSocketAddress destination) {
         this(protocol, source, destination, "");

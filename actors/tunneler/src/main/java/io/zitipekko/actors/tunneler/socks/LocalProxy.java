@@ -1,5 +1,6 @@
 package io.zitipekko.actors.tunneler.socks;
 
+import io.zitipekko.actors.tunneler.allow.SocketOwners;
 import io.zitipekko.actors.tunneler.dial.Dials;
 import io.zitipekko.actors.tunneler.overlay.Circuit;
 import io.zitipekko.actors.tunneler.overlay.Client;

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.sun.net.httpserver.HttpServer;
 import io.zitipekko.actors.tunneler.Engine;
 import io.zitipekko.actors.tunneler.EngineSettings;
+import io.zitipekko.actors.tunneler.allow.SocketOwners;
 import io.zitipekko.actors.tunneler.host.HostSettings;
 import io.zitipekko.actors.tunneler.overlay.MemoryOverlay;
 import io.zitipekko.actors.tunneler.proxy.Step;

@@ -1,0 +1,41 @@
+package io.zitipekko.actors.tunneler.allow;
+
+import io.zitipekko.actors.tunneler.overlay.Client;
+import io.zitipekko.transport.text.Explanation;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.nio.file.FileSystems;
+import java.nio.file.attribute.UserPrincipalLookupService;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The account whose programs use web apps as the device. Those of root do too, because root can read the device's key. All methods block.
+ *
+ * @param name or the user id
+ */
+public record WebUser(String name, SocketOwners sockets) {
+    private static final Logger LOG = LoggerFactory.getLogger(WebUser.class);
+
+    /** Whether the client acts as the device. One on a LAN does, because the owner has chosen to serve that. */
+    public boolean includes(Client client) {
+        try {
+            InetAddress source = client.source().getAddress();
+            if (!source.isLoopbackAddress() && NetworkInterface.getByInetAddress(source) == null) {
+                return true;
+            }
+            UserPrincipalLookupService users = FileSystems.getDefault().getUserPrincipalLookupService();
+            String uid = sockets.uid(client.source(), client.destination()).orElse(null);
+            return uid != null
+                    && (uid.equals("0") || users.lookupPrincipalByName(uid).equals(users.lookupPrincipalByName(name)));
+        } catch (IOException | UncheckedIOException e) {
+            LOG.warn(
+                    "cannot tell whether a program belongs to '{}', so it must log in to the web app: {}. Check --allow-web-user",
+                    name,
+                    Explanation.of(e));
+            return false;
+        }
+    }
+}
