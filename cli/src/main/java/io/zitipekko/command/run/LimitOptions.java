@@ -33,7 +33,7 @@ public final class LimitOptions {
             names = AllowList.WEB_USER,
             paramLabel = "USER",
             description =
-                    "Let only this account and root use web apps as the device. Others must log in with a browser (default: any; on a person's device, whoever joined with sudo).")
+                    "Let only this account and root use web apps as the device. Others must log in with a browser (default: any; on a person's device, whoever has joined).")
     @Nullable
     String webUser;
 

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.tunneler.allow.AllowList;
+import io.zitipekko.actors.tunneler.allow.WebUser;
 import io.zitipekko.actors.tunneler.config.Intercept;
 import io.zitipekko.actors.tunneler.dial.DialTable;
 import io.zitipekko.actors.tunneler.dial.DialedService;
@@ -258,7 +260,16 @@ final class LocalRequests {
         return refusal.isEmpty()
                 ? trial(app, "")
                         .explain(false, outcome -> {})
-                        .after(way.ok("gateway", "it takes this device's connections, and dials '" + app.name() + "'")
+                        .after(way.ok(
+                                        "gateway",
+                                        "it takes this device's connections, and dials '" + app.name() + "'"
+                                                + tunnel.engine()
+                                                        .allowed()
+                                                        .onlyWebUser()
+                                                        .map(user -> ". That holds only for the programs of "
+                                                                + WebUser.withRoot(user) + ": see "
+                                                                + AllowList.WEB_USER)
+                                                        .orElse(""))
                                 .json())
                 : way.failed("gateway", refusal, "An administrator's 'status' may tell more.");
     }

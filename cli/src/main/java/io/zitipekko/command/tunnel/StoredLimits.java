@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** The limits in the state directory of {@code up}, so that a later run without options keeps them. */
 public record StoredLimits(Path home) {
@@ -43,10 +44,9 @@ public record StoredLimits(Path home) {
      * Sets the defaults of a person's device, unless its owner has given those options. Call it after {@link #update} and before
      * the identity file is written, and {@link #read} the limits afterwards.
      */
-    public void makePersonal() {
-        String caller = System.getenv("SUDO_USER");
-        if (caller != null && read().webUser().isEmpty()) {
-            update(AllowList.OPEN.withWebUser(caller), false);
+    public void makePersonal(Optional<String> owner) {
+        if (read().webUser().isEmpty()) {
+            owner.ifPresent(name -> update(AllowList.OPEN.withWebUser(name), false));
         }
         if (!read().given().containsKey(AllowList.Kind.TARGET)) {
             update(AllowList.OPEN.with(AllowList.Kind.TARGET, List.of(AllowList.NONE)), false);

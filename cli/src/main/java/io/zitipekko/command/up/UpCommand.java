@@ -1,6 +1,7 @@
 package io.zitipekko.command.up;
 
 import io.zitipekko.actors.tunneler.allow.AllowList;
+import io.zitipekko.actors.tunneler.allow.WebUser;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.KeyOption;
@@ -265,6 +266,10 @@ public final class UpCommand implements Callable<Integer> {
 
     private static void print(AllowList limits) {
         Invocation.out().println("Limits: " + limits + "." + (limits.isOpen() ? " 'up --strict' narrows that." : ""));
+        limits.onlyWebUser()
+                .filter(name -> !WebUser.exists(name))
+                .ifPresent(
+                        name -> warn("this machine has no user '" + name + "': correct it with " + AllowList.WEB_USER));
     }
 
     /** The unit runs a plain {@code up}, so options that are not stored would be lost. */

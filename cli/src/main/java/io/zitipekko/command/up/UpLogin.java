@@ -170,7 +170,7 @@ record UpLogin(UpHome home, Optional<NetworkUrl> network, CredentialOptions how,
                         MachineName.read(),
                         keyUrl)
                 .toJson();
-        new StoredLimits(home.folder()).makePersonal();
+        new StoredLimits(home.folder()).makePersonal(DeviceOwner.name());
         PkiFolder.write(file, identity, "rw-------");
         for (UpIdentityFile old : former) {
             old.setAside();

@@ -35,7 +35,7 @@ record UpToken(UpHome home, PastedInvitation token, Optional<Pkcs11Url> key) imp
         String identity = OwnEnrollment.withOneTimeToken(token.jwt(), MachineName.read(), url)
                 .toJson();
         if (token.isForDevice()) {
-            new StoredLimits(home.folder()).makePersonal();
+            new StoredLimits(home.folder()).makePersonal(DeviceOwner.name());
         }
         if (Files.exists(file)) {
             // An identity that was invited again. Its old key stays, in case the token came from another network.

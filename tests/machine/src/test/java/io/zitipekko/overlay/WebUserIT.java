@@ -47,12 +47,15 @@ final class WebUserIT {
             String app = company.awaitMatch("app (\\S+)");
 
             try (Running up = up(laptop, token)) {
-                up.awaitLine("only daemon and root use web apps as the device");
+                up.awaitLine("web apps take only daemon and root for the device");
                 await().atMost(MiniOverlay.PATIENCE)
                         .until(() -> visit(laptop, 1, app).contains("Ziti-Assertion"));
 
                 assertThat(visit(laptop, 0, app)).contains("Ziti-Assertion");
                 assertThat(visit(laptop, 2, app)).contains("HTTP/1.1 403").doesNotContain("Ziti-Assertion");
+            }
+            try (Running up = up(laptop, "--allow-web-user=deamon")) {
+                up.awaitLine("has no user 'deamon'");
             }
             try (Running up = up(laptop, "--allow-web-user=any")) {
                 up.awaitLine("Connected as");

@@ -106,7 +106,7 @@ public record AllowList(
 
     /** @throws IllegalArgumentException if it is no user name */
     public AllowList withWebUser(String name) {
-        if (!name.matches("(?U)[^\\s\\p{Cntrl},]{1,256}")) {
+        if (!name.matches("(?U)[^\\s\\p{Cntrl},][^\\p{Cntrl},]{0,255}")) {
             throw new IllegalArgumentException("'" + name + "' (expected: one user name or user id, or any)");
         }
         return new AllowList(strict, given, direct, Optional.of(name));
@@ -261,7 +261,7 @@ public record AllowList(
         return kinds
                 + (allowsDirect() ? "" : "; no direct paths")
                 + onlyWebUser()
-                        .map(name -> "; only " + name + " and root use web apps as the device")
+                        .map(name -> "; web apps take only " + WebUser.withRoot(name) + " for the device")
                         .orElse("");
     }
 }

@@ -19,6 +19,21 @@ import org.slf4j.LoggerFactory;
 public record WebUser(String name, SocketOwners sockets) {
     private static final Logger LOG = LoggerFactory.getLogger(WebUser.class);
 
+    /** The accounts, in words. */
+    public static String withRoot(String name) {
+        return name.equals("root") ? name : name + " and root";
+    }
+
+    /** Whether this machine knows the account now. That of a directory may come later. */
+    public static boolean exists(String name) {
+        try {
+            FileSystems.getDefault().getUserPrincipalLookupService().lookupPrincipalByName(name);
+            return true;
+        } catch (IOException unknown) {
+            return false;
+        }
+    }
+
     /** Whether the client acts as the device. One on a LAN does, because the owner has chosen to serve that. */
     public boolean includes(Client client) {
         try {

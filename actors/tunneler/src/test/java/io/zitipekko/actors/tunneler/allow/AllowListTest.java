@@ -37,7 +37,7 @@ final class AllowListTest {
             ''                                        | open, so the network may use any target, name and route
             --strict                                  | targets localhost; names *.ziti; routes none; no direct paths
             --no-host                                 | targets none; names open; routes open
-                    --no-host --allow-web-user=jörg@corp      | targets none; names open; routes open; only jörg@corp and root use web apps as the device
+                    --no-host --allow-web-user=jörg@corp      | targets none; names open; routes open; web apps take only jörg@corp and root for the device
                     --no-host --allow-web-user=any            | targets none; names open; routes open
             --strict --no-host --allow-name=ANY       | targets none; names open; routes none; no direct paths
             --strict --allow-target=192.0.2.9/24:80   | targets localhost, 192.0.2.0/24:80; names *.ziti; routes none; no direct paths
