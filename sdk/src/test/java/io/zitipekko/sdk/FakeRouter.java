@@ -105,6 +105,9 @@ final class FakeRouter implements ChannelAcceptor, AutoCloseable {
     private final Map<CircuitOf, End> circuits = new ConcurrentHashMap<>();
     private final Set<String> hostsThatEndCircuits = ConcurrentHashMap.newKeySet();
     final Map<String, byte[]> hostKeys = new ConcurrentHashMap<>();
+    /** The key of each bind. Another host may bind the service while a dial waits for its answer. */
+    private final Map<End, byte[]> keysOfBinds = new ConcurrentHashMap<>();
+
     private final AtomicInteger lastChild = new AtomicInteger(0x7fffffff);
     private final SharedTlsListener listener;
 
@@ -282,15 +285,15 @@ final class FakeRouter implements ChannelAcceptor, AutoCloseable {
         lastDial = toHost;
         host.channel()
                 .request(Lane.HIGH, toHost, Duration.ofSeconds(5))
-                .whenComplete(
-                        (answer, failure) -> dialed(dialer, hostEnd, connect, service, endsInSdks, answer, failure));
+                .whenComplete((answer, failure) ->
+                        dialed(dialer, hostEnd, connect, keysOfBinds.get(host), endsInSdks, answer, failure));
     }
 
     private void dialed(
             End dialer,
             End host,
             Message connect,
-            String service,
+            byte @Nullable [] keyOfBind,
             boolean endsInSdks,
             @Nullable Message answer,
             @Nullable Throwable failure) {
@@ -307,7 +310,7 @@ final class FakeRouter implements ChannelAcceptor, AutoCloseable {
         if (endsInSdks) {
             headers.bool(EdgeHeader.USE_XGRESS_TO_SDK, true);
         }
-        byte[] key = answer.headers().bytes(EdgeHeader.PUBLIC_KEY).orElse(hostKeys.get(service));
+        byte[] key = answer.headers().bytes(EdgeHeader.PUBLIC_KEY).orElse(keyOfBind);
         if (key != null && !withholdHostKey) {
             headers.bytes(EdgeHeader.PUBLIC_KEY, tampering.hostKey(key));
         }
@@ -334,7 +337,10 @@ final class FakeRouter implements ChannelAcceptor, AutoCloseable {
             return;
         }
         String service = bind.bodyText().replace("Bind:id-of-", "");
-        bind.headers().bytes(EdgeHeader.PUBLIC_KEY).ifPresent(key -> hostKeys.put(service, key));
+        bind.headers().bytes(EdgeHeader.PUBLIC_KEY).ifPresent(key -> {
+            hostKeys.put(service, key);
+            keysOfBinds.put(host, key);
+        });
         if (bind.headers().bool(EdgeHeader.USE_XGRESS_TO_SDK)) {
             hostsThatEndCircuits.add(service);
         }
