@@ -15,8 +15,9 @@ import org.slf4j.LoggerFactory;
  * The account whose programs use web apps as the device. Those of root do too, because root can read the device's key. All methods block.
  *
  * @param name or the user id
+ * @param servesLan whether the owner has chosen to serve other machines, which then act as the device too
  */
-public record WebUser(String name, SocketOwners sockets) {
+public record WebUser(String name, boolean servesLan) {
     private static final Logger LOG = LoggerFactory.getLogger(WebUser.class);
 
     /** The accounts, in words. */
@@ -34,15 +35,17 @@ public record WebUser(String name, SocketOwners sockets) {
         }
     }
 
-    /** Whether the client acts as the device. One on a LAN does, because the owner has chosen to serve that. */
+    /** Whether the client acts as the device.  */
     public boolean includes(Client client) {
         try {
             InetAddress source = client.source().getAddress();
-            if (!source.isLoopbackAddress() && NetworkInterface.getByInetAddress(source) == null) {
+            if (servesLan && !source.isLoopbackAddress() && NetworkInterface.getByInetAddress(source) == null) {
                 return true;
             }
             UserPrincipalLookupService users = FileSystems.getDefault().getUserPrincipalLookupService();
-            String uid = sockets.uid(client.source(), client.destination()).orElse(null);
+            String uid = SocketOwners.LINUX
+                    .uid(client.source(), client.destination())
+                    .orElse(null);
             return uid != null
                     && (uid.equals("0") || users.lookupPrincipalByName(uid).equals(users.lookupPrincipalByName(name)));
         } catch (IOException | UncheckedIOException e) {

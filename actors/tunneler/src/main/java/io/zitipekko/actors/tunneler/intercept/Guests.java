@@ -1,32 +1,39 @@
 package io.zitipekko.actors.tunneler.intercept;
 
-import io.zitipekko.actors.tunneler.allow.WebUser;
-import io.zitipekko.actors.tunneler.dial.Dials;
 import io.zitipekko.actors.tunneler.overlay.Client;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.util.ByteString;
 
-/** Marks the clients of web apps that belong to another account than the owner's. They reach the gateway as any browser does. */
+/**
+ * Marks the clients of web apps that belong to another account than the owner's. They reach the gateway as any browser does.
+ *
+ * @param isOwner blocks
+ */
 record Guests(
-        WebUser owner, Dials dials, Function<Client, Flow<ByteString, ByteString, ?>> circuits, Executor blocking) {
+        Predicate<Client> dialsWebApp,
+        Predicate<Client> isOwner,
+        Function<Client, Flow<ByteString, ByteString, ?>> circuits,
+        Executor blocking) {
     Flow<ByteString, ByteString, ?> marked(Client client) {
         // Reading the kernel's sockets takes milliseconds, which other services need not wait for.
-        if (dials.table()
-                .find(client)
-                .flatMap(found -> found.service().behindGateway())
-                .isEmpty()) {
+        if (!dialsWebApp.test(client)) {
             // The table may get such an app before the dial.
             return circuits.apply(client.asGuest());
         }
-        return Flow.completionStageFlow(CompletableFuture.supplyAsync(
-                () -> circuit(owner.includes(client) ? client : client.asGuest()), blocking));
+        return Flow.completionStageFlow(
+                CompletableFuture.supplyAsync(() -> isOwner.test(client) ? client : client.asGuest(), blocking)
+                        .thenApply(this::whenRun));
     }
 
-    private Flow<ByteString, ByteString, NotUsed> circuit(Client client) {
-        return circuits.apply(client).mapMaterializedValue(circuit -> NotUsed.getInstance());
+    /** A circuit takes its place at once, and would keep it for ever if its client had gone meanwhile. */
+    private Flow<ByteString, ByteString, CompletionStage<NotUsed>> whenRun(Client client) {
+        return Flow.fromMaterializer((materializer, attributes) ->
+                circuits.apply(client).mapMaterializedValue(circuit -> NotUsed.getInstance()));
     }
 }

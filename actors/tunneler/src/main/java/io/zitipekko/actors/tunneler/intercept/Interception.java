@@ -1,7 +1,6 @@
 package io.zitipekko.actors.tunneler.intercept;
 
 import io.zitipekko.actors.tunneler.Engine;
-import io.zitipekko.actors.tunneler.allow.SocketOwners;
 import io.zitipekko.actors.tunneler.allow.WebUser;
 import io.zitipekko.actors.tunneler.dial.Dials;
 import io.zitipekko.actors.tunneler.dns.AddressPool;
@@ -46,6 +45,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -95,10 +95,14 @@ public final class Interception {
         Dials dials = engine.dials();
         Function<Client, Flow<ByteString, ByteString, ?>> all =
                 settings.lanInterfaces().isEmpty() ? new GoneAddresses(dials, blocking)::watched : dials::intercepted;
-        Optional<String> owner = engine.allowed().onlyWebUser();
-        return owner.isEmpty()
-                ? all
-                : new Guests(new WebUser(owner.get(), SocketOwners.LINUX), dials, all, blocking)::marked;
+        Optional<WebUser> owner = engine.allowed()
+                .onlyWebUser()
+                .map(name -> new WebUser(name, !settings.lanInterfaces().isEmpty()));
+        Predicate<Client> dialsWebApp = client -> dials.table()
+                .find(client)
+                .flatMap(found -> found.service().behindGateway())
+                .isPresent();
+        return owner.isEmpty() ? all : new Guests(dialsWebApp, owner.get()::includes, all, blocking)::marked;
     }
 
     private Interception(ActorSystem<?> system, Engine engine, InterceptionSettings settings) throws IOException {
