@@ -86,7 +86,8 @@ class DirectVerdictTest {
                 Samples.put(Samples.servicePolicy(
                         "p1", PolicyType.DIAL, Semantic.ANY_OF, List.of("#all"), List.of("#all"))),
                 Samples.put(Samples.certificate("a1", "dialer")),
-                Samples.put(Samples.apiSession("as1", "dialer", "a1")),
+                // Strict mode ends the other kind of session, and its circuits with it.
+                Samples.put(Samples.apiSession("as1", "dialer", "a1").withBound(true)),
                 Samples.put(Samples.session("s1", "as1", "dialer", "db")));
         network.authorizer = (api, service, type, router) -> TestFabric.allowed(
                 Samples.apiSession("as1", "dialer", "a1"),
@@ -168,12 +169,8 @@ class DirectVerdictTest {
 
         await().until(() ->
                 Stream.of(ingress, egress).allMatch(end -> withdrawn(end).contains(open.circuitId())));
-        if (!cause.equals("strict")) {
-            // A strict network refuses this test's legacy session.
-            assertThat(network.directory().circuit(new CircuitId(open.circuitId())))
-                    .isPresent();
-            assertThat(verdict(dial()).orElseThrow()).contains(cause);
-        }
+        assertThat(network.directory().circuit(new CircuitId(open.circuitId()))).isPresent();
+        assertThat(verdict(dial()).orElseThrow()).contains(cause);
     }
 
     @Test

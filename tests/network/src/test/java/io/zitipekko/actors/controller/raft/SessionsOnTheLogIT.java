@@ -106,8 +106,12 @@ class SessionsOnTheLogIT {
         ApiSessionId unused = logIn(follower).session().id();
 
         useAt(follower, used, TIMEOUT.multipliedBy(2));
+        // An election gives each session its whole timeout again, and a deletion takes a moment to arrive.
+        Awaitility.await().atMost(SOON).until(() -> {
+            sessions.get(follower).apiSessions().touch(used);
+            return !exists(follower, unused);
+        });
         assertThat(exists(follower, used)).isTrue();
-        assertThat(exists(follower, unused)).isFalse();
 
         controllers.kill(leader);
         sessions.remove(leader);
