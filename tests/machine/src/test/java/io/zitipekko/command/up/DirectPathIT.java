@@ -99,7 +99,7 @@ final class DirectPathIT {
         Client client = tcp().awaitDirect();
 
         await().atMost(MINUTE)
-                .untilAsserted(() -> assertThat(client.quickEcho()).isLessThan(Duration.ofMillis(2)));
+                .untilAsserted(() -> assertThat(client.medianEcho()).isLessThan(Duration.ofMillis(2)));
         sites.connect("echo", "udp").awaitDirect();
     }
 

@@ -88,7 +88,7 @@ final class TwoSites implements AutoCloseable {
                 except (OSError, SystemExit):
                     return seen
             orders = {"bulk": lambda: echo(64, 1024), "stream": stream, "last": last,
-                      "ping": lambda: statistics.quantiles([echo(1, 64) for _ in range(2000)], n=100)[0]}
+                      "ping": lambda: statistics.median(echo(1, 64) for _ in range(2000))}
             while True: print("result", round(1e6 * orders[input()]()), flush=True)
             """;
 
@@ -274,8 +274,7 @@ final class TwoSites implements AutoCloseable {
             return this;
         }
 
-        /** The first percentile. The slower echoes also measure how long the other tests have kept the cores. */
-        Duration quickEcho() {
+        Duration medianEcho() {
             process.send("ping");
             return result();
         }

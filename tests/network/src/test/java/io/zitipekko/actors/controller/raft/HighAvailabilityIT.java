@@ -359,7 +359,7 @@ class HighAvailabilityIT {
                         gate.propose(proposal(put(service("two")))).toCompletableFuture())
                 .failsWithin(Duration.ofMillis(500))
                 .withThrowableThat()
-                .withMessageContaining("no Raft leader for "));
+                .withMessageMatching(".*no Raft leader for ([3-9]|\\d{2,}) s.*"));
 
         controllers.restart("n2");
         Awaitility.await().until(() -> left.leader().isPresent());
