@@ -35,7 +35,7 @@ public record WebUser(String name, boolean servesLan) {
         }
     }
 
-    /** Whether the client acts as the device.  */
+    /** Whether the client acts as the device. */
     public boolean includes(Client client) {
         try {
             InetAddress source = client.source().getAddress();
