@@ -2,8 +2,9 @@ package io.zitipekko.command;
 
 import io.zitipekko.command.local.ConnectCommand;
 import io.zitipekko.command.local.StatusScreen;
+import io.zitipekko.transport.system.InstalledFiles;
 import io.zitipekko.transport.text.Explanation;
-import java.io.File;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
 
@@ -81,8 +82,11 @@ final class QuickCommands {
                 return true;
             }
         }
-        return new File("/etc/systemd/system/ziti-pekko-server.service").canWrite()
-                || new File("/var/lib/ziti-pekko-server").canWrite();
+        return mayWrite("/etc/systemd/system/ziti-pekko-server.service") || mayWrite("/var/lib/ziti-pekko-server");
+    }
+
+    private static boolean mayWrite(String place) {
+        return InstalledFiles.locate(Path.of(place)).toFile().canWrite();
     }
 
     /** The status then depends on these variables. The tunneler must not get them, because they may hold passwords. */

@@ -1,6 +1,7 @@
 package io.zitipekko.command.local;
 
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.transport.system.InstalledFiles;
 import io.zitipekko.transport.system.OperatingSystem;
 import io.zitipekko.transport.system.SystemText;
 import io.zitipekko.transport.text.Explanation;
@@ -24,7 +25,16 @@ public record UpFolder(Path path) {
 
     /** That of this user, without {@code --home}. */
     public static UpFolder usual() {
-        return usual(System.getenv(), System.getProperty("user.name", ""));
+        return usual(System.getenv(), System.getProperty("user.name", "")).located();
+    }
+
+    /** Whether root has joined this machine to a network, and this is another user. */
+    public static boolean isRootsClosed() {
+        return OF_ROOT.located().isClosed();
+    }
+
+    private UpFolder located() {
+        return new UpFolder(InstalledFiles.locate(path));
     }
 
     public static UpFolder usual(Map<String, String> environment, String user) {

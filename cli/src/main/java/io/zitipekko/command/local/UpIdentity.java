@@ -18,7 +18,7 @@ public final class UpIdentity {
 
     /** Whether this machine has joined a network, for this user or for all. */
     public static boolean exists() {
-        return !files().isEmpty() || UpFolder.OF_ROOT.isClosed();
+        return !files().isEmpty() || UpFolder.isRootsClosed();
     }
 
     /** Those of the running tunneler, which may have another {@code --home}. Otherwise the stored ones. */

@@ -1,6 +1,7 @@
 package io.zitipekko.command.systemd;
 
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.transport.system.InstalledFiles;
 import io.zitipekko.transport.system.OperatingSystem;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
@@ -18,7 +19,7 @@ public final class ServerUnit {
             new Unit("ziti-pekko-server.service", Path.of("/etc/default/ziti-pekko-server-proxy"));
     public static final ServiceUser USER = new ServiceUser("ziti-pekko");
 
-    private static final Path USUAL_HOME = Path.of("/var/lib/ziti-pekko-server");
+    private static final Path USUAL_HOME = InstalledFiles.locate(Path.of("/var/lib/ziti-pekko-server"));
     private static final Pattern HOME = Pattern.compile("(?m)^Environment=\"HOME=(.+)\"$");
 
     private ServerUnit() {}

@@ -5,6 +5,7 @@ import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.TerminalText;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.transport.system.InstalledFiles;
 import io.zitipekko.transport.system.OperatingSystem;
 import java.io.IOException;
 import java.io.InputStream;
@@ -58,7 +59,7 @@ public record Unit(String name, Path proxyFile) {
     }
 
     public Path file() {
-        return Path.of("/etc/systemd/system", name);
+        return InstalledFiles.locate(Path.of("/etc/systemd/system", name));
     }
 
     public boolean isActive() throws IOException {

@@ -113,6 +113,6 @@ public final class DownCommand implements Callable<Integer> {
         return LocalTunneler.ask(LocalTunneler.Request.ABOUT)
                 .map(about -> about.path("home").textValue())
                 .map(Path::of)
-                .orElse(UpFolder.OF_ROOT.isClosed() ? UpFolder.OF_ROOT.path() : own.path());
+                .orElse(UpFolder.isRootsClosed() ? UpFolder.OF_ROOT.path() : own.path());
     }
 }

@@ -3,6 +3,7 @@ package io.zitipekko.node.agent;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.zitipekko.node.NodeException;
+import io.zitipekko.transport.system.InstalledFiles;
 import io.zitipekko.transport.system.OperatingSystem;
 import io.zitipekko.transport.text.Explanation;
 import java.io.ByteArrayOutputStream;
@@ -29,9 +30,9 @@ import java.util.concurrent.locks.LockSupport;
  * library, no lambda and no regular expression.
  */
 public final class TunnelerClient {
-    static final Path ROOT_FOLDER = Path.of("/run/ziti-pekko-status");
+    static final Path ROOT_FOLDER = InstalledFiles.locate(Path.of("/run/ziti-pekko-status"));
     /** The runtime directory of the tunneler's unit. */
-    static final Path SERVICE_FOLDER = Path.of("/run/ziti-pekko-tunnel");
+    static final Path SERVICE_FOLDER = InstalledFiles.locate(Path.of("/run/ziti-pekko-tunnel"));
 
     /** The first bytes of each request, as for OpenZiti's agent. */
     static final byte[] MARK = {1, 0xB, 0xA, 0xD, 0xE, 0xC, 0xA, 0xF, 0xE, 0xF, 0, 0, 0xD};
@@ -143,7 +144,7 @@ public final class TunnelerClient {
     static Path ownFolder() {
         if (!OperatingSystem.isLinux()) {
             String below = OperatingSystem.isWindows() ? "AppData/Local" : ".local/state";
-            return Path.of(System.getProperty("user.home"), below, "ziti-pekko-status");
+            return InstalledFiles.locate(Path.of(System.getProperty("user.home"), below, "ziti-pekko-status"));
         }
         StringBuilder name = new StringBuilder("ziti-pekko-");
         String user = System.getProperty("user.name", "");
@@ -151,7 +152,8 @@ public final class TunnelerClient {
             char letter = user.charAt(i);
             name.append(letter < 128 && Character.isLetterOrDigit(letter) ? letter : '_');
         }
-        return Path.of(Objects.requireNonNullElse(System.getenv("TMPDIR"), "/tmp"), name.toString());
+        return InstalledFiles.locate(
+                Path.of(Objects.requireNonNullElse(System.getenv("TMPDIR"), "/tmp"), name.toString()));
     }
 
     /** Another user could make a folder of the same name, and pose as the tunneler. */
