@@ -121,15 +121,16 @@ final class GatewayDevicesIT {
         for (String host : List.of("open-host", "narrow-host")) {
             Path identity = machine(host);
             net.cli.run("expose", "on-" + host, "--on", host, "--to", "127.0.0.1:7", "--allow", "#nobody");
-            tunnelers.add(net.cli.start(
+            Commands.Background hosting = net.cli.start(
                     "tunnel",
                     "host",
                     "-i",
                     identity.toString(),
                     "--allow-target",
-                    host.equals("open-host") ? "any" : "127.0.0.1:7"));
-            await().atMost(MiniOverlay.PATIENCE)
-                    .until(() -> net.cli.run("list", "terminators").contains("on-" + host));
+                    host.equals("open-host") ? "any" : "127.0.0.1:7");
+            tunnelers.add(hosting);
+            hosting.await(() ->
+                    assertThat(net.cli.run("list", "terminators", "--all")).contains("on-" + host));
         }
 
         assertThat(net.cli.attempt("status").out())

@@ -169,7 +169,7 @@ final class TheftRecipesIT {
             }
             assertThatThrownBy(() -> own.management().get("identities")).hasMessageContaining("401");
             owner.run("edge", "login", url, "-u", MiniOverlay.USER, "-p", "a new long password", "-y");
-            assertThat(owner.run("edge", "list", "enrollments")).doesNotContain(token);
+            assertThat(owner.run("edge", "list", "enrollments", "--all")).doesNotContain(token);
         }
     }
 

@@ -15,6 +15,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ThrowingRunnable;
 
 /**
  * Runs commands in this JVM, as one user whose logins are in this folder. Each command has its own streams, so any number
@@ -141,9 +143,15 @@ public record Commands(Path logins, InputStream input) {
         }
 
         public Background awaitOutput(String text) {
-            await().atMost(MiniOverlay.PATIENCE)
+            return await(() -> assertThat(out()).as(this::err).contains(text));
+        }
+
+        /** Waits for what this command brings about, and fails at once with its output if it ends. */
+        public Background await(ThrowingRunnable assertion) {
+            Awaitility.await()
+                    .atMost(MiniOverlay.PATIENCE)
                     .failFast(this::assertRuns)
-                    .untilAsserted(() -> assertThat(out()).as(this::err).contains(text));
+                    .untilAsserted(assertion);
             assertRuns();
             return this;
         }
@@ -163,7 +171,7 @@ public record Commands(Path logins, InputStream input) {
         @Override
         public void close() {
             thread.interrupt();
-            await("the end of '" + thread.getName() + "'")
+            Awaitility.await("the end of '" + thread.getName() + "'")
                     .atMost(MiniOverlay.PATIENCE)
                     .until(() -> !thread.isAlive());
         }

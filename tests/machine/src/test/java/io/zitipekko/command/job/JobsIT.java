@@ -146,7 +146,7 @@ final class JobsIT {
         await().pollInSameThread()
                 .pollInterval(Duration.ofSeconds(1))
                 .atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(admin("list identities")).doesNotContain(" " + rule + "-"));
+                .untilAsserted(() -> assertThat(admin("list identities --all")).doesNotContain(" " + rule + "-"));
     }
 
     private static Running.Result kubernetes(String path, String body) {
@@ -178,7 +178,7 @@ final class JobsIT {
         Running job = onGitHub(url, "short", "cat /proc/*/environ | grep -ac 'ACTIONS_ID_TOKEN_[R]'; " + HOLD);
 
         job.awaitLine("echoed");
-        assertThat(admin("list identities")).contains("short-901-");
+        assertThat(admin("list identities --all")).contains("short-901-");
         assertThat(admin("status")).doesNotContain("expires");
         assertThat(job.finish().output()).contains("\n0\nechoed", "identity expired", "connection ended");
         awaitNoJobs("short");
@@ -197,7 +197,7 @@ final class JobsIT {
         assertThat(job.finish().output()).contains("connection ended");
         up.awaitLine("identity has been deleted or disabled");
         assertThat(up.finish().exitCode()).isOne();
-        assertThat(admin("list identities")).doesNotContain("gone-");
+        assertThat(admin("list identities --all")).doesNotContain("gone-");
     }
 
     @Test
@@ -215,7 +215,7 @@ final class JobsIT {
         assertThat(job(List.of(), "down").finish().exitCode()).isZero();
         up.finish();
 
-        assertThat(admin("list identities")).doesNotContain("lab-");
+        assertThat(admin("list identities --all")).doesNotContain("lab-");
         assertThat(folder.resolve("up/identities/job.json")).doesNotExist();
         assertThat(job(token, "up", url, "--join", "lab").finish().output())
                 .contains("has been used already", "in one 'exec -- sh -c'");

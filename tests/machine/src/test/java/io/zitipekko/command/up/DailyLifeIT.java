@@ -119,7 +119,7 @@ final class DailyLifeIT {
     }
 
     private static String deviceOn(String host) {
-        return run("list identities").replaceFirst("(?s).* (bob@example.com-" + host + "-\\w+).*", "$1");
+        return run("list identities --all").replaceFirst("(?s).* (bob@example.com-" + host + "-\\w+).*", "$1");
     }
 
     @Test
@@ -174,7 +174,7 @@ final class DailyLifeIT {
         assertThat(run("down --forget" + home("stolen"))).contains("still lists this machine");
         assertThat(run("down --forget" + home("db"))).contains("still lists this machine");
 
-        assertThat(run("list identities")).contains("dave-stolen", " db ").doesNotContain("carol-leaving");
+        assertThat(run("list identities --all")).contains("dave-stolen", " db ").doesNotContain("carol-leaving");
     }
 
     @Test

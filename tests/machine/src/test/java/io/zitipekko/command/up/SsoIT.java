@@ -115,8 +115,8 @@ final class SsoIT {
             Instant before = loginEnd(shell);
             LineCommands.run(shell, "sso update company --login-period 1d");
             assertThat(loginEnd(shell)).isEqualTo(before.minus(Duration.ofDays(6)));
-            String device =
-                    LineCommands.run(shell, "list identities").replaceFirst("(?s).* (bob@example.com-\\S+).*", "$1");
+            String device = LineCommands.run(shell, "list identities --all")
+                    .replaceFirst("(?s).* (bob@example.com-\\S+).*", "$1");
             assertThat(LineCommands.run(shell, "revoke " + device))
                     .contains("this is not enough", "revoke --undo person:bob@example.com");
             for (String asked : List.of("status", "connect db.ziti 5432", "explain db")) {

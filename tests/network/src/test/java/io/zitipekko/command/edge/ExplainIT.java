@@ -197,7 +197,7 @@ final class ExplainIT {
                     .doesNotContain("host.v1");
             assertThat(say("status", "--limit", "50").text())
                     .containsPattern("shell has no host: .* ziti-pekko up --service --allow-ssh root");
-            assertThat(say("list", "services").text()).contains("ssh root@HOST.shell.ziti", "sshd, as root");
+            assertThat(say("list", "services", "--all").text()).contains("ssh root@HOST.shell.ziti", "sshd, as root");
 
             host.bind(
                             "shell",

@@ -111,7 +111,7 @@ class OpenZitiCommandsIT {
         String usual = Files.readString(cli.logins().resolve("ziti-pekko.json"));
         login("-i viewer --read-only");
 
-        assertThat(run("list identities -i viewer")).contains("Default Admin");
+        assertThat(run("list identities --all -i viewer")).contains("Default Admin");
         assertThat(run("fabric inspect connected-routers -i viewer")).contains("connectTime");
         Path file = Files.writeString(folder.resolve("viewed.yml"), "services:\n  refused:\n");
         assertThat(run("plan " + file + " -i viewer")).contains("1 to create");
