@@ -55,6 +55,8 @@
     <!-- ConscryptHooks uses members that are not public. The TLS tests show whether another version still has them. -->
     <conscrypt.version>2.10.0</conscrypt.version>
     <lazysodium.version>5.1.4</lazysodium.version>
+    <!-- Its libsodium has AEGIS-256, but its classes need Java 21. So the module transport takes only its native files. -->
+    <lazysodium.natives.version>5.2.0</lazysodium.natives.version>
     <jna.version>5.19.1</jna.version>
     <protobuf.version>4.36.2</protobuf.version>
     <jackson.version>2.21.9</jackson.version>

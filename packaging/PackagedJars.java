@@ -86,9 +86,10 @@ public final class PackagedJars {
      * Ratis brings the whole of Netty and gRPC, with a second BoringSSL. Its messages travel over Artery here, so it needs only Netty's buffers.
      * Pekko's serializer brings LZ4, which no setting of ours turns on, and which also works without its native library.
      * Metrics are served as text, never in Prometheus's Protobuf format. Bouncy Castle is a library here, and no JCA provider.
+     * Our own jar has a newer libsodium than lazysodium's.
      */
     private static final Pattern UNUSED = Pattern.compile(
-            "liblz4-java|io/prometheus/metrics/(shaded|expositionformats/(generated|internal))/"
+            "liblz4-java|^lazysodium.*/libsodium\\.|io/prometheus/metrics/(shaded|expositionformats/(generated|internal))/"
                     + "|META-INF/(native-image|maven/.*/pom.xml)|OSGI-OPT/|^bcprov.*!META-INF/services/|ratis[_./]thirdparty[_./](netty|io[_./](grpc|perfmark|netty/(handler|channel|resolver|bootstrap|internal)))");
 
     /** Below META-INF are classes for newer JDKs than ASM may know. */

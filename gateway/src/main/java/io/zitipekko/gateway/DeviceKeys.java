@@ -21,6 +21,7 @@ import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.CertificateAuthority;
 import io.zitipekko.transport.pki.CertificateSubject;
 import io.zitipekko.transport.pki.KeyPairs;
+import io.zitipekko.transport.secret.KeyDerivation;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
 import java.io.IOException;
@@ -47,8 +48,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * This controller's certificates for browser devices. Each has a key of its own, so that retiring one spares the others. The
@@ -68,7 +67,7 @@ final class DeviceKeys {
     }
 
     private final ControllerContext controller;
-    private final SecretKeySpec secret;
+    private final byte[] secret;
     private final TimeOrderedIds ids;
 
     /** Blocks. A lost or damaged secret only costs new certificates. */
@@ -83,7 +82,7 @@ final class DeviceKeys {
                 text = HexFormat.of().formatHex(random);
                 WholeFile.replace(file, text + "\n", PosixFilePermissions.fromString("rw-------"));
             }
-            this.secret = new SecretKeySpec(HexFormat.of().parseHex(text), "HmacSHA512");
+            this.secret = HexFormat.of().parseHex(text);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot use " + file + ": " + Explanation.of(e), e);
         }
@@ -150,9 +149,8 @@ final class DeviceKeys {
     /** Twice the curve's bits, so that the remainder has no bias (FIPS 186-5 appendix A.2.1). */
     private KeyPair keys(AuthenticatorId id) {
         try {
-            Mac mac = Mac.getInstance(secret.getAlgorithm());
-            mac.init(secret);
-            BigInteger random = new BigInteger(1, mac.doFinal(id.value().getBytes(StandardCharsets.UTF_8)));
+            BigInteger random =
+                    new BigInteger(1, KeyDerivation.extract(secret, id.value().getBytes(StandardCharsets.UTF_8)));
             BigInteger scalar =
                     random.mod(CURVE.getOrder().subtract(BigInteger.ONE)).add(BigInteger.ONE);
             return KeyPairs.of(KeyFactory.getInstance("EC").generatePrivate(new ECPrivateKeySpec(scalar, CURVE)));

@@ -2,8 +2,12 @@ package io.zitipekko.sdk.edge;
 
 import io.zitipekko.sdk.Internal;
 import io.zitipekko.sdk.ZitiException;
+import io.zitipekko.transport.secret.Incoming;
 import io.zitipekko.transport.secret.SecretStreamException;
+import io.zitipekko.transport.secret.SecretStreamFlow;
+import io.zitipekko.transport.secret.SessionKeys;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -15,6 +19,7 @@ import org.apache.pekko.stream.FlowShape;
 import org.apache.pekko.stream.Inlet;
 import org.apache.pekko.stream.Outlet;
 import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.stream.stage.AbstractGraphStageWithMaterializedValue;
 import org.apache.pekko.stream.stage.AsyncCallback;
 import org.apache.pekko.stream.stage.GraphStageLogic;
@@ -24,17 +29,16 @@ import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens a connection in an edge channel and carries its data. One stage does all of it, because each further stage costs
- * memory in every idle connection.
+ * Opens a connection in an edge channel and carries its payloads. Applications get it only behind a {@link SecretStreamFlow}.
  *
  * <pre>
- *           +---------------------------------+
- *    in ~&gt;  |  split, encrypt; end of data    |  ~&gt; channel
- *   out &lt;~  |  decrypt; end of data, closed   |  &lt;~ channel
- *           +---------------------------------+
+ *           +---------------------------------------+
+ *    in ~&gt;  |  payloads; end of data                |  ~&gt; channel
+ *   out &lt;~  |  open, payloads; end of data, closed  |  &lt;~ channel
+ *           +---------------------------------------+
  * </pre>
  *
- * <p><b>Emits when</b> a payload has arrived. Empty elements are dropped in both directions
+ * <p><b>Emits when</b> the connection has opened, or a payload has arrived
  *
  * <p><b>Back-pressures when</b> the connection is not open yet, or its window or its share of the channel's queue is
  * full. If the reader of {@code out} back-pressures, payloads wait up to a limit. Then the connection stops, or in data
@@ -43,26 +47,21 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Completes when</b> the peer has finished or closed. The end of {@code in} half-closes the connection. When both
  * directions have ended, the connection closes. Cancelling {@code out} drops further data
  *
- * <p><b>Fails when</b> the connection cannot be opened, a router ends it, its channel is lost, a payload does not
- * decrypt, a verified connection is cut short, or a datagram is too long. After a failure of {@code in}, the peer gets the earlier data and then an error
+ * <p><b>Fails when</b> the connection cannot be opened, a router ends it, or its channel is lost.
+ * After a failure of {@code in}, the peer gets the earlier data and then an error
  *
  * @param <T> the result of opening
  */
 @Internal
 public final class EdgeConnectionFlow<T>
-        extends AbstractGraphStageWithMaterializedValue<FlowShape<ByteString, ByteString>, CompletionStage<T>> {
-    /** Longest plain text of one payload in a stream of bytes, unless {@link PayloadSize} decides. Readers of other SDKs have problems with longer ones. */
-    static final int CHUNK = 32 << 10;
-
-    /** The most that UDP carries over IPv4. */
-    static final int LONGEST_DATAGRAM = 65_507;
+        extends AbstractGraphStageWithMaterializedValue<FlowShape<ByteString, Incoming>, CompletionStage<T>> {
 
     private static final String ORDERLY = "close called";
-    private static final String FAILED = "the application failed";
+    static final String FAILED = "the application failed";
 
     private final Inlet<ByteString> in = Inlet.create("connection.in");
-    private final Outlet<ByteString> out = Outlet.create("connection.out");
-    private final FlowShape<ByteString, ByteString> shape = FlowShape.of(in, out);
+    private final Outlet<Incoming> out = Outlet.create("connection.out");
+    private final FlowShape<ByteString, Incoming> shape = FlowShape.of(in, out);
     private final Framing framing;
     private final Supplier<CompletionStage<T>> opener;
     private final Function<T, OpenConnection> opened;
@@ -81,7 +80,8 @@ public final class EdgeConnectionFlow<T>
      */
     public static <T> Flow<ByteString, ByteString, CompletionStage<T>> of(
             Framing framing, Supplier<CompletionStage<T>> opener, Function<T, OpenConnection> opened) {
-        return Flow.fromGraph(new EdgeConnectionFlow<>(framing, opener, opened));
+        return SecretStreamFlow.OPENING.join(
+                Flow.fromGraph(new EdgeConnectionFlow<>(framing, opener, opened)), Keep.right());
     }
 
     /** A flow for a connection that opens at once. An exception of {@code opener} fails the stream. */
@@ -91,7 +91,7 @@ public final class EdgeConnectionFlow<T>
     }
 
     @Override
-    public FlowShape<ByteString, ByteString> shape() {
+    public FlowShape<ByteString, Incoming> shape() {
         return shape;
     }
 
@@ -106,10 +106,10 @@ public final class EdgeConnectionFlow<T>
         // Null once the connection is open.
         private @Nullable CompletableFuture<T> opening;
         private @Nullable EdgeConnection connection;
-        private @Nullable ConnectionCipher cipher;
-        private @Nullable PayloadSize payloadSize;
-        // The part of the last element that is not written yet.
-        private ByteString unwritten = ByteString.emptyByteString();
+        // From the opening until it is emitted.
+        private @Nullable CipherEnd unannounced;
+        // The peer's first payload if the opening has read it, until it is emitted.
+        private ByteString received = ByteString.emptyByteString();
         // Whether the last write waits for room.
         private boolean blocked;
         // Whether in has completed. A failure of the stage closes that port too.
@@ -142,16 +142,11 @@ public final class EdgeConnectionFlow<T>
         private void onOpen(OpenConnection open) {
             EdgeConnection own = open.connection();
             opening = null;
+            setKeepGoing(false);
             connection = own;
             own.attach(this);
-            if (isClosed(out)) {
-                own.discard();
-            }
-            if (open.keys() != null) {
-                cipher = new ConnectionCipher(open.keys());
-                blocked = !own.write(cipher.header());
-                deliver(open.received());
-            }
+            received = open.received();
+            unannounced = new CipherEnd(open, framing);
             considerWrite();
             // Data or the end may have arrived already.
             considerPush();
@@ -159,13 +154,7 @@ public final class EdgeConnectionFlow<T>
 
         @Override
         public void onPush() {
-            ByteString data = grab(in);
-            if (framing == Framing.DATAGRAMS && data.size() > LONGEST_DATAGRAM) {
-                abort(new IllegalArgumentException(
-                        "datagram of " + data.size() + " bytes (expected: at most " + LONGEST_DATAGRAM + ")"));
-                return;
-            }
-            unwritten = data;
+            blocked = !Objects.requireNonNull(connection).write(grab(in));
             considerWrite();
         }
 
@@ -187,6 +176,10 @@ public final class EdgeConnectionFlow<T>
 
         @Override
         public void onDownstreamFinish(Throwable cause) {
+            if (cause instanceof SecretStreamException) {
+                abort(cause);
+                return;
+            }
             if (connection != null) {
                 connection.discard();
             }
@@ -196,21 +189,7 @@ public final class EdgeConnectionFlow<T>
 
         private void considerWrite() {
             EdgeConnection own = connection;
-            if (own == null || closed) {
-                return;
-            }
-            if (own.dropsWrites) {
-                // Nothing back-pressures any more, so encrypting this would keep the event loop from all other work.
-                unwritten = ByteString.emptyByteString();
-            }
-            while (!blocked && !unwritten.isEmpty()) {
-                int most = framing == Framing.BYTES ? nextChunk(own) : LONGEST_DATAGRAM;
-                ByteString next = unwritten.take(most);
-                unwritten = unwritten.drop(most);
-                blocked = !own.write(cipher == null ? next : cipher.encrypt(next));
-            }
-            setKeepGoing(!unwritten.isEmpty());
-            if (blocked) {
+            if (own == null || closed || blocked) {
                 return;
             }
             if (!isClosed(in)) {
@@ -219,35 +198,20 @@ public final class EdgeConnectionFlow<T>
                 }
             } else if (!finished) {
                 finished = true;
-                writeEnd(own);
                 own.finish();
                 considerClose();
             }
         }
 
-        private int nextChunk(EdgeConnection own) {
-            // In data mode the routers' buffers are made for short payloads.
-            if (unwritten.size() <= CHUNK
-                    || cipher == null
-                    || !cipher.takesLongMessages()
-                    || !(own instanceof CircuitConnection)) {
-                return CHUNK;
-            }
-            long now = own.edge.timer().nanoTime();
-            if (payloadSize == null) {
-                payloadSize = new PayloadSize(now);
-            }
-            return payloadSize.next(unwritten.size(), now);
-        }
-
-        private void writeEnd(EdgeConnection own) {
-            if (cipher != null) {
-                cipher.end().ifPresent(own::write);
-            }
-        }
-
         private void considerPush() {
             EdgeConnection own = connection;
+            if (unannounced != null && isAvailable(out)) {
+                push(out, unannounced);
+                unannounced = null;
+            } else if (!received.isEmpty() && isAvailable(out)) {
+                push(out, new Incoming.Payload(received));
+                received = ByteString.emptyByteString();
+            }
             // When the outlet is closed, this loop only looks for the end.
             while (own != null && !closed && (isClosed(out) || isAvailable(out))) {
                 EdgeConnection.Arrival next = own.poll();
@@ -256,11 +220,8 @@ public final class EdgeConnectionFlow<T>
                 }
                 if (next instanceof EdgeConnection.Arrival.Data data) {
                     if (!isClosed(out)) {
-                        deliver(data.body());
+                        push(out, new Incoming.Payload(data.body()));
                     }
-                } else if (isCutShort(next)) {
-                    abort(new ZitiException(own.name() + ": "
-                            + SecretStreamException.truncated().getMessage()));
                 } else if (next instanceof EdgeConnection.Arrival.Finished) {
                     if (!isClosed(out)) {
                         complete(out);
@@ -274,28 +235,6 @@ public final class EdgeConnectionFlow<T>
                         failStage(end.failure());
                     }
                 }
-            }
-        }
-
-        /** Whether a router's word is all that says that the peer has finished. */
-        private boolean isCutShort(EdgeConnection.Arrival end) {
-            return cipher != null
-                    && cipher.awaitsEnd()
-                    && !isClosed(out)
-                    && !(end instanceof EdgeConnection.Arrival.Closed how && how.failure() != null);
-        }
-
-        private void deliver(ByteString payload) {
-            ByteString plain;
-            try {
-                plain = cipher == null ? payload : cipher.decrypt(payload);
-            } catch (SecretStreamException notGenuine) {
-                // A forged payload is no error of this program, and an exception would fill the log.
-                abort(notGenuine);
-                return;
-            }
-            if (!plain.isEmpty()) {
-                push(out, plain);
             }
         }
 
@@ -340,17 +279,15 @@ public final class EdgeConnectionFlow<T>
                 });
             }
             if (connection != null) {
-                if (!closed && !(inputEnded && unwritten.isEmpty())) {
+                if (!closed && !inputEnded) {
                     // The stream was killed, for example with its materializer. The peer must not take that for the
                     // end.
                     connection.abort(FAILED);
-                } else if (!closed && !finished) {
-                    writeEnd(connection);
                 }
                 connection.close(ORDERLY);
             }
-            if (cipher != null) {
-                cipher.close();
+            if (unannounced != null) {
+                Optional.ofNullable(unannounced.keys()).ifPresent(SessionKeys::close);
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.zitipekko.sdk.edge;
 
 import io.zitipekko.sdk.Internal;
+import io.zitipekko.transport.secret.SecretStreamFlow;
 import io.zitipekko.transport.secret.SessionKeys;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -19,15 +20,9 @@ public record OpenConnection(EdgeConnection connection, @Nullable SessionKeys ke
 
     /** Closes a connection that gets no stream, and wipes its keys. Call it once. */
     public void close(String reason) {
-        if (keys != null && keys.marksEnd()) {
-            try (ConnectionCipher cipher = new ConnectionCipher(keys)) {
-                connection.write(cipher.header());
-                cipher.end().ifPresent(connection::write);
-            }
+        if (keys != null) {
+            SecretStreamFlow.withoutData(keys).forEach(connection::write);
         }
         connection.close(reason);
-        if (keys != null) {
-            keys.close();
-        }
     }
 }

@@ -1,6 +1,7 @@
 package io.zitipekko.sdk.edge;
 
 import io.zitipekko.transport.secret.SecretStream;
+import io.zitipekko.transport.secret.SecretStreamFlow;
 
 /**
  * Chooses the longest plain text of a payload, for a peer that takes long ones. They cost less for each byte, but nothing
@@ -26,7 +27,7 @@ final class PayloadSize {
             since = now;
             bytes = 0;
         }
-        int length = Math.min(waiting, fast ? SecretStream.LONG_MESSAGE : EdgeConnectionFlow.CHUNK);
+        int length = Math.min(waiting, fast ? SecretStream.LONG_MESSAGE : SecretStreamFlow.CHUNK);
         bytes += length;
         return length;
     }

@@ -14,6 +14,7 @@ import com.tngtech.archunit.core.domain.JavaConstructorCall;
 import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
@@ -93,6 +94,9 @@ final class ArchitectureIT {
             "ChangeList",
             "FileTests",
             "Warnings");
+
+    @ArchTest
+    static final ArchTests theMission = ArchTests.in(MissionRules.class);
 
     @ArchTest
     static final ArchRule transportUsesNeitherHttpNorTypedActors = noClasses()

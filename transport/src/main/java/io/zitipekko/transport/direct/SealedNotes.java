@@ -1,5 +1,6 @@
 package io.zitipekko.transport.direct;
 
+import io.zitipekko.transport.secret.ChaChaPoly;
 import io.zitipekko.transport.secret.SessionKeys;
 import io.zitipekko.transport.xgress.CircuitId;
 import io.zitipekko.transport.xgress.PathNotice;
@@ -7,14 +8,9 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
-import javax.crypto.AEADBadTagException;
-import javax.crypto.Cipher;
-import javax.crypto.spec.IvParameterSpec;
-import javax.crypto.spec.SecretKeySpec;
 import org.apache.pekko.util.ByteString;
 
 /**
@@ -35,13 +31,13 @@ final class SealedNotes {
     private static final byte[] LABEL = "ziti-pekko direct 1".getBytes(StandardCharsets.US_ASCII);
     private static final int KEY_BYTES = 32;
     private static final int NAME_BYTES = 12;
-    private static final int TAG_BYTES = 16;
+    private static final byte[] NOTHING = {};
     private static final int CLEAR_BYTES = PathNotice.SOURCE_BYTES + Long.BYTES;
     private static final int HEAD_BYTES = 2 * Short.BYTES + Integer.BYTES;
     /** Notes are padded to a multiple of this, so that their length says little about the addresses in them. */
     private static final int BLOCK = 128;
 
-    private final SecretKeySpec key;
+    private final byte[] key;
     private final CircuitId name;
     private final boolean dialer;
     // Guarded by this.
@@ -51,7 +47,7 @@ final class SealedNotes {
     /** @param keys are only read */
     SealedNotes(SessionKeys keys, boolean dialer) {
         byte[] secret = keys.export(dialer, LABEL);
-        this.key = new SecretKeySpec(secret, 0, KEY_BYTES, "ChaCha20");
+        this.key = Arrays.copyOf(secret, KEY_BYTES);
         this.name = new CircuitId(HexFormat.of().formatHex(secret, KEY_BYTES, KEY_BYTES + NAME_BYTES));
         this.dialer = dialer;
         Arrays.fill(secret, (byte) 0);
@@ -72,16 +68,12 @@ final class SealedNotes {
                 .putShort((short) text.size())
                 .putInt(attempt)
                 .put(text.toArray());
-        try {
-            byte[] cipher = cipher(Cipher.ENCRYPT_MODE, dialer, ++sealed).doFinal(plain.array());
-            return ByteString.fromArrayUnsafe(ByteBuffer.allocate(CLEAR_BYTES + cipher.length)
-                    .position(PathNotice.SOURCE_BYTES)
-                    .putLong(sealed)
-                    .put(cipher)
-                    .array());
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has ChaCha20-Poly1305", e);
-        }
+        byte[] cipher = ChaChaPoly.seal(key, nonce(dialer, ++sealed), NOTHING, plain.array());
+        return ByteString.fromArrayUnsafe(ByteBuffer.allocate(CLEAR_BYTES + cipher.length)
+                .position(PathNotice.SOURCE_BYTES)
+                .putLong(sealed)
+                .put(cipher)
+                .array());
     }
 
     private static int padded(int textBytes) {
@@ -90,7 +82,7 @@ final class SealedNotes {
 
     /** Empty for a note that is forged, repeated, overtaken or of an unknown kind. */
     synchronized Optional<Opened> open(ByteString body) {
-        int plainBytes = body.size() - CLEAR_BYTES - TAG_BYTES;
+        int plainBytes = body.size() - CLEAR_BYTES - ChaChaPoly.TAG_BYTES;
         if (plainBytes < BLOCK || plainBytes > padded(PathSearch.Notes.MAX_BYTES)) {
             return Optional.empty();
         }
@@ -98,14 +90,15 @@ final class SealedNotes {
         if (number <= opened) {
             return Optional.empty();
         }
-        ByteBuffer plain;
-        try {
-            plain = ByteBuffer.wrap(cipher(Cipher.DECRYPT_MODE, !dialer, number)
-                    .doFinal(body.drop(CLEAR_BYTES).toArray()));
-        } catch (AEADBadTagException forged) {
+        ByteBuffer plain = ChaChaPoly.open(
+                        key,
+                        nonce(!dialer, number),
+                        NOTHING,
+                        body.drop(CLEAR_BYTES).toArray())
+                .map(ByteBuffer::wrap)
+                .orElse(null);
+        if (plain == null) {
             return Optional.empty();
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has ChaCha20-Poly1305", e);
         }
         opened = number;
         int kind = Short.toUnsignedInt(plain.getShort());
@@ -128,13 +121,10 @@ final class SealedNotes {
         }
     }
 
-    private Cipher cipher(int mode, boolean ofDialer, long number) throws GeneralSecurityException {
-        byte[] nonce = ByteBuffer.allocate(Integer.BYTES + Long.BYTES)
+    private static byte[] nonce(boolean ofDialer, long number) {
+        return ByteBuffer.allocate(Integer.BYTES + Long.BYTES)
                 .putInt(ofDialer ? 0 : 1)
                 .putLong(number)
                 .array();
-        Cipher cipher = Cipher.getInstance("ChaCha20-Poly1305");
-        cipher.init(mode, key, new IvParameterSpec(nonce));
-        return cipher;
     }
 }

@@ -3,6 +3,7 @@ package io.zitipekko.transport.provider;
 import com.goterl.lazysodium.utils.LibraryLoader;
 import com.sun.jna.Native;
 import com.sun.jna.NativeLibrary;
+import com.sun.jna.Platform;
 import io.zitipekko.transport.text.Cause;
 import java.io.File;
 import java.io.IOException;
@@ -12,9 +13,19 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The libsodium of this process: lazysodium's, which needs glibc, or else the system's own one. */
+/**
+ * The libsodium of this process, which is the first of these that loads:
+ *
+ * <ol>
+ *   <li>that of lazysodium's newest release. The build copies it beside this class, because that release's classes need Java 21
+ *   <li>that of the lazysodium on the class path, which has more platforms
+ *   <li>the system's own one, as without glibc
+ * </ol>
+ */
 public final class SodiumLibrary {
     private static final Logger LOG = LoggerFactory.getLogger(SodiumLibrary.class);
+    private static final String NEWEST = "/io/zitipekko/transport/provider/libsodium/";
+
     private static @Nullable NativeLibrary library;
 
     private SodiumLibrary() {}
@@ -31,23 +42,38 @@ public final class SodiumLibrary {
             return;
         }
         try {
-            File file = Native.extractFromResourcePath(
-                    "/" + LibraryLoader.getSodiumPathInResources(), LibraryLoader.class.getClassLoader());
-            try {
-                link(functions, file.getAbsolutePath());
-            } finally {
-                // It stays loaded. After a crash nobody would delete it.
-                if (isUnpacked(file) && !file.delete()) {
-                    deleteLater(file);
-                }
-            }
+            linkResource(
+                    functions,
+                    NEWEST + Platform.RESOURCE_PREFIX + "/libsodium"
+                            + (Platform.isWindows() ? ".dll" : Platform.isMac() ? ".dylib" : ".so"));
         } catch (IOException | UnsatisfiedLinkError e) {
             try {
-                link(functions, "sodium");
+                linkOlder(functions);
             } catch (LinkageError none) {
                 // If JNA itself does not work, only the first error tells the reason.
                 e.addSuppressed(none);
                 throw e;
+            }
+        }
+    }
+
+    private static void linkOlder(Class<?> functions) {
+        try {
+            linkResource(functions, "/" + LibraryLoader.getSodiumPathInResources());
+        } catch (IOException | UnsatisfiedLinkError e) {
+            LOG.debug("lazysodium's libsodium cannot be loaded, so the system's is tried: {}", Cause.text(e));
+            link(functions, "sodium");
+        }
+    }
+
+    private static void linkResource(Class<?> functions, String name) throws IOException {
+        File file = Native.extractFromResourcePath(name, SodiumLibrary.class.getClassLoader());
+        try {
+            link(functions, file.getAbsolutePath());
+        } finally {
+            // It stays loaded. After a crash nobody would delete it.
+            if (isUnpacked(file) && !file.delete()) {
+                deleteLater(file);
             }
         }
     }

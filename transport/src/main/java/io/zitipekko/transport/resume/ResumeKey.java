@@ -1,5 +1,6 @@
 package io.zitipekko.transport.resume;
 
+import io.zitipekko.transport.secret.KeyDerivation;
 import io.zitipekko.transport.secret.SessionKeys;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +34,8 @@ final class ResumeKey {
                 .put(ofDialer.bytes())
                 .put(ofHost.bytes())
                 .array();
-        ByteBuffer derived = ByteBuffer.wrap(keys == null ? hmac(LABEL, terms) : keys.export(dialer, terms));
+        ByteBuffer derived =
+                ByteBuffer.wrap(keys == null ? KeyDerivation.extract(LABEL, terms) : keys.export(dialer, terms));
         this.connection = new UUID(derived.getLong(), derived.getLong());
         this.protection = Protection.of(keys);
         this.secret = new byte[32];
@@ -66,13 +68,13 @@ final class ResumeKey {
                 .put(reason.code)
                 .putLong(number)
                 .array();
-        return ByteString.fromArrayUnsafe(Arrays.copyOf(hmac(secret, text), PROOF_BYTES));
+        return ByteString.fromArrayUnsafe(Arrays.copyOf(hmac(text), PROOF_BYTES));
     }
 
-    private static byte[] hmac(byte[] key, byte[] text) {
+    private byte[] hmac(byte[] text) {
         try {
             Mac mac = Mac.getInstance("HmacSHA512");
-            mac.init(new SecretKeySpec(key, "HmacSHA512"));
+            mac.init(new SecretKeySpec(secret, "HmacSHA512"));
             return mac.doFinal(text);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every JDK has HMAC-SHA512", e);

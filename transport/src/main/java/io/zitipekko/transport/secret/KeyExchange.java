@@ -23,18 +23,12 @@ public final class KeyExchange implements AutoCloseable {
     private KeyExchange() {}
 
     /**
-     * Loads the native libraries on another thread, so that the first key pair need not wait for them. Returns at once.
+     * Loads libsodium on another thread, so that the first key pair need not wait for them. Returns at once.
      * A failure is reported by {@link #generate}.
      */
     public static void prepare() {
         if (!PREPARED.getAndSet(true)) {
-            Thread loading = new Thread(
-                    () -> {
-                        if (Libsodium.isUsable()) {
-                            OpensslMessages.isAvailable();
-                        }
-                    },
-                    "ziti-encryption");
+            Thread loading = new Thread(AegisMessages::isFast, "ziti-encryption");
             loading.setDaemon(true);
             loading.start();
         }

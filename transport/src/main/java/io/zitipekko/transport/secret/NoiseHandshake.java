@@ -1,14 +1,10 @@
 package io.zitipekko.transport.secret;
 
-import static io.zitipekko.transport.secret.Libsodium.LAZYSODIUM;
-
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Optional;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,18 +20,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NoiseHandshake {
     public static final int PSK_BYTES = 32;
-    public static final int TAG_BYTES = 16;
+    public static final int TAG_BYTES = ChaChaPoly.TAG_BYTES;
     /** The length of a message with an empty payload: an ephemeral key and a tag. */
     public static final int MESSAGE_BYTES = KeyExchange.PUBLIC_KEY_BYTES + TAG_BYTES;
 
     private static final byte[] NAME = "Noise_NNpsk0_25519_ChaChaPoly_SHA256".getBytes(StandardCharsets.US_ASCII);
-    private static final String HMAC = "HmacSHA256";
+
     private static final byte[] EMPTY = {};
     /** In this pattern each key encrypts one payload, so the nonce is always 0. */
     private static final byte[] NONCE = new byte[12];
 
     private final MessageDigest sha256;
-    private final Mac hmac;
+
     // The specification's h, ck, k, e and re.
     private byte[] hash;
     private byte[] chainingKey;
@@ -54,9 +50,9 @@ public final class NoiseHandshake {
         Libsodium.require();
         try {
             sha256 = MessageDigest.getInstance("SHA-256");
-            hmac = Mac.getInstance(HMAC);
+
         } catch (GeneralSecurityException e) {
-            throw new AssertionError("every JDK has SHA-256 and its HMAC", e);
+            throw new AssertionError("every JDK has SHA-256", e);
         }
         hash = sha256.digest(NAME);
         chainingKey = hash.clone();
@@ -81,9 +77,7 @@ public final class NoiseHandshake {
         ended = true;
         byte[] publicKey = ephemeral.publicKey();
         mixEphemeral(publicKey);
-        byte[] sealed = new byte[payload.length + TAG_BYTES];
-        LAZYSODIUM.crypto_aead_chacha20poly1305_ietf_encrypt(
-                sealed, null, payload, payload.length, hash, hash.length, null, NONCE, key);
+        byte[] sealed = ChaChaPoly.seal(key, NONCE, hash, payload);
         mixHash(sealed);
         ended = false;
         byte[] message = Arrays.copyOf(publicKey, publicKey.length + sealed.length);
@@ -106,15 +100,10 @@ public final class NoiseHandshake {
             return Optional.empty();
         }
         byte[] sealed = Arrays.copyOfRange(message, publicKey.length, message.length);
-        byte[] payload = new byte[sealed.length - TAG_BYTES];
-        if (LAZYSODIUM.crypto_aead_chacha20poly1305_ietf_decrypt(
-                        payload, null, null, sealed, sealed.length, hash, hash.length, NONCE, key)
-                != 0) {
-            return Optional.empty();
-        }
+        Optional<byte[]> payload = ChaChaPoly.open(key, NONCE, hash, sealed);
         mixHash(sealed);
-        ended = false;
-        return Optional.of(payload);
+        ended = payload.isEmpty();
+        return payload;
     }
 
     /** The keys of the connection, after both messages. Ends the handshake. */
@@ -156,20 +145,9 @@ public final class NoiseHandshake {
 
     /** The first two outputs of HKDF. Wipes the chaining key, which the caller replaces. */
     private byte[][] hkdf(byte[] material) {
-        keyHmac(chainingKey);
-        keyHmac(hmac.doFinal(material));
-        byte[] first = hmac.doFinal(new byte[] {1});
-        hmac.update(first);
-        return new byte[][] {first, hmac.doFinal(new byte[] {2})};
-    }
-
-    private void keyHmac(byte[] secret) {
-        try {
-            hmac.init(new SecretKeySpec(secret, HMAC));
-        } catch (GeneralSecurityException e) {
-            throw new AssertionError("HMAC takes any key", e);
-        }
-        wipe(secret);
+        byte[][] keys = KeyDerivation.noise(chainingKey, material);
+        wipe(chainingKey);
+        return keys;
     }
 
     private static void wipe(byte[] secret) {

@@ -2,7 +2,6 @@ package io.zitipekko.transport.secret;
 
 import com.sun.jna.Memory;
 import com.sun.jna.Pointer;
-import io.zitipekko.transport.tls.engine.NativeGcm;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.Arrays;
@@ -15,44 +14,44 @@ import org.jspecify.annotations.Nullable;
  * its plain text. An altered, missing, repeated or reordered message does not decrypt. Not thread-safe. {@link #close}
  * wipes the key.
  *
- * <p>Between verified ends that both have fast AES, a stream that carries much data changes to {@link GcmMessages}
+ * <p>Between verified ends that both have fast AES, a stream that carries much data changes to {@link AegisMessages}
  * (section 15.9). Each end offers that in its header. Nobody can add or remove the offer, because the header is part of the key.
  */
 public abstract sealed class SecretStream implements AutoCloseable {
     public static final int HEADER_BYTES = Libsodium.HEADER_BYTES;
     public static final int OVERHEAD = Libsodium.OVERHEAD;
 
-    /** The longest plain text that suits a peer who has offered AES-GCM. */
+    /** The longest plain text that suits a peer who has offered AEGIS-256. */
     public static final int LONG_MESSAGE = 128 << 10;
 
     /** A shorter stream would gain nothing by the change. */
-    static final int GCM_FROM = 64 << 10;
+    static final int AEGIS_FROM = 64 << 10;
 
-    private static final ByteString GCM_OFFER = ByteString.fromString("ziti-gcm");
+    private static final ByteString AEGIS_OFFER = ByteString.fromString("aegis256");
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    /** The message starts with the key of AES-GCM, which all later ones use. */
+    /** The message starts with the key of AEGIS-256, which all later ones use. */
     private static final byte TAG_PUSH = 1;
 
     private static final byte TAG_FINAL = 3;
-    private static final int SCRATCH_BYTES = LONG_MESSAGE + NativeGcm.KEY_BYTES;
+    /** The change to AEGIS-256 is the longest usual message. */
+    private static final int SCRATCH_BYTES = LONG_MESSAGE + AegisMessages.KEY_BYTES + OVERHEAD;
 
     // Native memory for input and output. It belongs to the thread, not to the connection, so thousands of idle
     // connections share a few buffers.
-    private static final ThreadLocal<Scratch> SCRATCH =
-            ThreadLocal.withInitial(() -> new Scratch(SCRATCH_BYTES + OVERHEAD));
+    private static final ThreadLocal<Scratch> SCRATCH = ThreadLocal.withInitial(() -> new Scratch(SCRATCH_BYTES));
 
     private final Memory state = new Memory(Libsodium.STATE_BYTES);
     private boolean closed;
     private boolean failed;
     /** Null until the change. */
     @Nullable
-    GcmMessages gcm;
+    AegisMessages aegis;
 
     private SecretStream() {}
 
-    private static boolean offersGcm(SessionKeys keys) {
-        return keys.marksEnd() && NativeGcm.isFast();
+    private static boolean offersAegis(SessionKeys keys) {
+        return keys.marksEnd() && AegisMessages.isFast();
     }
 
     Pointer state() {
@@ -66,7 +65,7 @@ public abstract sealed class SecretStream implements AutoCloseable {
     }
 
     int overhead() {
-        return gcm == null ? OVERHEAD : NativeGcm.TAG_BYTES;
+        return aegis == null ? OVERHEAD : AegisMessages.TAG_BYTES;
     }
 
     void fail(String reason) {
@@ -86,8 +85,8 @@ public abstract sealed class SecretStream implements AutoCloseable {
             closed = true;
             state.clear();
             state.close();
-            if (gcm != null) {
-                gcm.close();
+            if (aegis != null) {
+                aegis.close();
             }
         }
     }
@@ -98,13 +97,13 @@ public abstract sealed class SecretStream implements AutoCloseable {
     }
 
     private static Scratch scratch(int bytes) {
-        return bytes <= SCRATCH_BYTES + OVERHEAD ? SCRATCH.get() : new Scratch(bytes);
+        return bytes <= SCRATCH_BYTES ? SCRATCH.get() : new Scratch(bytes);
     }
 
     /** The sending direction. */
     public static final class Encryptor extends SecretStream {
         private final ByteString header;
-        private boolean peerTakesGcm;
+        private boolean peerTakesAegis;
         private long sent;
 
         /** Starts with a fresh random header and the sending key of {@code keys}. */
@@ -113,9 +112,9 @@ public abstract sealed class SecretStream implements AutoCloseable {
             if (Libsodium.crypto_secretstream_xchacha20poly1305_init_push(state(), fresh, keys.send()) != 0) {
                 fail("the encryption cannot be started");
             }
-            if (offersGcm(keys)) {
+            if (offersAegis(keys)) {
                 // The first 16 bytes, which make the subkey, stay random. These keys serve no other stream anyway.
-                GCM_OFFER.copyToArray(fresh, HEADER_BYTES - GCM_OFFER.size(), GCM_OFFER.size());
+                AEGIS_OFFER.copyToArray(fresh, HEADER_BYTES - AEGIS_OFFER.size(), AEGIS_OFFER.size());
                 Libsodium.crypto_secretstream_xchacha20poly1305_init_pull(state(), fresh, keys.send());
             }
             this.header = ByteString.fromArrayUnsafe(fresh);
@@ -133,26 +132,26 @@ public abstract sealed class SecretStream implements AutoCloseable {
             return header;
         }
 
-        /** Learns from the other direction whether the ends have agreed on AES-GCM. */
+        /** Learns from the other direction whether the ends have agreed on AEGIS-256. */
         public void follow(Decryptor opposite) {
-            peerTakesGcm = opposite.agreed;
+            peerTakesAegis = opposite.agreed;
         }
 
         /** Whether the peer takes {@link SecretStream#LONG_MESSAGE} bytes in one message. */
         public boolean takesLongMessages() {
-            return gcm != null;
+            return aegis != null;
         }
 
         /** Encrypts one message. On a verified connection it must not be empty. */
         public ByteString encrypt(ByteString plain) {
             sent += plain.size();
-            if (gcm != null || !peerTakesGcm || sent < GCM_FROM) {
+            if (aegis != null || !peerTakesAegis || sent < AEGIS_FROM) {
                 return encrypt(plain, (byte) 0);
             }
-            byte[] key = new byte[NativeGcm.KEY_BYTES];
+            byte[] key = new byte[AegisMessages.KEY_BYTES];
             RANDOM.nextBytes(key);
             ByteString change = encrypt(ByteString.fromArrayUnsafe(key).concat(plain), TAG_PUSH);
-            gcm = new GcmMessages(key);
+            aegis = new AegisMessages(key);
             return change;
         }
 
@@ -163,20 +162,19 @@ public abstract sealed class SecretStream implements AutoCloseable {
 
         ByteString encrypt(ByteString plain, byte tag) {
             int length = plain.size();
-            Scratch scratch = scratch(length + OVERHEAD);
+            Scratch scratch = scratch(length + overhead());
             try {
                 Pointer state = state();
                 scratch.load(plain);
-                if (gcm != null) {
-                    if (length == 0 && tag != TAG_FINAL) {
-                        throw new IllegalArgumentException("an empty message would end the stream");
-                    }
-                    gcm.seal(scratch.inputView, scratch.outputView);
-                } else if (tag == 0 && OpensslMessages.suits(state, length)) {
-                    OpensslMessages.ofThisThread().encrypt(state, scratch.input, length, scratch.output);
-                } else if (Libsodium.crypto_secretstream_xchacha20poly1305_push(
-                                state, scratch.output, null, scratch.input, length, null, 0, tag)
-                        != 0) {
+                if (aegis != null && length == 0 && tag != TAG_FINAL) {
+                    throw new IllegalArgumentException("an empty message would end the stream");
+                }
+                boolean sealed = aegis != null
+                        ? aegis.seal(scratch.input, length, scratch.output)
+                        : Libsodium.crypto_secretstream_xchacha20poly1305_push(
+                                        state, scratch.output, null, scratch.input, length, null, 0, tag)
+                                == 0;
+                if (!sealed) {
                     fail("the encryption failed");
                 }
                 scratch.wipeInput(length);
@@ -190,7 +188,7 @@ public abstract sealed class SecretStream implements AutoCloseable {
     /** The receiving direction. */
     public static final class Decryptor extends SecretStream {
         private final byte[] lastTag = new byte[1];
-        /** Whether both ends have offered AES-GCM. */
+        /** Whether both ends have offered AEGIS-256. */
         private boolean agreed;
 
         /**
@@ -200,7 +198,7 @@ public abstract sealed class SecretStream implements AutoCloseable {
          */
         public Decryptor(SessionKeys keys, ByteString header) {
             this(keys.receive(), header);
-            agreed = header.takeRight(GCM_OFFER.size()).equals(GCM_OFFER) && offersGcm(keys);
+            agreed = header.takeRight(AEGIS_OFFER.size()).equals(AEGIS_OFFER) && offersAegis(keys);
         }
 
         Decryptor(byte[] key, ByteString header) {
@@ -239,38 +237,33 @@ public abstract sealed class SecretStream implements AutoCloseable {
                 }
                 ByteString plain = scratch.result(plainLength);
                 scratch.wipeOutput(plainLength);
-                return agreed && gcm == null && lastTag[0] == TAG_PUSH ? changeToGcm(plain) : plain;
+                return agreed && aegis == null && lastTag[0] == TAG_PUSH ? changeToAegis(plain) : plain;
             } finally {
                 scratch.release();
             }
         }
 
-        private ByteString changeToGcm(ByteString message) {
-            if (message.size() < NativeGcm.KEY_BYTES) {
-                fail("the peer's change to AES-GCM has no key");
+        private ByteString changeToAegis(ByteString message) {
+            if (message.size() < AegisMessages.KEY_BYTES) {
+                fail("the peer's change to AEGIS-256 has no key");
             }
             byte[] bytes = message.toArrayUnsafe();
-            gcm = new GcmMessages(Arrays.copyOf(bytes, NativeGcm.KEY_BYTES));
-            Arrays.fill(bytes, 0, NativeGcm.KEY_BYTES, (byte) 0);
-            return message.drop(NativeGcm.KEY_BYTES);
+            aegis = new AegisMessages(Arrays.copyOf(bytes, AegisMessages.KEY_BYTES));
+            Arrays.fill(bytes, 0, AegisMessages.KEY_BYTES, (byte) 0);
+            return message.drop(AegisMessages.KEY_BYTES);
         }
 
-        /**
-         * Decrypts a message into {@code scratch}. OpenSSL also refuses valid messages with other tags, so libsodium
-         * then decides.
-         */
+        /** Decrypts a message into {@code scratch}. */
         private boolean opened(Scratch scratch, int length) {
             Pointer state = state();
-            if (gcm != null) {
-                boolean genuine = gcm.open(scratch.inputView, scratch.outputView);
+            if (aegis != null) {
+                boolean genuine = aegis.open(scratch.input, length + AegisMessages.TAG_BYTES, scratch.output);
                 lastTag[0] = genuine && length == 0 ? TAG_FINAL : 0;
                 return genuine;
             }
-            return (OpensslMessages.suits(state, length)
-                            && OpensslMessages.ofThisThread().decrypt(state, scratch.input, length, scratch.output))
-                    || Libsodium.crypto_secretstream_xchacha20poly1305_pull(
-                                    state, scratch.output, null, lastTag, scratch.input, length + OVERHEAD, null, 0)
-                            == 0;
+            return Libsodium.crypto_secretstream_xchacha20poly1305_pull(
+                            state, scratch.output, null, lastTag, scratch.input, length + OVERHEAD, null, 0)
+                    == 0;
         }
     }
 
@@ -294,7 +287,7 @@ public abstract sealed class SecretStream implements AutoCloseable {
          * only the heap.
          */
         void release() {
-            if (input.size() > SCRATCH_BYTES + OVERHEAD) {
+            if (input.size() > SCRATCH_BYTES) {
                 input.close();
                 output.close();
             }

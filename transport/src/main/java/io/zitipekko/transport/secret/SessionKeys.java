@@ -1,11 +1,8 @@
 package io.zitipekko.transport.secret;
 
 import java.nio.ByteBuffer;
-import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.function.UnaryOperator;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /** The two keys of one side of a connection, for receiving and for sending. {@link #close} wipes them. */
 public final class SessionKeys implements AutoCloseable {
@@ -42,11 +39,7 @@ public final class SessionKeys implements AutoCloseable {
                 .put(dialer ? receive() : send())
                 .array();
         try {
-            Mac mac = Mac.getInstance("HmacSHA512");
-            mac.init(new SecretKeySpec(both, "HmacSHA512"));
-            return mac.doFinal(context);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has HMAC-SHA512", e);
+            return KeyDerivation.extract(both, context);
         } finally {
             Arrays.fill(both, (byte) 0);
         }

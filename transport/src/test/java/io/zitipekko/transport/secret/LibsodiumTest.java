@@ -1,13 +1,15 @@
 package io.zitipekko.transport.secret;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.sun.jna.Platform;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("full")
 final class LibsodiumTest {
     /** A program on a machine where no library can be unpacked. */
     static final class Program {
@@ -21,6 +23,16 @@ final class LibsodiumTest {
     }
 
     @Test
+    void theBuildBringsALibraryWithAegis() {
+        assumeTrue(
+                Platform.is64Bit() && !Files.exists(Path.of("/etc/alpine-release")),
+                "lazysodium's newest files are not for this machine");
+
+        assertThat(AegisMessages.isAvailable()).isTrue();
+    }
+
+    @Test
+    @Tag("full")
     void aMissingLibraryIsAnOrdinaryExceptionWithTheRemedy() throws Exception {
         Process program = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

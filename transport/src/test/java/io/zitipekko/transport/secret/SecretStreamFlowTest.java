@@ -1,12 +1,13 @@
 package io.zitipekko.transport.secret;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.zitipekko.transport.tls.engine.NativeGcm;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.stream.BidiShape;
 import org.apache.pekko.stream.FlowShape;
@@ -20,6 +21,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SecretStreamFlowTest {
     private static ActorTestKit kit;
@@ -52,10 +55,54 @@ class SecretStreamFlowTest {
         assertThat(answers).containsExactly(text("a"), text("bc"));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyAVerifiedPeerGetsLongPayloads(boolean verified) throws Exception {
+        assumeTrue(AegisMessages.isFast(), "this machine has no fast AES");
+        UnaryOperator<SessionKeys> kind = keys -> verified ? keys.verified(byte[]::clone) : keys;
+        Flow<ByteString, Incoming, ?> peer = SecretStreamFlow.of(kind.apply(hostKeys()))
+                .reversed()
+                .join(Flow.<ByteString>create())
+                .<Incoming>map(Incoming.Payload::new)
+                .prepend(Source.<Incoming>single(new LongWhereTaken(kind.apply(dialerKeys()))));
+
+        List<Integer> lengths = Source.single(ByteString.fromArray(new byte[1 << 20]))
+                .via(SecretStreamFlow.OPENING.join(peer))
+                .map(ByteString::size)
+                .runWith(Sink.seq(), kit.system())
+                .toCompletableFuture()
+                .get(1, TimeUnit.MINUTES);
+
+        assertThat(Collections.max(lengths)).isEqualTo(verified ? SecretStream.LONG_MESSAGE : SecretStreamFlow.CHUNK);
+        assertThat(lengths.stream().mapToInt(Integer::intValue).sum()).isEqualTo(1 << 20);
+    }
+
+    private record LongWhereTaken(SessionKeys keys) implements Incoming.End {
+        @Override
+        public int nextLength(int waiting, boolean takesLong) {
+            return Math.min(waiting, takesLong ? SecretStream.LONG_MESSAGE : SecretStreamFlow.CHUNK);
+        }
+
+        @Override
+        public boolean dropsPayloads() {
+            return false;
+        }
+
+        @Override
+        public boolean endsByFailure() {
+            return false;
+        }
+
+        @Override
+        public RuntimeException truncated() {
+            return SecretStreamException.truncated();
+        }
+    }
+
     @Test
-    void verifiedEndsChangeToAesGcm() throws Exception {
-        Assumptions.assumeTrue(NativeGcm.isFast(), "this machine has no fast AES");
-        List<ByteString> sent = Collections.nCopies(4, ByteString.fromArray(new byte[SecretStream.GCM_FROM]));
+    void verifiedEndsChangeToAegis() throws Exception {
+        Assumptions.assumeTrue(AegisMessages.isFast(), "this machine has no fast AES");
+        List<ByteString> sent = Collections.nCopies(4, ByteString.fromArray(new byte[SecretStream.AEGIS_FROM]));
         List<Integer> wire = new CopyOnWriteArrayList<>();
         Flow<ByteString, ByteString, ?> echo = SecretStreamFlow.of(hostKeys().verified(byte[]::clone))
                 .reversed()
@@ -72,7 +119,7 @@ class SecretStreamFlowTest {
                 .get(60, TimeUnit.SECONDS);
 
         assertThat(answers).isEqualTo(sent);
-        assertThat(wire).endsWith(SecretStream.GCM_FROM + NativeGcm.TAG_BYTES, NativeGcm.TAG_BYTES);
+        assertThat(wire).endsWith(SecretStream.AEGIS_FROM + AegisMessages.TAG_BYTES, AegisMessages.TAG_BYTES);
     }
 
     @Test

@@ -57,10 +57,6 @@ final class ConscryptHooks {
     private static final Method SET_SCHEMES =
             method(CRYPTO, "SSL_set_verify_algorithm_prefs", long.class, SSL, int[].class);
     private static final Method PARSE_KEY = method(OpenSSLKey.class, "fromPrivateKey", PrivateKey.class);
-    private static final Field HAS_AES = field(CRYPTO, "HAS_AES_HARDWARE");
-    private static final Method AES_GCM = method(CRYPTO, "EVP_aead_aes_256_gcm");
-    private static final Method SEAL = aead("EVP_AEAD_CTX_seal_buf");
-    private static final Method OPEN = aead("EVP_AEAD_CTX_open_buf");
 
     /** Native code reads and writes here. No content outlives a call, so the connections of a thread share it. */
     private record Scratch(ByteBuffer bytes, long address) {}
@@ -81,15 +77,6 @@ final class ConscryptHooks {
     /** @throws SSLException if BoringSSL cannot use this key */
     static OpenSSLKey parse(PrivateKey key) throws SSLException {
         return (OpenSSLKey) call(PARSE_KEY, null, key);
-    }
-
-    static boolean hasAesHardware() {
-        return (boolean) get(HAS_AES, CRYPTO);
-    }
-
-    /** Seals or opens one message. The buffers keep their positions. */
-    static void gcm(boolean seal, byte[] key, byte[] nonce, ByteBuffer from, ByteBuffer to) throws SSLException {
-        call(seal ? SEAL : OPEN, null, call(AES_GCM, null), key, NativeGcm.TAG_BYTES, to, nonce, from, null);
     }
 
     /** Applies the engine's settings. Unlike Conscrypt's own start, it offers no earlier session. */
@@ -226,11 +213,6 @@ final class ConscryptHooks {
         } catch (NoSuchMethodException e) {
             throw changed(e);
         }
-    }
-
-    private static Method aead(String name) {
-        Class<?> bytes = byte[].class;
-        return method(CRYPTO, name, long.class, bytes, int.class, ByteBuffer.class, bytes, ByteBuffer.class, bytes);
     }
 
     private static LinkageError changed(ReflectiveOperationException e) {

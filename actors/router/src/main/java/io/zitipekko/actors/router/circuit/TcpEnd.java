@@ -6,8 +6,6 @@ import io.zitipekko.transport.verified.Wire;
 import io.zitipekko.transport.xgress.end.CircuitClosed;
 import io.zitipekko.transport.xgress.end.CircuitEnd;
 import io.zitipekko.transport.xgress.end.Delivery;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.pekko.NotUsed;
@@ -53,8 +51,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TcpEnd implements LocalSide {
     private static final int MAX_WRITE = 64 << 10;
-    /** Longest plain text of one encrypted message. Readers of some SDKs have problems with longer ones. */
-    private static final int MAX_PLAIN = 32 << 10;
 
     private final AtomicBoolean signalled = new AtomicBoolean();
     private final Consumer<TcpEnd> whenEnded;
@@ -92,7 +88,7 @@ public final class TcpEnd implements LocalSide {
      * @param keys the result of the key exchange with the other end
      */
     public Flow<ByteString, ByteString, NotUsed> encrypted(SessionKeys keys) {
-        return Flow.of(ByteString.class).mapConcat(TcpEnd::chunks).via(encryptedMessages(keys));
+        return SecretStreamFlow.ofBytes(keys).join(messages());
     }
 
     /** Like {@link #encrypted}, but each element stays one message, as datagrams need it. */
@@ -130,17 +126,6 @@ public final class TcpEnd implements LocalSide {
         };
         steps = wire;
         return wire;
-    }
-
-    private static List<ByteString> chunks(ByteString bytes) {
-        if (bytes.size() <= MAX_PLAIN) {
-            return List.of(bytes);
-        }
-        List<ByteString> chunks = new ArrayList<>();
-        for (ByteString rest = bytes; !rest.isEmpty(); rest = rest.drop(MAX_PLAIN)) {
-            chunks.add(rest.take(MAX_PLAIN));
-        }
-        return chunks;
     }
 
     @Override

@@ -4,25 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.zitipekko.transport.tls.engine.NativeGcm;
+import com.sun.jna.Memory;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Random;
-import javax.crypto.Cipher;
-import javax.crypto.Mac;
-import javax.crypto.spec.GCMParameterSpec;
-import javax.crypto.spec.SecretKeySpec;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** The change of a verified stream to AES-GCM (protocol/02 section 15.9). */
-class GcmMessagesTest {
+/** The change of a verified stream to AEGIS-256 (protocol/02 section 15.9). */
+class AegisMessagesTest {
     private static final ByteString UP = random(32);
     private static final ByteString DOWN = random(33).drop(1);
-    private static final ByteString BULK = random(SecretStream.GCM_FROM);
+    private static final ByteString BULK = random(SecretStream.AEGIS_FROM);
     private static final ByteString WORD = ByteString.fromString("word");
 
     private SecretStream.Encryptor sender;
@@ -30,7 +27,7 @@ class GcmMessagesTest {
 
     @BeforeEach
     void connectVerifiedEnds() {
-        assumeTrue(NativeGcm.isFast(), "this machine has no fast AES");
+        assumeTrue(AegisMessages.isFast(), "this machine has no fast AES");
         connect(true, new SecretStream.Encryptor(hostKeys(true)).header());
     }
 
@@ -54,55 +51,100 @@ class GcmMessagesTest {
 
         assertThat(sender.takesLongMessages()).isTrue();
         for (int length : new int[] {1, 1000, SecretStream.LONG_MESSAGE, 2 * SecretStream.LONG_MESSAGE}) {
-            assertThat(passed(random(length))).isEqualTo(length + NativeGcm.TAG_BYTES);
+            assertThat(passed(random(length))).isEqualTo(length + AegisMessages.TAG_BYTES);
             assertThat(receiver.hasEnded()).isFalse();
         }
         assertThat(receiver.decrypt(sender.end()).isEmpty()).isTrue();
         assertThat(receiver.hasEnded()).isTrue();
     }
 
+    /** Test vectors 1 and 2 of AEGIS-256 in draft-irtf-cfrg-aegis-aead, with their tags of 256 bits. */
+    @ParameterizedTest
+    @CsvSource({
+        "16, 754fc3d8c973246dcc6d741412a4b2361181a1d18091082bf0266f66297d167d2e68b845f61a3b0527d31fc7b7b89f13",
+        "0, 6a348c930adbd654896e1666aad67de989ea75ebaa2b82fb588977b1ffec864a"
+    })
+    void theCipherHasThePublishedVectors(int zeros, String sealed) {
+        byte[] key = Arrays.copyOf(HexFormat.of().parseHex("1001"), 32);
+        byte[] nonce = Arrays.copyOf(HexFormat.of().parseHex("100002"), 32);
+
+        assertThat(sealed(key, nonce, new byte[zeros])).asHexString().isEqualToIgnoringCase(sealed);
+    }
+
     @Test
-    void theJdkDecryptsTheMessagesWithTheKeysAndNoncesOfTheProtocol() throws GeneralSecurityException {
+    void theMessagesHaveTheKeyAndTheNoncesOfTheProtocol() {
         SecretStream.Decryptor unaware = new SecretStream.Decryptor(UP.toArray(), sender.header());
         ByteString change = unaware.decrypt(sender.encrypt(BULK));
         assertThat(change.drop(32)).isEqualTo(BULK);
-        byte[] first = change.take(32).toArray();
-        Mac hkdf = Mac.getInstance("HmacSHA256");
-        hkdf.init(new SecretKeySpec(first, "HmacSHA256"));
-        hkdf.update("ziti-gcm 1 next key".getBytes(StandardCharsets.US_ASCII));
-        byte[] second = hkdf.doFinal(new byte[] {1});
 
-        for (long number = 0; number <= 65_536; number++) {
-            ByteString message = sender.encrypt(WORD);
-            if (number < 2 || number >= 65_535) {
-                Cipher jdk = Cipher.getInstance("AES/GCM/NoPadding", "SunJCE");
-                jdk.init(
-                        Cipher.DECRYPT_MODE,
-                        new SecretKeySpec(number < 65_536 ? first : second, "AES"),
-                        new GCMParameterSpec(
-                                128, ByteBuffer.allocate(12).putLong(4, number).array()));
-                assertThat(jdk.doFinal(message.toArray())).isEqualTo(WORD.toArray());
-            }
+        for (long number = 0; number < 300; number++) {
+            byte[] nonce = ByteBuffer.allocate(32).putLong(24, number).array();
+            assertThat(sender.encrypt(WORD).toArray())
+                    .isEqualTo(sealed(change.take(32).toArray(), nonce, WORD.toArray()));
+        }
+    }
+
+    private static byte[] sealed(byte[] key, byte[] nonce, byte[] plain) {
+        try (AegisMessages messages = new AegisMessages(key, nonce);
+                Memory in = new Memory(64);
+                Memory out = new Memory(96)) {
+            in.write(0, plain, 0, plain.length);
+            assertThat(messages.seal(in, plain.length, out)).isTrue();
+            return out.getByteArray(0, plain.length + AegisMessages.TAG_BYTES);
         }
     }
 
     @Test
-    void aPeerWithoutTheOfferGetsOnlyLibsodiumsMessages() {
+    void aPeerThatOffersAesGcmGetsOnlyTheSecretStream() {
+        connect(true, random(16).concat(ByteString.fromString("ziti-gcm")));
+        receiver = new SecretStream.Decryptor(UP.toArray(), sender.header());
+
+        assertStaysWithTheSecretStream();
+    }
+
+    @Test
+    void aRouterThatAddsTheOfferBreaksTheStream() {
+        sender = new SecretStream.Encryptor(
+                UP.toArray(), random(SecretStream.HEADER_BYTES).toArray());
+        receiver = new SecretStream.Decryptor(
+                hostKeys(true), sender.header().take(16).concat(ByteString.fromString("aegis256")));
+
+        assertRefused(sender.encrypt(WORD));
+    }
+
+    @Test
+    void messagesInAnotherOrderAreRefused() {
+        passed(BULK);
+        ByteString first = sender.encrypt(WORD);
+
+        assertRefused(sender.encrypt(WORD));
+        assertThatThrownBy(() -> receiver.decrypt(first)).hasMessageContaining("already failed");
+    }
+
+    @Test
+    void aMessageThatLacksItsLastByteIsRefused() {
+        passed(BULK);
+
+        assertRefused(sender.encrypt(WORD).dropRight(1));
+    }
+
+    @Test
+    void aPeerWithoutTheOfferGetsOnlyTheSecretStream() {
         connect(true, random(SecretStream.HEADER_BYTES));
         receiver = new SecretStream.Decryptor(UP.toArray(), sender.header());
 
-        assertStaysWithLibsodium();
+        assertStaysWithTheSecretStream();
     }
 
     @Test
     void aClassicConnectionNeitherOffersNorChanges() {
         connect(false, new SecretStream.Encryptor(hostKeys(true)).header());
 
-        assertThat(sender.header().takeRight(8).utf8String()).isNotEqualTo("ziti-gcm");
-        assertStaysWithLibsodium();
+        assertThat(sender.header().takeRight(8).utf8String()).isNotEqualTo("aegis256");
+        assertStaysWithTheSecretStream();
     }
 
-    private void assertStaysWithLibsodium() {
+    private void assertStaysWithTheSecretStream() {
         for (int i = 0; i < 3; i++) {
             assertThat(passed(BULK)).isEqualTo(BULK.size() + SecretStream.OVERHEAD);
         }
