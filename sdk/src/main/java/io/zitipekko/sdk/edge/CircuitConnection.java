@@ -52,10 +52,7 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class CircuitConnection extends EdgeConnection {
     private static final String TRACE_TYPE = "sdk/java";
-    /** One for the whole process, because all contexts share its heap. */
-    private static final CircuitMemory UNREAD = CircuitMemory.of(SharedMemory.ofHeap());
-    /** Apart from that, so that an application's slow readers do not slow down what it writes. */
-    private static final SharedMemory UNACKNOWLEDGED = SharedMemory.ofHeap();
+    private static final CircuitMemory MEMORY = CircuitMemory.of(SharedMemory.CONNECTIONS);
 
     private final CircuitId circuit;
     private final CircuitEnd end;
@@ -71,16 +68,16 @@ public final class CircuitConnection extends EdgeConnection {
 
     /** @param side the end of the circuit that this is; the initiator dialed */
     public CircuitConnection(EdgeChannel edge, ConnId id, String name, CircuitId circuit, CircuitEnd.Side side) {
-        this(edge, id, name, circuit, side, UNREAD);
+        this(edge, id, name, circuit, side, MEMORY);
     }
 
-    /** @param unread limit on the data that waits for slow readers */
+    /** @param memory limit on the data that waits for slow readers */
     CircuitConnection(
-            EdgeChannel edge, ConnId id, String name, CircuitId circuit, CircuitEnd.Side side, CircuitMemory unread) {
+            EdgeChannel edge, ConnId id, String name, CircuitId circuit, CircuitEnd.Side side, CircuitMemory memory) {
         super(edge, id, name);
         this.circuit = circuit;
         this.end = new CircuitEnd(
-                new CircuitEnd.Spec(circuit, side, XgressOptions.SDK, TRACE_TYPE, unread, UNACKNOWLEDGED),
+                new CircuitEnd.Spec(circuit, side, XgressOptions.SDK, TRACE_TYPE, memory),
                 toRouter,
                 new ToStream(),
                 edge.timer());

@@ -17,6 +17,16 @@ public final class SharedMemory {
 
     private static final long NO_LIMIT = Long.MAX_VALUE;
 
+    /** Enough for a keystroke or a short reply. */
+    public static final int LEAST_SHARE = 4 << 10;
+    /** Enough for a usable rate. */
+    private static final int FAIR_SHARE = 64 << 10;
+
+    private static final int OF_OVERDRAFT = 256;
+
+    /** The one budget for the data of all connections of this process: in circuits, lanes and sockets, and in the queues of UDP flows. */
+    public static final SharedMemory CONNECTIONS = ofHeap();
+
     private final long limit;
     private final AtomicLong taken = new AtomicLong();
 
@@ -44,6 +54,15 @@ public final class SharedMemory {
         return Math.max(0, (limit - taken.get()) / OF_FREE);
     }
 
+    /**
+     * Like {@link #allowance}, for what a queue needs to move at all. A few dozen stalled queues take all that is free, and never give it back.
+     * So this share comes from the overdraft, and shrinks only when that runs out too.
+     */
+    public long share() {
+        long overdraft = limit == NO_LIMIT ? 0 : limit + limit / 2 - taken.get();
+        return Math.max(allowance(), Math.max(LEAST_SHARE, Math.min(FAIR_SHARE, overdraft / OF_OVERDRAFT)));
+    }
+
     /** Bytes that nobody uses, never negative. */
     public long free() {
         return Math.max(0, limit - taken.get());
@@ -52,6 +71,11 @@ public final class SharedMemory {
     /** Whether the queues hold half more than the limit. Only messages that cannot wait bring them there. */
     public boolean isOverdrawn() {
         return limit != NO_LIMIT && taken.get() > limit + limit / 2;
+    }
+
+    /** Whether they hold twice the limit, which is half of the heap. Nothing large may then begin to wait. */
+    public boolean isExhausted() {
+        return taken.get() / 2 > limit;
     }
 
     /** Reports that a queue holds this many more bytes; negative for fewer. */

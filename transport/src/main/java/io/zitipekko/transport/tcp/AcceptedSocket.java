@@ -83,7 +83,7 @@ public final class AcceptedSocket {
         }
     }
 
-    private CompletableFuture<TcpSocket> take() {
+    CompletableFuture<TcpSocket> take() {
         expiry.cancel();
         TcpSocket socket = untaken.getAndSet(null);
         return socket == null

@@ -1,5 +1,6 @@
 package io.zitipekko.transport.tcp;
 
+import io.zitipekko.transport.memory.SharedMemory;
 import io.zitipekko.transport.memory.SpareArrays;
 import java.io.IOException;
 import java.net.SocketException;
@@ -39,11 +40,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Emits when</b> there is demand and bytes have arrived, up to 128 KiB, or 160 KiB for TLS
  *
- * <p><b>Back-pressures when</b> 128 KiB wait for room in the kernel; fewer on a slow line, see {@link SendTuning}
+ * <p><b>Back-pressures when</b> 128 KiB wait for room in the kernel; fewer on a slow line, see {@link SendTuning}.
+ * While {@link SharedMemory#CONNECTIONS} is short, a plain socket reads less, and takes an element only when the kernel has room
  *
  * <p><b>Completes when</b> the peer ends its direction. The end of the inlet ends ours, after the last byte
  *
- * <p><b>Fails when</b> the connection does, after the bytes that have arrived, unless nobody takes them. A failure of either port resets it
+ * <p><b>Fails when</b> the connection does, after the bytes that have arrived, unless nobody takes them. A failure of either port resets it.
+ * So does a plain socket whose peer stops reading while that memory is exhausted
  *
  * <p><b>Cancels when</b> a write fails. After its own outlet is cancelled, it discards what arrives
  */
@@ -70,12 +73,19 @@ public final class SocketStage
     private final FlowShape<ByteString, ByteString> shape = FlowShape.of(in, out);
     private final Supplier<CompletableFuture<TcpSocket>> opening;
     private final Optional<Duration> lastBytesTimeout;
+    private final SharedMemory memory;
 
     /**
      * @param opening called when the stream starts. The stage cancels the future if it ends before
      * @param lastBytesTimeout time that the peer has for the waiting bytes, once both ports are closed
      */
     public SocketStage(Supplier<CompletableFuture<TcpSocket>> opening, Optional<Duration> lastBytesTimeout) {
+        this(opening, lastBytesTimeout, SharedMemory.CONNECTIONS);
+    }
+
+    SocketStage(
+            Supplier<CompletableFuture<TcpSocket>> opening, Optional<Duration> lastBytesTimeout, SharedMemory memory) {
+        this.memory = memory;
         this.opening = opening;
         this.lastBytesTimeout = lastBytesTimeout;
     }
@@ -105,6 +115,10 @@ public final class SocketStage
         private final List<byte[]> claimed = new ArrayList<>(0);
         /** Whether {@link #onReady} is going to write. */
         private boolean writeDue;
+        /** What the kernel has had no room for, as it counts in the memory. */
+        private int held;
+        /** Whether the selector has reported room since the last element. */
+        private boolean roomy;
 
         private boolean inputEnded;
         private boolean outputEnded;
@@ -123,6 +137,7 @@ public final class SocketStage
                         claimed.add(array);
                     }
                     unsent = unsent.concat(bytes);
+                    roomy = false;
                     if (!writeDue) {
                         // After the stream's other events, so that elements in a row share a write.
                         writeDue = true;
@@ -193,7 +208,15 @@ public final class SocketStage
                 return;
             }
             if ((operations & SelectionKey.OP_WRITE) != 0) {
+                roomy = !writeDue;
+                int before = held;
                 write(open);
+                if (!tuned && held > before && memory.isExhausted()) {
+                    failStage(
+                            new SocketException(
+                                    "its program reads no more, and the buffers of this process are full (a larger heap raises their limit)"));
+                    return;
+                }
             }
             if ((operations & SelectionKey.OP_READ) != 0 && !inputEnded && (isAvailable(out) || isClosed(out))) {
                 try {
@@ -217,6 +240,33 @@ public final class SocketStage
             } catch (IOException e) {
                 onWriteFailure(e);
             }
+            if (held == 0 && isShort()) {
+                // The rest of an element would keep its whole array.
+                unsent = unsent.compact();
+            }
+            hold(unsent.size());
+        }
+
+        private void hold(int bytes) {
+            if (bytes != held) {
+                memory.add(bytes - held);
+                held = bytes;
+            }
+        }
+
+        /** A TLS socket may carry many connections, which must not wait for those that hold the memory. */
+        private boolean isShort() {
+            return !tuned && memory.allowance() < TcpSocket.BATCH;
+        }
+
+        private boolean takesMore(TcpSocket open) {
+            if (!isShort()) {
+                return unsent.size() < open.writeSize();
+            }
+            if (!roomy && !writeDue) {
+                open.watch.await(SelectionKey.OP_WRITE);
+            }
+            return roomy;
         }
 
         private void giveBackArrays() {
@@ -240,7 +290,7 @@ public final class SocketStage
         }
 
         private void read(TcpSocket open) throws IOException {
-            ByteString bytes = open.read(tuned);
+            ByteString bytes = tuned ? open.readRecords() : open.read((int) Math.min(TcpSocket.BATCH, memory.share()));
             if (bytes == null) {
                 // The kernel reports a reset only once.
                 if (writeFailure != null) {
@@ -263,7 +313,7 @@ public final class SocketStage
                 return;
             }
             if (!isClosed(in)) {
-                if (unsent.size() < socket.writeSize() && !hasBeenPulled(in)) {
+                if (!hasBeenPulled(in) && takesMore(socket)) {
                     pull(in);
                 }
             } else if (!isClosed(out)) {
@@ -306,6 +356,7 @@ public final class SocketStage
 
         @Override
         public void postStop() {
+            hold(0);
             if (opened != null && !opened.cancel(false)) {
                 var unused = opened.thenAccept(TcpSocket::reset);
             }

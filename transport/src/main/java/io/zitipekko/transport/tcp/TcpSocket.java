@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 public final class TcpSocket {
     private static final Logger LOG = LoggerFactory.getLogger(TcpSocket.class);
     /** The most bytes of one element, and those that are gathered for one write. */
-    private static final int BATCH = 128 << 10;
+    static final int BATCH = 128 << 10;
 
     /** Stands for both ends of a Unix socket, which has none of TCP's options. */
     private static final InetSocketAddress THIS_MACHINE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
@@ -82,17 +82,24 @@ public final class TcpSocket {
         return local;
     }
 
-    /**
-     * What has arrived, which may be nothing. Null at the end of the stream.
-     *
-     * @param records whether the bytes go to a TLS stage, which gives {@link SpareArrays} back
-     */
+    /** What has arrived, which may be nothing. Null at the end of the stream. */
     @Nullable
-    ByteString read(boolean records) throws IOException {
+    ByteString read(int most) throws IOException {
         ByteBuffer buffer = DirectBuffers.take();
         try {
-            int length = channel.read(records ? buffer : buffer.limit(BATCH));
-            if (!records || length < SpareArrays.LENT_FROM) {
+            return channel.read(buffer.limit(most)) < 0 ? null : ByteString.fromByteBuffer(buffer.flip());
+        } finally {
+            DirectBuffers.giveBack(buffer);
+        }
+    }
+
+    /** Like {@link #read}, for a TLS stage, which gives {@link SpareArrays} back. */
+    @Nullable
+    ByteString readRecords() throws IOException {
+        ByteBuffer buffer = DirectBuffers.take();
+        try {
+            int length = channel.read(buffer);
+            if (length < SpareArrays.LENT_FROM) {
                 return length < 0 ? null : ByteString.fromByteBuffer(buffer.flip());
             }
             byte[] array = SpareArrays.take();

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.zitipekko.transport.UncaughtExceptions;
 import io.zitipekko.transport.eventloop.EventLoopConfigurator;
+import io.zitipekko.transport.memory.SharedMemory;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -13,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -98,6 +100,54 @@ class SocketStageTest {
 
         assertThat(client.getInputStream().readAllBytes()).isEqualTo(HUGE.toArrayUnsafe());
         get(written);
+    }
+
+    private Flow<ByteString, ByteString, SocketStage.Lifecycle> within(SharedMemory memory) {
+        return Flow.fromGraph(new SocketStage(accepted::take, Optional.empty(), memory));
+    }
+
+    @Test
+    void whatTheKernelRefusesCountsInTheMemoryUntilItIsWritten() throws Exception {
+        SharedMemory memory = SharedMemory.of(1 << 30);
+        Source.single(HUGE).via(within(memory)).runWith(Sink.ignore(), SYSTEM);
+
+        await().atMost(PATIENCE).until(() -> memory.taken() > 0);
+        assertThat(client.getInputStream().readAllBytes()).isEqualTo(HUGE.toArrayUnsafe());
+        assertThat(memory.taken()).isZero();
+    }
+
+    @Test
+    void withLittleMemoryItReadsShortElementsAndLosesNothing() throws Exception {
+        ByteString sent = HUGE.take(1 << 20);
+        AtomicLong longest = new AtomicLong();
+        within(SharedMemory.of(SharedMemory.LEAST_SHARE * 64))
+                .join(Flow.of(ByteString.class).map(read -> {
+                    longest.accumulateAndGet(read.size(), Math::max);
+                    return read;
+                }))
+                .run(SYSTEM);
+        CompletableFuture<Void> written = CompletableFuture.runAsync(() -> {
+            try {
+                client.getOutputStream().write(sent.toArray());
+                client.shutdownOutput();
+            } catch (IOException e) {
+                throw new AssertionError(e);
+            }
+        });
+
+        assertThat(client.getInputStream().readAllBytes()).isEqualTo(sent.toArray());
+        get(written);
+        assertThat(longest.get()).isLessThanOrEqualTo(32 << 10);
+    }
+
+    @Test
+    void aPeerThatStopsReadingWhileTheMemoryIsExhaustedIsReset() {
+        SharedMemory memory = SharedMemory.of(1 << 20);
+
+        CompletionStage<Done> ended = Source.single(HUGE).via(within(memory)).runWith(Sink.ignore(), SYSTEM);
+
+        assertThatThrownBy(() -> get(ended)).hasMessageContaining("buffers of this process are full");
+        await().atMost(PATIENCE).until(() -> memory.taken() == 0);
     }
 
     @Test

@@ -176,7 +176,7 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
     private final LinkTable links = new LinkTable();
     private final ScheduledExecutorService circuitTime;
     private final Forwarder forwarder;
-    private final SharedMemory memory = SharedMemory.ofHeap();
+    private final SharedMemory memory = SharedMemory.CONNECTIONS;
     private final RouterMetrics metrics;
     private final MetricsReports reports;
     private final Tracer tracer;

@@ -42,7 +42,7 @@ final class EngineState {
     EngineState(EngineSettings settings) {
         this.settings = settings;
         this.counts = new Counts(settings.clock());
-        this.circuits = new OpenCircuits(settings.limits().flows(), counts);
+        this.circuits = new OpenCircuits(settings.limits(), counts);
         this.dials = new Dials(circuits, counts, settings.limits());
     }
 

@@ -16,6 +16,7 @@ import io.zitipekko.actors.tunneler.overlay.Protocol;
 import io.zitipekko.actors.tunneler.status.MachineProblems;
 import io.zitipekko.actors.tunneler.status.TunnelStatus;
 import io.zitipekko.transport.dial.TcpConnection;
+import io.zitipekko.transport.memory.SharedMemory;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +28,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.stream.BoundedSourceQueue;
@@ -49,11 +51,12 @@ final class EngineTest {
 
     private final MemoryOverlay alice = new MemoryOverlay(KIT.system(), "alice");
     private final MemoryOverlay server = alice.peer("server");
+    private final SharedMemory memory = SharedMemory.of(1 << 20);
     private final Engine engine = Engine.start(
             KIT.system(),
             EngineSettings.BARE
                     .withIntercepts()
-                    .withLimits(new Limits(4, 1_000, 1_500))
+                    .withLimits(new Limits(4, 1_000, 1_500, memory))
                     .withHosting(HostSettings.BY_CONFIGS.withSockets(
                             (system, dialer, to, source, timeout) -> Flow.of(ByteString.class)
                                     .mapMaterializedValue(any ->
@@ -322,6 +325,22 @@ final class EngineTest {
     }
 
     @Test
+    void whileTheBuffersAreFullNoConnectionOpens() {
+        service("web");
+        memory.add(2 << 20);
+
+        flows(Duration.ofMinutes(5), 2, engine.dials()::intercepted, new ConcurrentLinkedQueue<>())
+                .offer(client(Protocol.UDP, "a.web", 80), ByteString.fromString("x"));
+
+        assertThat(alice.dials).isEmpty();
+        assertThat(engine.status().refusals())
+                .singleElement()
+                .extracting(TunnelStatus.Refusal::reason)
+                .asString()
+                .contains("buffers are full", "larger heap");
+    }
+
+    @Test
     void anIdleFlowEnds() {
         service("web");
 
@@ -330,6 +349,20 @@ final class EngineTest {
 
         assertThat(alice.dials).hasSize(1);
         await().until(() -> engine.status().counters().open() == 0);
+    }
+
+    @Test
+    void aFlowToANameServerEndsSecondsAfterItsAnswer() {
+        Queue<String> replies = new ConcurrentLinkedQueue<>();
+        CompletableFuture<Done> ended = new CompletableFuture<>();
+        Flow<ByteString, ByteString, ?> echo = Flow.of(ByteString.class)
+                .watchTermination((none, end) -> end.whenComplete((done, failure) -> ended.complete(Done.done())));
+
+        flows(Duration.ofHours(1), 2, client -> echo, replies)
+                .offer(client(Protocol.UDP, "", 53), ByteString.fromString("x"));
+
+        await().until(ended::isDone);
+        assertThat(replies).containsExactly("53 x");
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.zitipekko.transport.xgress.end;
 
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
-import io.zitipekko.transport.memory.SharedMemory;
 import io.zitipekko.transport.xgress.Acknowledgement;
 import io.zitipekko.transport.xgress.CircuitControl;
 import io.zitipekko.transport.xgress.CircuitId;
@@ -118,20 +117,9 @@ public final class CircuitEnd {
      * Properties of an end.
      *
      * @param traceType name of this end in answers to trace routes, e.g. {@code xgress/transport}, {@code xgress/edge}
-     * @param memory limit on received data that waits here, shared with other circuits
-     * @param unacknowledged the same for sent data
+     * @param memory limit on the received and the unacknowledged data, shared with other circuits
      */
-    public record Spec(
-            CircuitId circuitId,
-            Side side,
-            XgressOptions options,
-            String traceType,
-            CircuitMemory memory,
-            SharedMemory unacknowledged) {
-        /** Only its window limits the sent data. */
-        public Spec(CircuitId circuitId, Side side, XgressOptions options, String traceType, CircuitMemory memory) {
-            this(circuitId, side, options, traceType, memory, SharedMemory.unbounded());
-        }
+    public record Spec(CircuitId circuitId, Side side, XgressOptions options, String traceType, CircuitMemory memory) {
 
         /** An end without a shared memory limit. Only its options limit the received data. */
         public Spec(CircuitId circuitId, Side side, XgressOptions options, String traceType) {

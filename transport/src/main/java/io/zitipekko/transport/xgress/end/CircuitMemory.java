@@ -3,7 +3,7 @@ package io.zitipekko.transport.xgress.end;
 import io.zitipekko.transport.memory.SharedMemory;
 
 /**
- * Distributes a node's {@link SharedMemory} among circuits. A circuit that stores nothing may always store one payload. If
+ * Distributes a node's {@link SharedMemory} among circuits. A circuit that stores nothing may store one payload, until the memory is exhausted. If
  * that is longer than {@value #LONG} bytes, all of it must fit into the free memory; its sender tries again. This class is
  * thread-safe; its parts are not.
  */
@@ -52,12 +52,21 @@ public final class CircuitMemory {
             if (over) {
                 return true;
             }
-            if (needed ? size > LONG && size > shared.free() : held + size > shared.allowance()) {
+            if (needed ? !hasRoomForOne(size) : held + size > shared.allowance()) {
                 return false;
             }
             held += size;
             shared.add(size);
             return true;
+        }
+
+        private boolean hasRoomForOne(long size) {
+            return size > LONG ? size <= shared.free() : size <= SharedMemory.LEAST_SHARE || !shared.isExhausted();
+        }
+
+        /** Whether a payload of this size may wait for a reader that takes nothing now. */
+        boolean mayWait(long size) {
+            return size <= shared.share();
         }
 
         /** Returns memory that was taken. */

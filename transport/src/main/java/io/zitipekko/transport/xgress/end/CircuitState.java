@@ -46,8 +46,6 @@ final class CircuitState {
     private static final int WAITING_COUNT_HIGH = 256;
     private static final int WAITING_COUNT_LOW = 128;
     private static final long WAITING_BYTES_LIMIT = 64L << 20;
-    /** So much may be unacknowledged, however little memory is left. */
-    private static final int LEAST_SHARE = 64 << 10;
 
     private static final int MAX_CONTROLS = 16;
     private static final long RETRY_NANOS = 20_000_000;
@@ -116,7 +114,7 @@ final class CircuitState {
         this.outbound = new SendBuffer(options, firstSequence);
         this.inbound = new Inbound(
                 options.receiveBuffer(), firstSequence, spec.memory().part());
-        this.unacknowledged = spec.unacknowledged();
+        this.unacknowledged = spec.memory().shared();
         this.longPayloads = spec.memory().part();
         this.acks = new AckBatch(options.ackDelay().toNanos(), options.receiveBuffer() / 8, timer.nanoTime());
     }
@@ -169,7 +167,7 @@ final class CircuitState {
             return;
         }
         boolean gapBefore = inbound.hasGap();
-        ReceiveBuffer.Outcome outcome = inbound.accept(payload);
+        ReceiveBuffer.Outcome outcome = inbound.accept(payload, hints.wantsReadable());
         if (lease != null) {
             lease.received(
                     payload,
@@ -377,9 +375,10 @@ final class CircuitState {
     }
 
     private void countSentData() {
-        unacknowledged.add(undelivered() - counted);
-        counted = undelivered();
+        // Long payloads have taken their memory already.
         long held = outbound.longBytes();
+        unacknowledged.add(undelivered() - held - counted);
+        counted = undelivered() - held;
         if (held != longBytes) {
             longPayloads.give(longBytes - held);
             longBytes = held;
@@ -405,7 +404,7 @@ final class CircuitState {
 
     /** Each slow reader would otherwise keep a whole window in this end's heap. */
     private boolean hasMemory() {
-        return counted < LEAST_SHARE || counted < unacknowledged.allowance();
+        return counted < unacknowledged.share();
     }
 
     void halfClose() {

@@ -24,6 +24,10 @@ final class Hints {
         readableWanted = true;
     }
 
+    boolean wantsReadable() {
+        return readableWanted;
+    }
+
     void wantWritable() {
         writableWanted = true;
     }

@@ -25,8 +25,8 @@ final class Inbound {
         this.buffer = new ReceiveBuffer(limitBytes, firstSequence, memory);
     }
 
-    ReceiveBuffer.Outcome accept(Payload payload) {
-        return buffer.accept(payload);
+    ReceiveBuffer.Outcome accept(Payload payload, boolean wanted) {
+        return buffer.accept(payload, wanted);
     }
 
     /**

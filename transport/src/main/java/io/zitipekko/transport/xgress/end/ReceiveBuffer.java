@@ -48,6 +48,11 @@ final class ReceiveBuffer {
     }
 
     Outcome accept(Payload payload) {
+        return accept(payload, true);
+    }
+
+    /** @param wanted whether the reader waits for data, and so takes the next payload at once */
+    Outcome accept(Payload payload, boolean wanted) {
         int sequence = payload.sequence();
         if (sequence < 0) {
             return Outcome.REFUSED;
@@ -60,7 +65,7 @@ final class ReceiveBuffer {
             return Outcome.REFUSED;
         }
         boolean nothingWaits = sequence == expected && storedBytes == aheadBytes;
-        if (!memory.take(size + PAYLOAD_COST, nothingWaits)) {
+        if (!memory.take(size + PAYLOAD_COST, nothingWaits && (wanted || memory.mayWait(size)))) {
             return Outcome.REFUSED;
         }
         storedBytes += size;

@@ -76,7 +76,7 @@ class CircuitMemoryTest {
         SharedMemory unacknowledged = SharedMemory.of(8 * LIMIT);
         List<CircuitState> senders = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
-            CircuitState sender = sender(shared, unacknowledged, "stalled");
+            CircuitState sender = sender(unacknowledged, "stalled");
             do {
                 sender.send(ByteString.fromArrayUnsafe(new byte[16 << 10]), Headers.EMPTY);
                 while (sender.nextOutgoing() != null) {
@@ -88,7 +88,8 @@ class CircuitMemoryTest {
         CircuitState last = senders.get(199);
 
         assertThat(senders.get(0).undelivered()).isGreaterThan(256 << 10);
-        assertThat(last.undelivered()).isEqualTo(64 << 10);
+        assertThat(last.undelivered()).isEqualTo(16 << 10);
+        assertThat(unacknowledged.isOverdrawn()).isFalse();
         assertThat(last.takeNews(true)).isNull();
         last.onAcknowledgement(
                 Acknowledgement.of(new CircuitId("stalled"), PayloadFlags.ORIGINATOR, 0, 0, 0, 1), false);
@@ -98,18 +99,14 @@ class CircuitMemoryTest {
     }
 
     private static CircuitState sender(SharedMemory shared, String id) {
-        return sender(shared, SharedMemory.unbounded(), id);
-    }
 
-    private static CircuitState sender(SharedMemory shared, SharedMemory unacknowledged, String id) {
         CircuitState sender = new CircuitState(
                 new CircuitEnd.Spec(
                         new CircuitId(id),
                         CircuitEnd.Side.INITIATOR,
                         XgressOptions.DEFAULTS,
                         "test",
-                        CircuitMemory.of(shared),
-                        unacknowledged),
+                        CircuitMemory.of(shared)),
                 new CircuitPath(
                         new CircuitId(id), new RecordingEnd(CircuitEnd.Side.INITIATOR, new SimulatedTime()), true),
                 new SimulatedTime(),
@@ -150,6 +147,24 @@ class CircuitMemoryTest {
         long others = shared.taken();
         buffer.end();
         assertThat(shared.taken()).isEqualTo(others);
+    }
+
+    @Test
+    void whenMemoryIsShortOnlyAReaderThatWaitsGetsALongPayload() {
+        shared.add(LIMIT + LIMIT / 2);
+        ReceiveBuffer buffer = new ReceiveBuffer(1 << 20, 0, memory.part());
+        ByteString bulk = ByteString.fromArray(new byte[32 << 10]);
+
+        assertThat(buffer.accept(payload(0, bulk), false)).isEqualTo(ReceiveBuffer.Outcome.REFUSED);
+        assertThat(buffer.accept(payload(0, bulk), true)).isEqualTo(ReceiveBuffer.Outcome.IN_ORDER);
+    }
+
+    @Test
+    void whenMemoryIsExhaustedOnlyKeystrokesMayWait() {
+        shared.add(3L * LIMIT);
+
+        assertThat(memory.part().take(32 << 10, true)).isFalse();
+        assertThat(memory.part().take(100, true)).isTrue();
     }
 
     /** Otherwise a new circuit would get the same room again while the old data is still here. */

@@ -7,6 +7,7 @@ import io.zitipekko.actors.tunneler.overlay.Service;
 import io.zitipekko.actors.tunneler.status.Counts;
 import io.zitipekko.transport.control.RouteErrorCode;
 import io.zitipekko.transport.control.RouteException;
+import io.zitipekko.transport.memory.SharedMemory;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -30,11 +31,13 @@ public final class OpenCircuits {
     private final ConcurrentHashMap<Right, Set<Circuit>> circuits = new ConcurrentHashMap<>();
     private final AtomicInteger open = new AtomicInteger();
     private final int limit;
+    private final SharedMemory memory;
     private final Counts counts;
     private volatile Set<Right> rights = Set.of();
 
-    public OpenCircuits(int limit, Counts counts) {
-        this.limit = limit;
+    public OpenCircuits(Limits limits, Counts counts) {
+        this.limit = limits.flows();
+        this.memory = limits.memory();
         this.counts = counts;
     }
 
@@ -44,6 +47,12 @@ public final class OpenCircuits {
      * @throws RouteException when there is none
      */
     public void reserve() {
+        if (memory.isOverdrawn()) {
+            counts.overLimit();
+            throw new RouteException(
+                    RouteErrorCode.RESOURCES_NOT_AVAILABLE,
+                    "the tunneler's buffers are full, because programs or peers do not read their connections (close those, or give it a larger heap)");
+        }
         if (open.getAndUpdate(taken -> Math.min(limit, taken + 1)) >= limit) {
             counts.overLimit();
             throw new RouteException(

@@ -46,6 +46,11 @@ public final class DatagramFlows {
 
     /** Each flow tries to open a circuit once within this time. */
     private static final Duration TRIES_EVERY = Duration.ofSeconds(1);
+
+    private static final int DNS_PORT = 53;
+    /** Each query comes from a new port, and resolvers wait no longer than this for an answer. */
+    private static final Duration DNS_IDLE = Duration.ofSeconds(5);
+
     /** Memory that a waiting datagram needs beside its data. */
     private static final int OVERHEAD = 128;
 
@@ -143,6 +148,12 @@ public final class DatagramFlows {
         return true;
     }
 
+    private Duration idle(Client client) {
+        return client.destination().getPort() == DNS_PORT
+                ? Collections.min(List.of(DNS_IDLE, settings.idle()))
+                : settings.idle();
+    }
+
     private Sender connect(Client client) {
         Waiting waiting = new Waiting();
         Pair<Pair<BoundedSourceQueue<ByteString>, UniqueKillSwitch>, CompletionStage<Done>> started =
@@ -150,8 +161,7 @@ public final class DatagramFlows {
                         .map(waiting::taken)
                         .viaMat(
                                 BidiFlow.fromGraph(KillSwitches.<ByteString, ByteString>singleBidi())
-                                        .atop(BidiFlow.<ByteString, ByteString>bidirectionalIdleTimeout(
-                                                settings.idle()))
+                                        .atop(BidiFlow.<ByteString, ByteString>bidirectionalIdleTimeout(idle(client)))
                                         .join(circuits.apply(client)),
                                 Keep.both())
                         .watchTermination(Keep.both())
@@ -214,7 +224,12 @@ public final class DatagramFlows {
         synchronized boolean add(ByteString data) {
             int size = data.size() + OVERHEAD;
             Limits limits = dials.limits();
-            if (ended || bytes > 0 && bytes + size > limits.queuedPerFlow()) {
+            if (ended
+                    || bytes > 0
+                            && bytes + size
+                                    > Math.min(
+                                            limits.queuedPerFlow(),
+                                            limits.memory().share())) {
                 return false;
             }
             if (dials.queued().addAndGet(size) > limits.queued()) {
@@ -222,6 +237,7 @@ public final class DatagramFlows {
                 return false;
             }
             bytes += size;
+            limits.memory().add(size);
             return true;
         }
 
@@ -240,6 +256,7 @@ public final class DatagramFlows {
         private void release(long size) {
             bytes -= size;
             dials.queued().addAndGet(-size);
+            dials.limits().memory().add(-size);
         }
     }
 }
