@@ -22,10 +22,17 @@ public final class SharedMemory {
     /** Enough for a usable rate. */
     private static final int FAIR_SHARE = 64 << 10;
 
-    private static final int OF_OVERDRAFT = 256;
+    private static final int OF_OVERDRAFT = 512;
 
-    /** The one budget for the data of all connections of this process: in circuits, lanes and sockets, and in the queues of UDP flows. */
-    public static final SharedMemory CONNECTIONS = ofHeap();
+    /** What a process needs without any connection. */
+    private static final long BASE = 32 << 20;
+
+    /**
+     * The one budget for the connections of this process, and for their data in circuits, lanes, sockets and the queues of UDP flows.
+     * Waiting data takes up to two thirds more heap than it counts, because it is often a part of a larger array. So when this budget is exhausted, it fills the heap.
+     */
+    public static final SharedMemory CONNECTIONS =
+            of(Math.max(Runtime.getRuntime().maxMemory() - BASE, BASE / 2) / 5);
 
     private final long limit;
     private final AtomicLong taken = new AtomicLong();
@@ -59,8 +66,8 @@ public final class SharedMemory {
      * So this share comes from the overdraft, and shrinks only when that runs out too.
      */
     public long share() {
-        long overdraft = limit == NO_LIMIT ? 0 : limit + limit / 2 - taken.get();
-        return Math.max(allowance(), Math.max(LEAST_SHARE, Math.min(FAIR_SHARE, overdraft / OF_OVERDRAFT)));
+
+        return Math.max(allowance(), Math.max(LEAST_SHARE, Math.min(FAIR_SHARE, overdraft() / OF_OVERDRAFT)));
     }
 
     /** Bytes that nobody uses, never negative. */
@@ -73,9 +80,18 @@ public final class SharedMemory {
         return limit != NO_LIMIT && taken.get() > limit + limit / 2;
     }
 
-    /** Whether they hold twice the limit, which is half of the heap. Nothing large may then begin to wait. */
+    /** Whether the overdraft is used up too, at two and a half times the limit. No connection may then open. */
+    public boolean isFull() {
+        return overdraft() <= 0;
+    }
+
+    private long overdraft() {
+        return limit == NO_LIMIT ? NO_LIMIT : limit * 5 / 2 - taken.get();
+    }
+
+    /** Whether they hold three times the limit. Nothing large may then begin to wait. */
     public boolean isExhausted() {
-        return taken.get() / 2 > limit;
+        return taken.get() / 3 > limit;
     }
 
     /** Reports that a queue holds this many more bytes; negative for fewer. */

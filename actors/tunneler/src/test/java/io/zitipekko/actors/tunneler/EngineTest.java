@@ -327,7 +327,7 @@ final class EngineTest {
     @Test
     void whileTheBuffersAreFullNoConnectionOpens() {
         service("web");
-        memory.add(2 << 20);
+        memory.add(3 << 20);
 
         flows(Duration.ofMinutes(5), 2, engine.dials()::intercepted, new ConcurrentLinkedQueue<>())
                 .offer(client(Protocol.UDP, "a.web", 80), ByteString.fromString("x"));
@@ -337,7 +337,7 @@ final class EngineTest {
                 .singleElement()
                 .extracting(TunnelStatus.Refusal::reason)
                 .asString()
-                .contains("buffers are full", "larger heap");
+                .contains("memory is full", "larger heap");
     }
 
     @Test

@@ -66,7 +66,7 @@ public final class CircuitMemory {
 
         /** Whether a payload of this size may wait for a reader that takes nothing now. */
         boolean mayWait(long size) {
-            return size <= shared.share();
+            return size <= Math.max(SharedMemory.LEAST_SHARE, shared.allowance());
         }
 
         /** Returns memory that was taken. */

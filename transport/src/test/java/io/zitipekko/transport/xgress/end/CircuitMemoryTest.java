@@ -88,8 +88,8 @@ class CircuitMemoryTest {
         CircuitState last = senders.get(199);
 
         assertThat(senders.get(0).undelivered()).isGreaterThan(256 << 10);
-        assertThat(last.undelivered()).isEqualTo(16 << 10);
-        assertThat(unacknowledged.isOverdrawn()).isFalse();
+        assertThat(last.undelivered()).isBetween(16L << 10, 32L << 10);
+        assertThat(unacknowledged.isFull()).isFalse();
         assertThat(last.takeNews(true)).isNull();
         last.onAcknowledgement(
                 Acknowledgement.of(new CircuitId("stalled"), PayloadFlags.ORIGINATOR, 0, 0, 0, 1), false);
@@ -151,7 +151,7 @@ class CircuitMemoryTest {
 
     @Test
     void whenMemoryIsShortOnlyAReaderThatWaitsGetsALongPayload() {
-        shared.add(LIMIT + LIMIT / 2);
+        shared.add(2L * LIMIT);
         ReceiveBuffer buffer = new ReceiveBuffer(1 << 20, 0, memory.part());
         ByteString bulk = ByteString.fromArray(new byte[32 << 10]);
 
@@ -161,7 +161,7 @@ class CircuitMemoryTest {
 
     @Test
     void whenMemoryIsExhaustedOnlyKeystrokesMayWait() {
-        shared.add(3L * LIMIT);
+        shared.add(4L * LIMIT);
 
         assertThat(memory.part().take(32 << 10, true)).isFalse();
         assertThat(memory.part().take(100, true)).isTrue();

@@ -8,7 +8,7 @@ import io.zitipekko.transport.memory.SharedMemory;
  * @param flows TCP connections and UDP flows together, dialed or hosted
  * @param queuedPerFlow bytes of one UDP flow that wait for its circuit; one datagram always fits
  * @param queued those bytes of all flows together
- * @param memory the budget that all waiting data draws on. No connection opens while it is overdrawn
+ * @param memory the budget that all waiting data draws on. No connection opens while it is full
  */
 public record Limits(int flows, int queuedPerFlow, long queued, SharedMemory memory) {
     public Limits(int flows, int queuedPerFlow, long queued) {

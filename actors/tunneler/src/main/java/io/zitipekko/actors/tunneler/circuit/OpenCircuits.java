@@ -28,6 +28,9 @@ public final class OpenCircuits {
         }
     }
 
+    /** An idle connection has 12 KiB on the heap, and the budget counts two thirds of what is there. */
+    private static final int COST = 8 << 10;
+
     private final ConcurrentHashMap<Right, Set<Circuit>> circuits = new ConcurrentHashMap<>();
     private final AtomicInteger open = new AtomicInteger();
     private final int limit;
@@ -47,11 +50,12 @@ public final class OpenCircuits {
      * @throws RouteException when there is none
      */
     public void reserve() {
-        if (memory.isOverdrawn()) {
+        if (memory.isFull()) {
             counts.overLimit();
             throw new RouteException(
                     RouteErrorCode.RESOURCES_NOT_AVAILABLE,
-                    "the tunneler's buffers are full, because programs or peers do not read their connections (close those, or give it a larger heap)");
+                    "the tunneler's memory is full, with " + open.get()
+                            + " connections and the data that waits for their readers (close some, or give it a larger heap)");
         }
         if (open.getAndUpdate(taken -> Math.min(limit, taken + 1)) >= limit) {
             counts.overLimit();
@@ -60,6 +64,7 @@ public final class OpenCircuits {
                     "the tunneler has reached its limit of " + limit
                             + " connections and UDP flows (a larger heap raises it)");
         }
+        memory.add(COST);
     }
 
     /** Keeps a circuit until it has failed or ended. */
@@ -82,6 +87,7 @@ public final class OpenCircuits {
             return all.isEmpty() ? null : all;
         });
         open.decrementAndGet();
+        memory.add(-COST);
     }
 
     /** Closes the circuits that these identities have no right to, and no others. */
