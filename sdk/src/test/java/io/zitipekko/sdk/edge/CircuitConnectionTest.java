@@ -44,6 +44,7 @@ class CircuitConnectionTest {
         for (int sequence = 0; sequence < CHUNKS; sequence++) {
             quick.onMessage(payload(quick, sequence).toMessage());
             assertThat(quick.poll()).isEqualTo(new EdgeConnection.Arrival.Data(CHUNK));
+            assertThat(quick.poll()).as("the stream asks for more at once").isNull();
         }
     }
 
