@@ -22,10 +22,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
-/** One TCP stream and one echo between two machines of an {@link Office}: by {@code up}, by WireGuard and by HAProxy, in turns. */
+/** TCP streams, an echo and new connections between two machines of an {@link Office}: by {@code up}, by WireGuard and by HAProxy, in turns. */
 public final class OfficeBench implements Bench {
     private static final String SERVICE = "10.213.2.1";
     private static final int ECHO_BYTES = 64;
+    private static final int MANY_STREAMS = 8;
+    private static final int MOST_CONNECTIONS = 2000;
+    private static final Duration FIRST_SECONDS = Duration.ofSeconds(4);
     private static final Duration ECHO_TIME = Duration.ofSeconds(1);
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
@@ -42,8 +45,18 @@ public final class OfficeBench implements Bench {
     @Override
     public List<String> figures(Setting setting) {
         Stream<String> ofWays = Stream.of("routed", "direct", "wireguard", "haproxy")
-                .flatMap(way -> Stream.of(".rate", ".cpu", ".echo", ".resident").map(way::concat));
-        return Stream.concat(Stream.of("plain.rate", "plain.echo", "server.peak"), ofWays)
+                .flatMap(way -> Stream.of(".rate", ".cpu", ".eight", ".echo", ".new", ".new.cpu", ".resident")
+                        .map(way::concat));
+        return Stream.concat(
+                        Stream.of(
+                                "plain.rate",
+                                "plain.eight",
+                                "plain.echo",
+                                "plain.new",
+                                "first.new",
+                                "first.new.cpu",
+                                "server.peak"),
+                        ofWays)
                 .map("office."::concat)
                 .toList();
     }
@@ -83,13 +96,16 @@ public final class OfficeBench implements Bench {
                     new Way("direct", Office.LAPTOP, SERVICE, List.of(laptop, server.process(), host)),
                     office.wireguard(),
                     office.haproxy());
+            Rounds rounds = new Rounds();
+            reach(ways.get(2));
+            CpuMeter.awaitIdle(List.of(host, laptop, routed, server.process()));
+            connections(ways.get(2), "office.first", FIRST_SECONDS, rounds);
             for (Way way : ways) {
                 warmUp(
                         setting,
                         way,
                         way.address().equals(SERVICE) ? setting.sizes().warmup().multipliedBy(4) : Duration.ZERO);
             }
-            Rounds rounds = new Rounds();
             for (int round = 0; round < setting.sizes().rounds(); round++) {
                 for (Way way : ways) {
                     CpuMeter.awaitIdle(List.of(host, laptop, routed, server.process()));
@@ -115,8 +131,7 @@ public final class OfficeBench implements Bench {
         }
     }
 
-    private static void warmUp(Setting setting, Way way, Duration time) throws IOException, InterruptedException {
-        setting.progress().say("office.%s: warm-up", way.name());
+    private static void reach(Way way) throws InterruptedException {
         for (long until = System.nanoTime() + PATIENCE.toNanos(); ; TimeUnit.MILLISECONDS.sleep(200)) {
             way.processes().forEach(RunningProcess::requireAlive);
             try (Socket socket = connect(way)) {
@@ -128,6 +143,11 @@ public final class OfficeBench implements Bench {
                 }
             }
         }
+    }
+
+    private static void warmUp(Setting setting, Way way, Duration time) throws IOException, InterruptedException {
+        setting.progress().say("office.%s: warm-up", way.name());
+        reach(way);
         long until = System.nanoTime() + time.toNanos();
         for (int turn = 0; turn == 0 || System.nanoTime() < until; turn++) {
             turn(way, setting.sizes().round(), turn % 2 == 1, new Rounds(), false);
@@ -140,17 +160,17 @@ public final class OfficeBench implements Bench {
         String name = "office." + way.name();
         CpuMeter cpu = CpuMeter.start(way.processes());
         long before = AtServer.now().bytes();
-        Iperf stream = Iperf.between(
-                Office.on(way.from()),
-                Office.on(Office.HOST),
-                new InetSocketAddress(way.address(), Office.IPERF_PORT),
-                time,
-                download);
+        Iperf stream = streams(way, time, download, 1);
         double ofStream = (AtServer.now().bytes() - before) / (stream.megabytes() * 1e6);
         rounds.add(name + ".rate", "MB/s", stream.rate());
         if (!way.processes().isEmpty()) {
             rounds.addCpu(name + ".cpu", "ms/MB", cpu.spentMillis(), stream.megabytes());
         }
+        rounds.add(
+                name + ".eight",
+                "MB/s",
+                streams(way, time, download, MANY_STREAMS).rate());
+        connections(way, name, time, rounds);
         try (Socket socket = connect(way)) {
             // Each connection starts through the server.
             exchange(socket, ECHO_TIME);
@@ -169,6 +189,34 @@ public final class OfficeBench implements Bench {
                         100 * ofStream,
                         100 * ofEchoes));
             }
+        }
+    }
+
+    private static Iperf streams(Way way, Duration time, boolean download, int count) {
+        InetSocketAddress server = new InetSocketAddress(way.address(), Office.IPERF_PORT);
+        return Iperf.between(Office.on(way.from()), Office.on(Office.HOST), server, time, download, count);
+    }
+
+    /** Opens one connection after another, each for one echo. */
+    private static void connections(Way way, String name, Duration time, Rounds rounds) {
+        CpuMeter cpu = CpuMeter.start(way.processes());
+        double[] millis = Machine.openOn(way.from(), () -> {
+            DoubleStream.Builder times = DoubleStream.builder();
+            long until = System.nanoTime() + time.toNanos();
+            // Closed connections keep their ports for a minute.
+            for (int left = MOST_CONNECTIONS; left > 0 && System.nanoTime() < until; left--) {
+                long began = System.nanoTime();
+                try (Socket socket = new Socket(way.address(), Office.ECHO_PORT)) {
+                    socket.setSoTimeout((int) PATIENCE.toMillis());
+                    exchange(socket, Duration.ZERO);
+                }
+                times.add((System.nanoTime() - began) / 1e6);
+            }
+            return times.build().toArray();
+        });
+        rounds.add(name + ".new", "ms", Figure.quantile(millis, 0.5));
+        if (!way.processes().isEmpty()) {
+            rounds.addCpu(name + ".new.cpu", "ms", cpu.spentMillis(), millis.length);
         }
     }
 

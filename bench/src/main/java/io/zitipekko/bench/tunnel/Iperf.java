@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One TCP stream of iperf3, as its server has received it.
+ * TCP streams of iperf3, as its server has received them.
  *
  * @param megabytes of 1,000,000 bytes
  */
@@ -28,7 +28,7 @@ public record Iperf(double megabytes, double seconds) {
 
     /** @param time is rounded up to whole seconds */
     static Iperf through(InetSocketAddress tunneler, Duration time) {
-        return between(List.of(), List.of(), tunneler, time, false);
+        return between(List.of(), List.of(), tunneler, time, false, 1);
     }
 
     /**
@@ -36,7 +36,12 @@ public record Iperf(double megabytes, double seconds) {
      * @param download whether the server sends, and the client counts
      */
     public static Iperf between(
-            List<String> clientAt, List<String> serverAt, InetSocketAddress to, Duration time, boolean download) {
+            List<String> clientAt,
+            List<String> serverAt,
+            InetSocketAddress to,
+            Duration time,
+            boolean download,
+            int streams) {
         long seconds = time.plusMillis(999).toSeconds();
         // A server that has just served a client would refuse the next for a moment.
         Process server = start(
@@ -51,8 +56,8 @@ public record Iperf(double megabytes, double seconds) {
             Process client = start(
                     clientAt,
                     seconds,
-                    "-J -c " + to.getAddress().getHostAddress() + " -p " + to.getPort() + " -t " + seconds
-                            + (download ? " -R" : ""));
+                    "-J -c " + to.getAddress().getHostAddress() + " -p " + to.getPort() + " -P " + streams + " -t "
+                            + seconds + (download ? " -R" : ""));
             JsonNode result = JSON.readTree(client.getInputStream().readAllBytes());
             JsonNode received = result.at("/end/sum_received");
             if (received.path("bytes").asLong() <= 0) {
