@@ -19,6 +19,7 @@ import io.zitipekko.actors.tunneler.proxy.Step;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.transport.address.AddressText;
+import io.zitipekko.transport.memory.SharedMemory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -127,6 +128,7 @@ final class BrowserConnection implements Servers<BrowserConnection.Route> {
         CompletableFuture<ZitiContext> context = route.visitor().contextFor(service);
         Function<ZitiContext, Flow<ByteString, ByteString, CompletionStage<?>>> circuit =
                 own -> own.outgoingConnection(service.name())
+                        .map(BrowserConnection::withinMemory)
                         .mapMaterializedValue(dialed -> dialed.exceptionally(failure -> {
                             route.visitor().failed(failure);
                             // The router's name and its codes tell a person nothing.
@@ -144,6 +146,14 @@ final class BrowserConnection implements Servers<BrowserConnection.Route> {
         // The flow's own failure would not name the cause.
         return Flow.completionStageFlow(later).mapMaterializedValue(made -> later.thenCompose(flow -> made)
                 .thenCompose(opened -> opened.thenApply(any -> Done.done())));
+    }
+
+    /** Many requests may have been admitted before their browsers stopped reading. Their sockets would hold the data. */
+    private static ByteString withinMemory(ByteString ofApp) throws IOException {
+        if (ofApp.size() > SharedMemory.LEAST_SHARE && SharedMemory.CONNECTIONS.isExhausted()) {
+            throw new IOException("the buffers of this process are full (a larger heap raises their limit)");
+        }
+        return ofApp;
     }
 
     private final class Request implements Handshake<Route> {

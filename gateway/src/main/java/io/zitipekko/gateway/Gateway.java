@@ -13,6 +13,7 @@ import io.zitipekko.sdk.TunnelerView;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.ZitiOptions;
 import io.zitipekko.sdk.edge.Turns;
+import io.zitipekko.transport.memory.SharedMemory;
 import io.zitipekko.transport.tls.GatewayTunnel;
 import io.zitipekko.transport.tls.TlsPeer;
 import io.zitipekko.transport.tls.listener.CarriedTls;
@@ -101,7 +102,7 @@ public final class Gateway {
         this.shared = new BrowserConnection.Shared(
                 controller.model(),
                 controller.events(),
-                new Visitors(name.gateway(), this::logIn, controller.clock()),
+                new Visitors(name.gateway(), this::logIn, controller.clock(), SharedMemory.CONNECTIONS),
                 new Strangers(name.gateway().maxStrangers()),
                 ConcurrentHashMap.newKeySet(),
                 system.dispatchers().lookup(DispatcherSelector.blocking()),

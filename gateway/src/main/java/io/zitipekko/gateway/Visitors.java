@@ -4,6 +4,7 @@ import io.zitipekko.actors.controller.settings.GatewaySettings;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.tunneler.proxy.BadMessageException;
+import io.zitipekko.transport.memory.SharedMemory;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -21,6 +22,9 @@ import java.util.function.Function;
 final class Visitors {
     /** A browser opens six for each app, besides its WebSockets. */
     static final int MAX_CONNECTIONS_OF_PERSON = 256;
+
+    /** What a connection holds without any waiting data. */
+    private static final int COST = 16 << 10;
 
     private static final Duration KEPT_IDLE = Duration.ofMinutes(10);
 
@@ -51,13 +55,19 @@ final class Visitors {
     private final GatewaySettings limits;
     private final Function<Visitor, CompletionStage<Visitor.Login>> logins;
     private final InstantSource clock;
+    private final SharedMemory memory;
 
     // Guarded by this. The one that came or left longest ago is first.
     private final Map<Key, Entry> present = new LinkedHashMap<>(16, 0.75f, true);
     private final Map<IdentityId, Integer> ofDevice = new HashMap<>();
     private int connections;
 
-    Visitors(GatewaySettings limits, Function<Visitor, CompletionStage<Visitor.Login>> logins, InstantSource clock) {
+    Visitors(
+            GatewaySettings limits,
+            Function<Visitor, CompletionStage<Visitor.Login>> logins,
+            InstantSource clock,
+            SharedMemory memory) {
+        this.memory = memory;
         this.limits = limits;
         this.logins = logins;
         this.clock = clock;
@@ -80,6 +90,11 @@ final class Visitors {
         if (connections >= limits.maxConnections()) {
             throw full(limits.maxConnections() + " connections", "maxConnections");
         }
+        if (memory.isFull()) {
+            throw new BadMessageException(
+                    "503 Service Unavailable",
+                    "the gateway's memory is full of data that waits for slow readers: try again later, or ask an administrator for a larger heap");
+        }
         if (entry == null) {
             if (present.size() >= limits.maxPeople()) {
                 Entry idle = present.values().stream()
@@ -96,6 +111,7 @@ final class Visitors {
         ofDevice.merge(device, 1, Integer::sum);
         entry.connections++;
         connections++;
+        memory.add(COST);
         return entry.visitor;
     }
 
@@ -112,6 +128,7 @@ final class Visitors {
         entry.connections--;
         entry.leftAt = clock.instant();
         connections--;
+        memory.add(-COST);
     }
 
     /** Closes the contexts of those who have long been away, and returns the others. */

@@ -23,6 +23,7 @@ import io.zitipekko.actors.model.writer.InMemoryModel;
 import io.zitipekko.actors.tunneler.proxy.BadMessageException;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.memory.SharedMemory;
 import io.zitipekko.transport.pki.KeyPairs;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,13 +38,28 @@ class VisitorsTest {
 
     private Instant now = Samples.THEN;
     private int logins;
+    private final SharedMemory memory = SharedMemory.of(16 << 20);
     private final Visitors visitors = new Visitors(
             new GatewaySettings(new WebDomain("example.com", 443, Set.of()), 1_000, 10, Duration.ofHours(1), 0, true),
             device -> {
                 logins++;
                 return CompletableFuture.failedStage(new ZitiException("no leader"));
             },
-            () -> now);
+            () -> now,
+            memory);
+
+    @Test
+    void whileSlowReadersFillTheMemoryNobodyGetsANewConnection() throws BadMessageException {
+        Visitor before = visitors.enter(ALICE, Optional.empty());
+        memory.add(40 << 20);
+
+        assertThatThrownBy(() -> visitors.enter(ALICE, Optional.empty())).hasMessageContaining("memory is full");
+
+        memory.add(-(40 << 20));
+        assertThat(memory.taken()).isPositive();
+        visitors.leave(before);
+        assertThat(memory.taken()).isZero();
+    }
 
     @Test
     void onePersonCannotTakeAllConnections() throws BadMessageException {
