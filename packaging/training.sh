@@ -18,8 +18,8 @@ train() ( # JAVA JAVA-VERSION CLASS-PATH FOLDER [CLASS-PATH-OF-CLIENTS]
   local run=(-XX:-UsePerfData -Djava.io.tmpdir=. -Djna.tmpdir=. io.zitipekko.command.training.Training)
   for role in "${roles[@]}"; do
     jvm_options "$feature" "$role"
-    # Only the nodes' method profiles need the second compiler.
-    case $((feature >= 25)):$role in 1:controller | 1:router) ;; *) add -XX:TieredStopAtLevel=1 ;; esac
+    # Only method profiles need the second compiler.
+    case $((feature >= 25)):$role in 1:controller | 1:router | 1:tunneler) ;; *) add -XX:TieredStopAtLevel=1 ;; esac
     choose_archive_option make "$feature" "$role.jsa"
     # This folder has no lib/server, so the program takes it for the client package.
     case ${5:+client}:$role in client:tunneler | client:command | client:quick) own=(-Dziti.package=. -cp "$5") ;; *) own=(-cp "$classpath") ;; esac

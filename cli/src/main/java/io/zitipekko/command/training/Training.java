@@ -58,6 +58,9 @@ public final class Training {
         String address = Milestone.CONFIGURED.await();
         String command = "controller run " + HOME.resolve("controller.yml");
         Thread first = start(command);
+        // A 'server' and a quickstart have a router in their process.
+        Milestone.ROUTERS_ENROLLED.await();
+        start("router run " + HOME.resolve("router-c.yml"));
         Milestone.COMMANDS_DONE.await();
         Milestone.TRAFFIC_DONE.await();
         first.interrupt();

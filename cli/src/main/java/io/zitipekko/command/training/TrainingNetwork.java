@@ -26,7 +26,7 @@ import java.util.function.BooleanSupplier;
 @FullPackage
 final class TrainingNetwork {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
-    private static final int ROUTERS = 2;
+    private static final int ROUTERS = 3;
     private static final Duration LONGEST_CALL = Duration.ofMinutes(2);
 
     /** The controller's, the routers', the tunneler's and the commands', in this order. */
@@ -65,14 +65,14 @@ final class TrainingNetwork {
         await("a login", () -> logsIn(network));
         Milestone.INITIALIZED.reach(password);
         for (int i = 0; i < ROUTERS; i++) {
-            network.enrollRouter(i, true);
+            network.enrollRouter(i, i < 2);
         }
         Milestone.ROUTERS_ENROLLED.reach();
         createServices(network);
         int port = FreePorts.neighbors(2);
         createRoutersService(network, port);
         ManagementClient api = network.management();
-        await("a link", () -> !api.links().isEmpty());
+        await("the links", () -> api.links().size() >= ROUTERS);
         Milestone.READY.reach(Integer.toString(port));
         await("the restart", Milestone.RESTARTED::isReached);
         await("a login after the restart", () -> logsIn(network));
@@ -97,7 +97,7 @@ final class TrainingNetwork {
         service.putArray("configs").add(createConfig(api, "proxy.v1", proxy)).add(createConfig(api, "host.v1", host));
         List<String> routed =
                 List.of("@" + api.create("services", service).path("id").asText());
-        for (int i = 0; i < ROUTERS; i++) {
+        for (int i = 0; i < 2; i++) {
             String type = i == 0 ? "Dial" : "Bind";
             List<String> router = List.of("@" + api.resolve("edge-routers", NetworkHome.routerName(i)));
             network.createPolicy("service-policies", "routed-" + type, type, router, routed);
@@ -111,17 +111,20 @@ final class TrainingNetwork {
 
     private static void createServices(LocalNetwork network) {
         List<String> all = List.of("#all");
-        List<String> client = List.of("#" + TrainingTraffic.CLIENT);
-        List<String> host = List.of("#" + TrainingTraffic.HOST);
         TrainingTraffic.SERVICES.forEach(service -> network.createService(service, true, "sdk"));
-        network.createPolicy("service-policies", "dial", "Dial", client, List.of("#sdk"));
-        network.createPolicy("service-policies", "bind", "Bind", host, List.of("#sdk"));
-        // Client and host use different routers, so every payload crosses a link.
-        network.createPolicy("edge-router-policies", "client", "", client, List.of("#a"));
-        network.createPolicy("edge-router-policies", "host", "", host, List.of("#b"));
         network.createPolicy("service-edge-router-policies", "all", "", all, all);
-        network.enrollIdentity(TrainingTraffic.CLIENT, TrainingTraffic.CLIENT);
-        network.enrollIdentity(TrainingTraffic.HOST, TrainingTraffic.HOST);
+        // Each payload between client and host crosses a link. The machines meet at the controller's own router.
+        createIdentity(network, TrainingTraffic.CLIENT, "Dial", "#a");
+        createIdentity(network, TrainingTraffic.HOST, "Bind", "#b");
+        createIdentity(network, TrainingTraffic.LAPTOP, "Dial", "#c");
+        createIdentity(network, TrainingTraffic.SERVER, "Bind", "#c");
+    }
+
+    private static void createIdentity(LocalNetwork network, String name, String permission, String router) {
+        List<String> role = List.of("#" + name);
+        network.createPolicy("service-policies", name, permission, role, List.of("#sdk"));
+        network.createPolicy("edge-router-policies", name, "", role, List.of(router));
+        network.enrollIdentity(name, name);
     }
 
     private boolean logsIn(LocalNetwork network) {

@@ -31,6 +31,8 @@ import org.apache.pekko.util.ByteString;
 final class TrainingTraffic {
     static final String CLIENT = "client";
     static final String HOST = "host";
+    static final String LAPTOP = "laptop";
+    static final String SERVER = "server";
     private static final String EMBEDDED = "embedded";
     private static final String TUNNELED = "tunneled";
     static final List<String> SERVICES = List.of(EMBEDDED, TUNNELED);
@@ -41,6 +43,9 @@ final class TrainingTraffic {
     private static final int DIALS_PER_ROUND = 80;
     private static final int DIALS_AT_ONCE = 8;
     private static final int ROUND_TRIPS_PER_ROUND = 60;
+    /** The second compiler then gets the path of a payload, but not that of a dial, which few machines repeat so often. */
+    private static final int ROUND_TRIPS_OF_TUNNELERS = ROUNDS > 1 ? 800 : ROUND_TRIPS_PER_ROUND;
+
     private static final int CHUNKS_PER_ROUND = 60;
     private static final int CHUNK = 32 * 1024;
     private static final int MESSAGE = 64;
@@ -83,14 +88,19 @@ final class TrainingTraffic {
         try (ServerSocket server = new ServerSocket(0, 0, loopback)) {
             server.setSoTimeout(TIMEOUT_MILLIS);
             int port = FreePorts.neighbors(1);
-            Training.start("host " + TUNNELED + " 127.0.0.1:" + server.getLocalPort() + " -i " + identity(HOST));
-            Training.start("proxy " + TUNNELED + ":" + port + " -i " + identity(CLIENT));
+            Training.start("host " + TUNNELED + " 127.0.0.1:" + server.getLocalPort() + " -i " + identity(SERVER));
+            Training.start("proxy " + TUNNELED + ":" + port + " -i " + identity(LAPTOP));
             Thread echo = new Thread(() -> serve(server), "echo");
             echo.start();
             Milestone.until("the proxy and its host", () -> echoes(loopback, port));
             for (int round = 0; round < ROUNDS; round++) {
+                for (int dial = 0; dial < DIALS_PER_ROUND; dial++) {
+                    try (Socket socket = new Socket(loopback, port)) {
+                        exchange(socket, 1, MESSAGE);
+                    }
+                }
                 try (Socket socket = new Socket(loopback, port)) {
-                    exchange(socket, ROUND_TRIPS_PER_ROUND, MESSAGE);
+                    exchange(socket, ROUND_TRIPS_OF_TUNNELERS, MESSAGE);
                     exchange(socket, CHUNKS_PER_ROUND, CHUNK);
                 }
             }
