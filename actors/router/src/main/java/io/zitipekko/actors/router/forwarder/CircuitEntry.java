@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,8 @@ final class CircuitEntry {
     private volatile boolean closing;
     /** Whether an end here has reported bytes of a direct path. */
     volatile boolean wentDirect;
+    /** Whether its owner has been told of a closed end since the last route. */
+    final AtomicBoolean endReported = new AtomicBoolean();
 
     CircuitEntry(CircuitId id, ControllerId owner, Map<String, String> tags, long now) {
         this.id = id;
@@ -57,6 +60,7 @@ final class CircuitEntry {
         }
         ways = Map.copyOf(changed);
         closing = false;
+        endReported.set(false);
     }
 
     /**

@@ -142,10 +142,17 @@ public final class Forwarder {
             if (message.contentType() == XgressContentType.ACKNOWLEDGEMENT) {
                 circuit.touch(nanoTime.getAsLong());
             }
-        } else if (message.contentType() == XgressContentType.PAYLOAD) {
+        } else if (message.contentType() == XgressContentType.PAYLOAD && !isLateClose(circuit, message)) {
             faults.forwardFailed(id, Optional.ofNullable(circuit).map(CircuitEntry::owner));
         }
         return outcome;
+    }
+
+    /** Both ends usually close at once, so the last payload of the second finds no way. */
+    private static boolean isLateClose(@Nullable CircuitEntry circuit, Message payload) {
+        return circuit != null
+                && circuit.endReported.get()
+                && PayloadFlags.has(payload.headers().int32(XgressHeader.FLAGS).orElse(0), PayloadFlags.CIRCUIT_END);
     }
 
     private static Optional<CircuitId> circuitOf(Message message) {
@@ -340,11 +347,11 @@ public final class Forwarder {
         }
     }
 
-    /** Removes a closed end and reports this to the circuit's owner. */
+    /** Removes a closed end. The circuit's owner learns of the first, and then ends the whole circuit. */
     public void detach(CircuitId id, XgressAddress address, LocalEnd end, boolean initiator) {
         if (destinations.remove(address, end)) {
             CircuitEntry circuit = circuits.get(id);
-            if (circuit != null && !circuit.isClosing()) {
+            if (circuit != null && !circuit.isClosing() && !circuit.endReported.getAndSet(true)) {
                 faults.ended(id, circuit.owner(), initiator);
             }
         }
