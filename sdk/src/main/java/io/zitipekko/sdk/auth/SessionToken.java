@@ -20,7 +20,8 @@ public record SessionToken(String value) {
 
     /** Whether this is an access token. */
     public boolean isAccessToken() {
-        return value.startsWith("ey") && value.chars().filter(c -> c == '.').count() == 2;
+        int second = value.indexOf('.', value.indexOf('.') + 1);
+        return value.startsWith("ey") && second >= 0 && second == value.lastIndexOf('.');
     }
 
     /** The HTTP header that gives this token to a controller (protocol/05 section 4.1). */

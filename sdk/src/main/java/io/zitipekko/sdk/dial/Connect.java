@@ -233,12 +233,8 @@ record Connect(
             throw new ZitiException(what + ": " + e.getMessage(), e);
         }
         circuit.offerDirect(connected);
-        if (!dialed.yieldTo(circuit)) {
-            // The connection has already ended. Its stream gets the reason.
-            return dialed;
-        }
-        circuit.start();
-        return circuit;
+        // If the connection has already ended, its stream gets the reason.
+        return dialed.yieldTo(circuit) ? circuit : dialed;
     }
 
     private Message connectMessage(

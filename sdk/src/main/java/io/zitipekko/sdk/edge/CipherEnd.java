@@ -43,7 +43,7 @@ final class CipherEnd implements Incoming.End {
         }
         long now = connection.edge.timer().nanoTime();
         if (payloadSize == null) {
-            payloadSize = new PayloadSize(now);
+            payloadSize = new PayloadSize(connection.edge.sent);
         }
         return payloadSize.next(waiting, now);
     }

@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +59,7 @@ public final class CircuitConnection extends EdgeConnection {
     private final CircuitEnd end;
     private final ToRouter toRouter = new ToRouter();
     private final CompletableFuture<Void> gone = new CompletableFuture<>();
+    private final AtomicBoolean started = new AtomicBoolean();
     private volatile @Nullable Listener listener;
     private volatile @Nullable Follower follower;
     // Used by the stream that polls, one thread at a time.
@@ -88,6 +90,7 @@ public final class CircuitConnection extends EdgeConnection {
         super(edge, id, name);
         this.circuit = circuit;
         this.end = end;
+        started.set(true);
     }
 
     /**
@@ -117,9 +120,20 @@ public final class CircuitConnection extends EdgeConnection {
         return end;
     }
 
-    /** Starts the connection. Call it once, when it is registered in its channel and the router is ready. */
+    /**
+     * Starts the connection, when it is registered in its channel and the router is ready. Idempotent. A dialed one starts at its first use,
+     * so that its start shares a write with its first payloads.
+     */
     public void start() {
-        end.start();
+        if (started.compareAndSet(false, true)) {
+            end.start();
+        }
+    }
+
+    private void use() {
+        if (end.side() == CircuitEnd.Side.INITIATOR) {
+            start();
+        }
     }
 
     CircuitId circuit() {
@@ -174,6 +188,7 @@ public final class CircuitConnection extends EdgeConnection {
     @Override
     void attach(Listener reader) {
         listener = reader;
+        use();
     }
 
     @Override
@@ -229,11 +244,13 @@ public final class CircuitConnection extends EdgeConnection {
 
     @Override
     public void close(String reason) {
+        use();
         end.localClosed();
     }
 
     @Override
     void abort(String reason) {
+        use();
         end.localFailed(reason);
     }
 

@@ -66,6 +66,8 @@ public final class EdgeChannel implements ChannelHandler {
     private volatile boolean namesControllers;
     volatile RouterNews news;
 
+    final PayloadSize.Rate sent = new PayloadSize.Rate();
+
     /** Gives the reason, or an empty string. */
     volatile Function<LimitQuestion, CompletionStage<String>> limits = any -> CompletableFuture.completedStage("");
 
@@ -81,6 +83,7 @@ public final class EdgeChannel implements ChannelHandler {
         this.session = session;
         this.channel = channel;
         this.timer = timer;
+
         this.liveness = new Liveness(router, channel);
         this.news = new RouterNews(Duration.ZERO, timer, DirectPaths.off(timer));
     }

@@ -5,30 +5,52 @@ import io.zitipekko.transport.secret.SecretStreamFlow;
 
 /**
  * Chooses the longest plain text of a payload, for a peer that takes long ones. They cost less for each byte, but nothing
- * overtakes one on the line. So only a connection that is fast at the moment gets them. Not thread-safe.
+ * overtakes one on the line. So a connection gets them only while the line is fast, and it has a fair part of that. Not thread-safe.
  */
 final class PayloadSize {
-    private static final long INTERVAL_NANOS = 200_000_000;
     /** 25 MB/s, at which a long payload takes 5 ms. Buffers alone do not take this much at once. */
-    private static final long FAST_BYTES = 5_000_000;
+    private static final long FAST_LINE = 5_000_000;
+    /** A connection may take a direct path, which is slower than that of the others. */
+    private static final long FAIR_PART = FAST_LINE / 10;
 
-    private long since;
-    private long bytes;
-    private boolean fast;
+    private final Rate line;
+    private final Rate own = new Rate();
 
-    PayloadSize(long now) {
-        since = now;
+    /** Counts the bytes of each fifth of a second. Thread-safe. */
+    static final class Rate {
+        private static final long INTERVAL_NANOS = 200_000_000;
+
+        private long since;
+        private long bytes;
+        private long before;
+
+        /** The bytes of the last interval; 0 after a pause. */
+        synchronized long at(long now) {
+            if (now - since >= INTERVAL_NANOS || bytes + before == 0) {
+                before = now - since < 2 * INTERVAL_NANOS ? bytes : 0;
+                since = now;
+                bytes = 0;
+            }
+            return before;
+        }
+
+        synchronized void add(int length) {
+            bytes += length;
+        }
+    }
+
+    /** @param line shared by the connections of a channel */
+    PayloadSize(Rate line) {
+        this.line = line;
     }
 
     /** The length of the next payload, which counts as sent. */
     int next(int waiting, long now) {
-        if (now - since >= INTERVAL_NANOS) {
-            fast = bytes >= FAST_BYTES && now - since < 2 * INTERVAL_NANOS;
-            since = now;
-            bytes = 0;
-        }
+        long ofLine = line.at(now);
+        boolean fast = own.at(now) >= FAIR_PART && ofLine >= FAST_LINE;
         int length = Math.min(waiting, fast ? SecretStream.LONG_MESSAGE : SecretStreamFlow.CHUNK);
-        bytes += length;
+        line.add(length);
+        own.add(length);
         return length;
     }
 }

@@ -9,6 +9,7 @@ import io.zitipekko.sdk.edge.OpenConnection;
 import io.zitipekko.sdk.session.ServiceCatalog;
 import io.zitipekko.sdk.session.SessionRefresher;
 import io.zitipekko.transport.edge.EdgeHeader;
+import io.zitipekko.transport.eventloop.EventLoopConfigurator;
 import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.refusal.RefusalLimiter;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -117,18 +119,18 @@ public final class IncomingConnections
     /**
      * Hosts the service without a stream, which would cost an actor for each of thousands of services.
      *
-     * @param clients gets each dial on the dispatcher, several at a time; must not block
+     * @param clients gets each dial on the event loop, several at a time; must not block
      */
     public LiveBinding serve(Consumer<IncomingConnection> clients) {
         CompletableFuture<Hosting> made = new CompletableFuture<>();
-        Hosting hosting = hosting(request -> system.dispatcher()
-                .execute(() -> admit(request, made.join(), dial -> {
-                    if (made.join().whenUnbound().toCompletableFuture().isDone()) {
-                        dial.refuse(GONE);
-                    } else {
-                        incoming(dial).ifPresent(clients);
-                    }
-                })));
+        Executor eventLoop = system.dispatchers().lookup(EventLoopConfigurator.DISPATCHER);
+        Hosting hosting = hosting(request -> eventLoop.execute(() -> admit(request, made.join(), dial -> {
+            if (made.join().whenUnbound().toCompletableFuture().isDone()) {
+                dial.refuse(GONE);
+            } else {
+                incoming(dial).ifPresent(clients);
+            }
+        })));
         made.complete(hosting);
         hosting.start();
         return hosting;

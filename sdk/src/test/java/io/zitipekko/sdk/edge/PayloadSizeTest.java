@@ -2,6 +2,8 @@ package io.zitipekko.sdk.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class PayloadSizeTest {
@@ -10,12 +12,28 @@ class PayloadSizeTest {
     private static final long SECOND = 1_000_000_000;
 
     private long now = -SECOND / 2;
-    private final PayloadSize size = new PayloadSize(now);
+    private final PayloadSize.Rate line = new PayloadSize.Rate();
+    private final PayloadSize size = new PayloadSize(line);
 
     @Test
     void aFastConnectionGetsLongPayloadsUntilItSlowsDown() {
         assertThat(afterASecondAt(40_000_000)).isEqualTo(LONG);
         assertThat(afterASecondAt(10_000_000)).isEqualTo(SHORT);
+    }
+
+    @Test
+    void connectionsThatShareAFastLineGetLongPayloadsButASlowOneBesideThemDoesNot() {
+        List<PayloadSize> eight =
+                Stream.generate(() -> new PayloadSize(line)).limit(8).toList();
+        int length = 0;
+        int slow = 0;
+        for (long turn = 0, end = now + SECOND; now < end; now += length * SECOND / 80_000_000, turn++) {
+            length = eight.get((int) (turn % 8)).next(1 << 20, now);
+            slow = turn % 100 == 0 ? size.next(1 << 20, now) : slow;
+        }
+
+        assertThat(length).isEqualTo(LONG);
+        assertThat(slow).isEqualTo(SHORT);
     }
 
     @Test

@@ -120,6 +120,7 @@ public final class SocketStage
         /** Whether the selector has reported room since the last element. */
         private boolean roomy;
 
+        private boolean hasRead;
         private boolean inputEnded;
         private boolean outputEnded;
         /** Bytes that arrived before it can still be read. */
@@ -195,10 +196,19 @@ public final class SocketStage
             advance();
         }
 
-        /** Each read waits for the selector. So a busy socket cannot starve the others, and no read finds nothing. */
+        /**
+         * A read waits for the selector, so that a busy socket cannot starve the others. Only the first does not: a client's request has
+         * usually arrived during the dial, and can leave with the connection's first payloads.
+         */
         private void awaitBytes() {
-            if (socket != null && !inputEnded && (isAvailable(out) || isClosed(out))) {
+            if (socket == null || inputEnded || !(isAvailable(out) || isClosed(out))) {
+                return;
+            }
+            if (hasRead) {
                 socket.watch.await(SelectionKey.OP_READ);
+            } else {
+                hasRead = true;
+                ready.invoke(SelectionKey.OP_READ);
             }
         }
 

@@ -5,7 +5,7 @@ import io.zitipekko.transport.xgress.CircuitId;
 import java.util.Arrays;
 
 /**
- * Collects sequences for one acknowledgement. The first sequence after a pause is acknowledged at once. During a burst,
+ * Collects sequences for one acknowledgement. The first long payload after a pause is acknowledged at once. During a burst,
  * sequences are collected for a fraction of a millisecond, or until there are {@value #MAX_WAITING} of them or 128 KiB.
  * The delay must be short, because the sender counts it as part of the round trip (protocol/04 section 9).
  *
@@ -13,8 +13,8 @@ import java.util.Arrays;
  * size, within twice the time. A stream is steady after 4 MiB in order, until a payload is missing or the sender slows
  * down. Its window is then about 1 MiB, so acknowledging a quarter of that at once causes no burst.
  *
- * <p>In a quick exchange of short requests and answers, the acknowledgement waits for the next answer and shares its write. A
- * timer and a write of its own would wake two more threads in the middle of a round trip. Not thread-safe.
+ * <p>The acknowledgement of short payloads waits longer, to share the write of this end's next payload. A write of its own would wake a thread
+ * at each hop, which costs more than the payload did. Not thread-safe.
  */
 final class AckBatch {
     private static final int MAX_WAITING = 16;
@@ -36,14 +36,14 @@ final class AckBatch {
     private long bytes;
     // Bytes received in order and fast enough since the last interruption.
     private long steadyBytes;
-    // Of short payloads since this end's last one. Anything else makes it 2, which means that this is no conversation.
-    private int unanswered = 2;
+    private boolean onlyShort = true;
+    private long firstAt;
     private int stamp;
     private boolean urgent;
     private long lastSent;
     private long lastAdvertised;
-    /** Number of payloads that were stored when one was refused; 0 if the peer need not learn of new room. */
-    private int refusedAt;
+    /** Number of payloads that were stored when one was refused; negative if the peer need not learn of new room. */
+    private int refusedAt = -1;
 
     /**
      * @param notableStore number of stored bytes that slows the sender down. When the store falls again after such a
@@ -55,11 +55,12 @@ final class AckBatch {
         this.lastSent = now - delayNanos;
     }
 
-    void add(int sequence, int payloadStamp, int size, boolean atOnce) {
+    void add(int sequence, int payloadStamp, int size, boolean atOnce, long now) {
+        firstAt = count == 0 ? now : firstAt;
         urgent |= atOnce;
         stamp = payloadStamp;
         bytes += size;
-        unanswered = unanswered == 0 && size < SHORT_PAYLOAD ? 1 : 2;
+        onlyShort &= size < SHORT_PAYLOAD;
         steadyBytes = atOnce ? 0 : steadyBytes + size;
         if (count == MAX_HELD) {
             return;
@@ -75,28 +76,33 @@ final class AckBatch {
      * must learn of the new room.
      */
     void stored(long bytesNow, int payloadsNow) {
-        boolean roomAgain = refusedAt > 0 && payloadsNow <= refusedAt / 2;
-        if ((lastAdvertised > notableStore && bytesNow < lastAdvertised / 2) || roomAgain) {
-            urgent = true;
-            refusedAt = 0;
+        urgent |= lastAdvertised > notableStore && bytesNow < lastAdvertised / 2;
+        if (payloadsNow <= refusedAt / 2) {
+            roomAgain();
         }
     }
 
-    /** A payload found no room. The reported bytes do not show that if there are very many small payloads. */
+    /** The peer sends a refused payload again as soon as it learns of this. */
+    void roomAgain() {
+        urgent |= refusedAt >= 0;
+        refusedAt = -1;
+    }
+
+    /** A payload found no room. The stored bytes do not show that if there are very many small payloads, or if memory is short. */
     void refused(int payloadsNow) {
         refusedAt = payloadsNow;
     }
 
-    /** This end sends a payload. */
-    void sent(int size) {
-        unanswered = size > 0 ? 0 : unanswered;
+    /** This end sends a payload, whose write an acknowledgement may share. */
+    void sent(long now) {
+        urgent |= count > 0 && onlyShort && now - firstAt >= delayNanos;
     }
 
     boolean isDue(long now) {
         return urgent
                 || count >= MAX_WAITING * factor()
                 || bytes >= (long) MAX_WAITING_BYTES * factor()
-                || (count > 0 && now - lastSent >= delayNanos * (unanswered == 1 ? LONG_DEADLINE_FACTOR : factor()));
+                || (count > 0 && now >= (onlyShort ? deadline() : lastSent + delayNanos * factor()));
     }
 
     private int factor() {
@@ -114,14 +120,17 @@ final class AckBatch {
     }
 
     /**
-     * The latest time to send the acknowledgement; {@link SendBuffer#NEVER} when there is none. In a steady stream or a conversation the
+     * The latest time to send the acknowledgement; {@link SendBuffer#NEVER} when there is none. In a steady stream the
      * next payload comes before any timer, which would only matter at the end of the stream. Its deadline is therefore
      * longer, to save wake-ups.
      */
     long deadline() {
-        return count == 0 && !urgent
-                ? SendBuffer.NEVER
-                : lastSent + delayNanos * (factor() == 1 && unanswered == 2 ? 1 : LONG_DEADLINE_FACTOR);
+        if (urgent || count == 0) {
+            return urgent ? lastSent + delayNanos : SendBuffer.NEVER;
+        }
+        return onlyShort
+                ? firstAt + delayNanos * LONG_DEADLINE_FACTOR
+                : lastSent + delayNanos * (factor() == 1 ? 1 : LONG_DEADLINE_FACTOR);
     }
 
     Acknowledgement take(CircuitId circuitId, int flags, long storedBytes, long now) {
@@ -131,14 +140,17 @@ final class AckBatch {
         }
         lastSent = now;
         lastAdvertised = storedBytes;
+        // A sender takes a falling number for new room. So a refusal counts as a byte, in case that nothing is stored.
+        long reported = storedBytes + (refusedAt < 0 ? 0 : 1);
         Acknowledgement ack = Acknowledgement.of(
                 circuitId,
                 flags,
-                Math.min(storedBytes, Acknowledgement.UNKNOWN_BUFFER),
+                Math.min(reported, Acknowledgement.UNKNOWN_BUFFER),
                 count == 0 ? 0 : stamp,
                 Arrays.copyOf(sequences, count));
         count = 0;
         bytes = 0;
+        onlyShort = true;
         urgent = false;
         if (sequences.length > 4 * MAX_WAITING) {
             sequences = new int[MAX_WAITING];
@@ -150,7 +162,7 @@ final class AckBatch {
     void giveBack(Acknowledgement ack) {
         urgent = true;
         for (int sequence : ack.sequences()) {
-            add(sequence, ack.rttStamp(), 0, true);
+            add(sequence, ack.rttStamp(), 0, true, lastSent);
         }
     }
 }

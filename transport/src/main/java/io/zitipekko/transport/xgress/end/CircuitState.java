@@ -176,14 +176,18 @@ final class CircuitState {
         }
         if (outcome == ReceiveBuffer.Outcome.REFUSED) {
             acks.refused(inbound.storedCount());
-            if (path.mayResume() || direct) {
-                // Otherwise the sender would take a slow reader for a dead path.
+            if (path.mayResume()
+                    || direct
+                    || payload.sequence() == inbound.buffer().expected()) {
+                // Otherwise the sender would take a slow reader for a dead path, and miss the report of new room.
                 acks.hurry();
             }
             return;
         }
-        boolean plain = outcome == ReceiveBuffer.Outcome.IN_ORDER && payload.flags() == peerMark && !gapBefore;
-        acks.add(payload.sequence(), payload.rttStamp(), payload.body().size(), !plain);
+        // The peer waits for neither the start nor a half-close.
+        int flags = payload.flags() & ~(PayloadFlags.CIRCUIT_START | PayloadFlags.EOF);
+        boolean plain = outcome == ReceiveBuffer.Outcome.IN_ORDER && flags == peerMark && !gapBefore;
+        acks.add(payload.sequence(), payload.rttStamp(), payload.body().size(), !plain, timer.nanoTime());
         if (outcome == ReceiveBuffer.Outcome.DUPLICATE) {
             return;
         }
@@ -379,6 +383,7 @@ final class CircuitState {
         long held = outbound.longBytes();
         unacknowledged.add(undelivered() - held - counted);
         counted = undelivered() - held;
+        outbound.othersHold(unacknowledged.taken() - counted);
         if (held != longBytes) {
             longPayloads.give(longBytes - held);
             longBytes = held;
@@ -454,6 +459,7 @@ final class CircuitState {
         next = inbound.poll();
         if (next == null) {
             hints.wantReadable();
+            acks.roomAgain();
         } else if (closed == null) {
             acks.stored(inbound.storedBytes(), inbound.storedCount());
         } else if (closeBy != SendBuffer.NEVER) {
@@ -517,6 +523,10 @@ final class CircuitState {
     private void advanceEnd() {
         if (endWanted && !endQueued && !sendClosed) {
             queueEnd();
+        }
+        if (endQueued && inbound.isEndReceived() && !acks.isEmpty()) {
+            // Each end now waits only for the other's acknowledgement.
+            acks.hurry();
         }
         if (endQueued && outbound.isEmpty()) {
             sendClosed = true;
@@ -600,7 +610,7 @@ final class CircuitState {
         if (way == null) {
             path.expectAnswer(now, outbound.rtt().smoothed());
         }
-        acks.sent(entry.body.size());
+        acks.sent(now);
         int flags = entry.flags | ownMark | (entry.isRetransmission() ? PayloadFlags.RETRANSMIT : 0);
         Payload payload = new Payload(idOn(way), entry.sequence(), flags, stamp(), entry.headers, entry.body);
         return new Outgoing(payload.toMessage(), entry, null, way);

@@ -19,6 +19,7 @@ final class RttEstimator {
 
     private static final long TOLERATED_QUEUE = 5_000_000L;
     private static final long LONG_QUEUE = 100_000_000L;
+    private static final long LONG_QUEUE_OF_LAN = 12_000_000L;
     private static final int SPAN = 1 << 16;
 
     private final long start;
@@ -104,6 +105,12 @@ final class RttEstimator {
         // Divide instead of multiplying. After a failed path the shortest time is unknown and has the largest possible
         // value.
         return (Math.min(last, smoothed) - LONG_QUEUE) / 3 > shortest;
+    }
+
+    /** Whether this is a LAN, whose queue is much longer than its round trip needs. */
+    boolean isQueueLongForLan() {
+        long shortest = Math.min(least, leastBefore);
+        return shortest < LONG_QUEUE_OF_LAN && Math.min(last, smoothed) - shortest > LONG_QUEUE_OF_LAN;
     }
 
     /** Starts anew, because payloads take another way. Its round trip is 0 if it is unknown. */

@@ -32,6 +32,8 @@ final class SendBuffer {
     /** Longer payloads than this count for the node's memory. Shorter ones are bounded by the window. */
     private static final int LONG = 1 << 20;
 
+    private static final long CROWD = 1 << 20;
+
     /** A payload from its admission to its acknowledgement. */
     static final class Entry {
         final int flags;
@@ -87,6 +89,7 @@ final class SendBuffer {
     private long longBytes;
     private long retransmissions;
     private int backoff;
+    private boolean crowded;
     // Number of payloads that the next time-out sends again. It starts low, because they may only be late, and doubles
     // when they prove lost. It resets when a payload that was sent once is acknowledged.
     private int timeoutBurst = FIRST_TIMEOUT_BURST;
@@ -235,7 +238,7 @@ final class SendBuffer {
         // The first of several copies may be the one that has arrived, if the path only paused.
         latestAcknowledgedSend = Math.max(latestAcknowledgedSend, entry.firstSentAt);
         entry.state = State.ACKNOWLEDGED;
-        boolean queueLong = rtt.isQueueLong();
+        boolean queueLong = rtt.isQueueLong() || (crowded && rtt.isQueueLongForLan());
         window.acknowledged(entry.body.size(), rtt.isQueueing(), queueLong);
         if (queueLong && entry.sequence >= easeFrom) {
             easeFrom = nextSequence;
@@ -353,6 +356,14 @@ final class SendBuffer {
                 window.undoShrink();
             }
         }
+    }
+
+    /**
+     * Other circuits of this process hold this many bytes. In a LAN, a full window for each only waits in a queue, where it outlives a
+     * young collection. Promoting it took a quarter of the sender's CPU time.
+     */
+    void othersHold(long bytes) {
+        crowded = bytes > CROWD;
     }
 
     void remoteStored(long stored) {

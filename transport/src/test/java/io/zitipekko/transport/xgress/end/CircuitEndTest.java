@@ -9,6 +9,7 @@ import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.xgress.Acknowledgement;
 import io.zitipekko.transport.xgress.CircuitControl;
+import io.zitipekko.transport.xgress.CircuitId;
 import io.zitipekko.transport.xgress.Payload;
 import io.zitipekko.transport.xgress.PayloadFlags;
 import io.zitipekko.transport.xgress.XgressContentType;
@@ -23,6 +24,8 @@ import org.junit.jupiter.api.Test;
 /** One end of a circuit. The test plays its peer. */
 class CircuitEndTest {
     private static final long MILLI = 1_000_000L;
+
+    private static final long SHORT_ACK_WAIT = 8 * MILLI;
 
     private final SimulatedTime time = new SimulatedTime();
     private final RecordingEnd initiator = new RecordingEnd(Side.INITIATOR, time);
@@ -52,6 +55,7 @@ class CircuitEndTest {
         assertThat(terminator.payloads().get(0).capabilities()).hasValue(PayloadFlags.CAPABILITY_EOF);
         assertThat(terminator.payloads().get(0).flags()).isEqualTo(PayloadFlags.ORIGINATOR);
         assertThat(terminator.payloads().get(1).body().utf8String()).isEqualTo("early");
+        time.advance(SHORT_ACK_WAIT);
         assertThat(terminator.acks().get(0).sequences()).containsExactly(0);
         assertThat(terminator.acks().get(0).flags()).isEqualTo(PayloadFlags.ORIGINATOR);
     }
@@ -96,7 +100,7 @@ class CircuitEndTest {
     void everyCopyIsAcknowledgedAndOnlyTheFirstHandedOn() {
         connectTerminator();
         terminator.end.receive(data(1, "a"));
-        time.advance(5 * MILLI);
+        time.advance(SHORT_ACK_WAIT);
         terminator.sent.clear();
 
         terminator.end.receive(data(1, "a"));
@@ -136,8 +140,7 @@ class CircuitEndTest {
         terminator.end.receive(payload(1, PayloadFlags.ORIGINATOR, Headers.EMPTY, "loop"));
         terminator.end.receive(
                 Acknowledgement.of(CIRCUIT, PayloadFlags.ORIGINATOR, 0, 0, 0).toMessage());
-        time.advance(5 * MILLI);
-
+        time.advance(SHORT_ACK_WAIT);
         assertThat(terminator.acks()).isEmpty();
         assertThat(terminator.pollText()).isEmpty();
     }
@@ -149,8 +152,7 @@ class CircuitEndTest {
 
         terminator.end.receive(data(-1, "negative"));
         terminator.end.receive(data(Integer.MAX_VALUE, "far"));
-        time.advance(5 * MILLI);
-
+        time.advance(SHORT_ACK_WAIT);
         assertThat(terminator.acks()).isEmpty();
         assertThat(terminator.end.toString()).contains("stored 0");
     }
@@ -162,7 +164,7 @@ class CircuitEndTest {
         terminator.sent.clear();
 
         for (int i = 1; i <= 40; i++) {
-            terminator.end.receive(data(i, "x"));
+            terminator.end.receive(data(i, "x".repeat(4096)));
         }
         time.advance(2 * MILLI);
 
@@ -191,6 +193,23 @@ class CircuitEndTest {
         terminator.end.receive(data(21, "a request without an answer"));
         time.advance(8 * MILLI);
         assertThat(acknowledged(terminator)).isEqualTo(21);
+    }
+
+    @Test
+    void aShortConnectionNeedsOneAcknowledgement() {
+        terminator.end.start();
+        terminator.end.receive(start(0));
+        terminator.end.receive(data(1, "request"));
+        terminator.pollAll();
+        terminator.end.send(text("answer"));
+        terminator.end.receive(payload(2, PayloadFlags.EOF, Headers.EMPTY, ""));
+        terminator.pollAll();
+        assertThat(terminator.acks()).isEmpty();
+
+        terminator.end.finish();
+
+        assertThat(terminator.acks()).singleElement().satisfies(ack -> assertThat(ack.sequences())
+                .containsExactly(0, 1, 2));
     }
 
     @Test
@@ -295,6 +314,19 @@ class CircuitEndTest {
         acks.stored(0, 0);
 
         assertThat(acks.isDue(0)).isTrue();
+    }
+
+    /** The budget refuses a payload although nothing is stored, as long as the reader's socket is full. */
+    @Test
+    void reportsAFallingNumberWhenAReaderWithNothingStoredGoesOn() {
+        AckBatch acks = new AckBatch(MILLI, 1000, 0);
+        acks.refused(0);
+        long atRefusal = acks.take(new CircuitId("c"), 0, 0, 0).receiveBuffer();
+
+        acks.roomAgain();
+
+        assertThat(acks.isDue(0)).isTrue();
+        assertThat(acks.take(new CircuitId("c"), 0, 0, 0).receiveBuffer()).isLessThan(atRefusal);
     }
 
     @Test
@@ -433,6 +465,7 @@ class CircuitEndTest {
         terminator.room = m -> false;
         terminator.end.receive(data(1, "a"));
         terminator.end.receive(data(2, "b"));
+        time.advance(SHORT_ACK_WAIT);
         terminator.room = m -> true;
 
         terminator.end.fabricWritable();
@@ -915,6 +948,7 @@ class CircuitEndTest {
         terminator.end.start();
         terminator.end.receive(start(0));
         terminator.end.receive(Acknowledgement.of(CIRCUIT, 0, 0, 0, 0).toMessage());
+        time.advance(SHORT_ACK_WAIT);
         terminator.heard.clear();
     }
 

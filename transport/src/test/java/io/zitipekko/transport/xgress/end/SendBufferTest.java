@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.xgress.XgressOptions;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.Test;
 
@@ -202,5 +204,33 @@ class SendBufferTest {
 
     private static long millis(long nanos) {
         return nanos / 1_000_000;
+    }
+
+    @Test
+    void inALanOnlyASenderBesideOthersGivesUpItsWindowForAQueue() {
+        assertThat(windowBehindAQueue(1, 0)).as("alone").isGreaterThan(1_000_000);
+        assertThat(windowBehindAQueue(1, 4 << 20)).as("beside others").isEqualTo(256 << 10);
+        assertThat(windowBehindAQueue(20, 4 << 20)).as("on a long path").isGreaterThan(1_000_000);
+    }
+
+    /** Sends whole windows. The first has this round trip, and the later ones wait 30 ms longer. */
+    private static long windowBehindAQueue(long millis, long ofOthers) {
+        SendBuffer sender = new SendBuffer(XgressOptions.DEFAULTS, 0);
+        sender.othersHold(ofOthers);
+        long now = 0;
+        for (int round = 0; round < 40; round++) {
+            List<SendBuffer.Entry> window = new ArrayList<>();
+            for (SendBuffer.Entry next; ; window.add(next)) {
+                sender.add(0, Headers.EMPTY, ByteString.fromArrayUnsafe(new byte[32 << 10]));
+                if ((next = sender.next(now)) == null) {
+                    break;
+                }
+            }
+            now += nanos(round == 0 ? millis : millis + 30);
+            for (SendBuffer.Entry entry : window) {
+                sender.acknowledge(entry.sequence(), now);
+            }
+        }
+        return sender.window().bytes();
     }
 }
