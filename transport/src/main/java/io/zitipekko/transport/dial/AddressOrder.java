@@ -15,10 +15,10 @@ final class AddressOrder {
     private AddressOrder() {}
 
     static List<InetAddress> interleaved(List<InetAddress> resolved) {
-        List<InetAddress> distinct = resolved.stream().distinct().toList();
-        if (distinct.isEmpty()) {
-            return distinct;
+        if (resolved.size() < 2) {
+            return resolved;
         }
+        List<InetAddress> distinct = resolved.stream().distinct().toList();
         boolean firstIsV6 = distinct.get(0) instanceof Inet6Address;
         Iterator<InetAddress> same = ofFamily(distinct, firstIsV6);
         Iterator<InetAddress> other = ofFamily(distinct, !firstIsV6);

@@ -13,9 +13,12 @@ import java.nio.ByteBuffer;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.WeakHashMap;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLException;
@@ -35,6 +38,9 @@ final class Handshake implements AutoCloseable {
     private static final int RECORD_BYTES = 17 << 10;
     /** Far more calls than any flight needs. */
     private static final int MAX_CALLS = 200;
+
+    /** Each dial asks, and reading a certificate's names takes a hundredth of its time. */
+    private static final Map<X509Certificate, Boolean> UNMARKED = Collections.synchronizedMap(new WeakHashMap<>());
 
     private final Identity own;
     private final byte[] terms;
@@ -63,7 +69,7 @@ final class Handshake implements AutoCloseable {
         if (!SslEngines.hasHybridGroup()) {
             return Optional.of("the native TLS engine does not load on this machine");
         }
-        if (isUnmarkedSessionCertificate(own.clientChain().get(0))) {
+        if (UNMARKED.computeIfAbsent(own.clientChain().get(0), Handshake::isUnmarkedSessionCertificate)) {
             return Optional.of(
                     "a login without a certificate needs OIDC, and a controller of ziti-pekko 0.2.0 or later");
         }

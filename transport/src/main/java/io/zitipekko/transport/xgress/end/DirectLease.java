@@ -30,7 +30,8 @@ final class DirectLease {
     private static final long MARGIN = 250 * MILLI;
 
     private static final long WANTED_AFTER = SECOND;
-    private static final int WANTED_AFTER_PAYLOADS = 4;
+    /** One short request and its response, with the header and the end of each direction, stay below this. */
+    private static final int WANTED_AFTER_PAYLOADS = 8;
 
     // Each payload pays for some time of renewals. So a connection with a rare keepalive causes none.
     private static final long PAID_BY_PAYLOAD = 2 * SECOND;

@@ -9,12 +9,12 @@ import io.zitipekko.transport.xgress.CircuitId;
 import io.zitipekko.transport.xgress.PayloadFlags;
 import io.zitipekko.transport.xgress.XgressHeader;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,10 +119,13 @@ final class SdkRelays {
                 && mayCloseFormer(circuit, message)) {
             return;
         }
-        List<SdkRelay> senders = Stream.of(new End(circuit, true), new End(circuit, false))
-                .flatMap(end -> Stream.ofNullable(relays.get(end)))
-                .filter(relay -> connId.isEmpty() || connId.getAsInt() == relay.connId())
-                .toList();
+        List<SdkRelay> senders = new ArrayList<>(2);
+        for (End end : List.of(new End(circuit, true), new End(circuit, false))) {
+            SdkRelay relay = relays.get(end);
+            if (relay != null && (connId.isEmpty() || connId.getAsInt() == relay.connId())) {
+                senders.add(relay);
+            }
+        }
         if (senders.size() > 1 && message.contentType() == EdgeContentType.XG_CLOSE) {
             oneHasClosed(senders, message);
         } else {
