@@ -45,7 +45,7 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Copies jars into packages, without what they do not need: {@code java -cp asm.jar PackagedJars.java FROM PLATFORM=TO...}.
+ * Copies jars into packages, without what they do not need: {@code PackagedJars FROM PLATFORM=TO...}.
  * What a client needs goes to TO, and the rest to TO/server. design/decisions/0012-packages.md has the reasons.
  */
 public final class PackagedJars {
@@ -151,6 +151,10 @@ public final class PackagedJars {
             return content.length > LARGEST_STORED && !isLibrary();
         }
 
+        boolean isReadable() {
+            return STRIPPED.matcher(name).matches();
+        }
+
         boolean isOurClass() {
             return name.startsWith(OURS) && name.endsWith(".class");
         }
@@ -185,6 +189,7 @@ public final class PackagedJars {
                 jars.put(jar.getFileName().toString(), read(jar));
             }
         }
+        removeUnusedMethods(jars);
         List<Entry> all = jars.values().stream().flatMap(List::stream).toList();
         Set<Entry> kept = reached(all, entry -> !entry.isOptional(), Entry::text).keySet();
         Set<Entry> client = ofClient(all);
@@ -215,6 +220,22 @@ public final class PackagedJars {
                     }
                 }
             }
+        }
+    }
+
+    private static void removeUnusedMethods(Map<String, List<Entry>> jars) {
+        List<Entry> all = jars.values().stream().flatMap(List::stream).toList();
+        Function<Entry, String> ofOthers =
+                entry -> entry.isReadable() && UsedMethods.isThinned(new ClassReader(entry.content)) ? "" : entry.text();
+        UsedMethods used = new UsedMethods(
+                all.stream().filter(Entry::isReadable).map(Entry::content).toList(),
+                all.stream()
+                        .flatMap(entry -> named(ofOthers.apply(entry)).stream())
+                        .collect(Collectors.toSet()));
+        for (List<Entry> jar : jars.values()) {
+            jar.replaceAll(entry -> entry.isReadable()
+                    ? new Entry(entry.jar, entry.name, entry.time, used.withoutOthers(entry.content))
+                    : entry);
         }
     }
 

@@ -16,7 +16,8 @@ make_trees() { # PLATFORM...
     mkdir -p "$folder"/{bin,lib}
     targets+=("$each=$folder/lib")
   done
-  "$jdk/bin/java" "${brief[@]}" -Xmx768m -cp "${asm[0]}" "$packaging/PackagedJars.java" "$distribution/lib" "${targets[@]}"
+  "$jdk/bin/javac" "${brief[@]/#/-J}" -cp "${asm[0]}" -d "$work/tools" "$packaging"/{PackagedJars,UsedMethods}.java
+  "$jdk/bin/java" "${brief[@]}" -Xmx768m -cp "$work/tools:${asm[0]}" PackagedJars "$distribution/lib" "${targets[@]}"
   "$jdk/bin/java" "${brief[@]}" "-Dziti.launcher=$folder/bin/$name" -cp "$folder/lib/*:$folder/lib/server/*" "$packaging/CommandLineManual.java" \
     "$main" "$version" "$(date -u -d "@$epoch" +%F)" "$work/share"
   cp -R "$packaging/grafana" "$packaging/prometheus" "$work/share"

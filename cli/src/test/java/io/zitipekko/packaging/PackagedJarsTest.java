@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -55,6 +58,42 @@ class PackagedJarsTest {
         assertThat(entries("any"))
                 .filteredOn(name -> name.contains("/a."))
                 .containsExactly("mac/intel/a.dylib", "windows64/a.dll");
+    }
+
+    @Test
+    void aClassOfScalaKeepsOnlyTheMethodsThatCanRun() throws Exception {
+        Path library = Files.writeString(
+                folder.resolve("Library.java"),
+                """
+            package scala;
+            public class Library implements Runnable {
+                public void called() { inTurn("unused"); }
+                void inTurn(String name) { Runnable lambda = () -> ofLambda(); }
+                void ofLambda() {}
+                public void run() {}
+                public void reflected() {}
+                public void unused() { ofUnused(); }
+                void ofUnused() {}
+            }
+            """);
+        Path program = Files.writeString(
+                folder.resolve("Program.java"),
+                """
+            package other;
+            class Program { String method = "reflected"; void use() { new scala.Library().called(); } }
+            """);
+        tool("javac", "-proc:none", "-d", folder, library, program);
+        tool("jar", "cMf", folder.resolve("a.jar"), "-C", folder, "scala", "-C", folder, "other");
+
+        assertThat(pack("linux-x64=lib").code()).isZero();
+
+        try (URLClassLoader packaged = new URLClassLoader(
+                new URL[] {folder.resolve("lib/a.jar").toUri().toURL()}, null)) {
+            assertThat(packaged.loadClass("scala.Library").getDeclaredMethods())
+                    .filteredOn(method -> !method.isSynthetic())
+                    .extracting(Method::getName)
+                    .containsExactlyInAnyOrder("called", "inTurn", "ofLambda", "run", "reflected");
+        }
     }
 
     @Test
@@ -134,8 +173,10 @@ class PackagedJarsTest {
                 .toURI());
         return new SourceTree(folder)
                 .with("packaging/PackagedJars.java")
-                .attempt("'" + System.getProperty("java.home") + "/bin/java' -XX:TieredStopAtLevel=1 -cp '" + asm
-                        + "' packaging/PackagedJars.java . " + targets);
+                .with("packaging/UsedMethods.java")
+                .attempt("'" + System.getProperty("java.home") + "/bin/javac' -J-XX:TieredStopAtLevel=1 -cp '" + asm
+                        + "' -d tools packaging/*.java && '" + System.getProperty("java.home")
+                        + "/bin/java' -XX:TieredStopAtLevel=1 -cp 'tools:" + asm + "' PackagedJars . " + targets);
     }
 
     private List<String> entries(String target) throws IOException {
