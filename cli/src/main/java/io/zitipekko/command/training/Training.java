@@ -19,7 +19,7 @@ import java.util.List;
  *
  * <pre>
  * network      config files   administrator   routers, identities   links
- * controller                run ---------------------------------------------------------- restart
+ * controller                run -------------------------------- with a router ---------- restart
  * command                                   log in, list, create, delete
  * router                                                          run two ---------------
  * tunneler                                                                dial, host, proxy
