@@ -19,6 +19,7 @@ import io.zitipekko.actors.tunneler.proxy.Step;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.transport.address.AddressText;
+import io.zitipekko.transport.memory.Backlog;
 import io.zitipekko.transport.memory.SharedMemory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -34,6 +35,7 @@ import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,6 +49,9 @@ final class BrowserConnection implements Servers<BrowserConnection.Route> {
     private static final Logger LOG = LoggerFactory.getLogger(BrowserConnection.class);
     /** For the first request's head. {@link ProxyStage} allows twelve times as much between requests. */
     private static final Duration HEAD_TIMEOUT = Duration.ofSeconds(10);
+
+    /** Stands wherever a browser or an app may stop reading. */
+    static final Flow<ByteString, ByteString, NotUsed> BACKLOG = Backlog.in(SharedMemory.CONNECTIONS);
 
     /** What the connections of a gateway share. */
     record Shared(
@@ -96,7 +101,7 @@ final class BrowserConnection implements Servers<BrowserConnection.Route> {
 
     /** Inside an HTTP/2 connection, which counts among the strangers itself. */
     Flow<ByteString, ByteString, NotUsed> lane() {
-        return Flow.fromGraph(stage);
+        return Flow.fromGraph(stage).via(BACKLOG);
     }
 
     private void leave() {
@@ -127,8 +132,7 @@ final class BrowserConnection implements Servers<BrowserConnection.Route> {
         Optional<AppTls> tls = route.site().tls();
         CompletableFuture<ZitiContext> context = route.visitor().contextFor(service);
         Function<ZitiContext, Flow<ByteString, ByteString, CompletionStage<?>>> circuit =
-                own -> own.outgoingConnection(service.name())
-                        .map(BrowserConnection::withinMemory)
+                own -> BACKLOG.viaMat(own.outgoingConnection(service.name()), Keep.right())
                         .mapMaterializedValue(dialed -> dialed.exceptionally(failure -> {
                             route.visitor().failed(failure);
                             // The router's name and its codes tell a person nothing.
@@ -146,14 +150,6 @@ final class BrowserConnection implements Servers<BrowserConnection.Route> {
         // The flow's own failure would not name the cause.
         return Flow.completionStageFlow(later).mapMaterializedValue(made -> later.thenCompose(flow -> made)
                 .thenCompose(opened -> opened.thenApply(any -> Done.done())));
-    }
-
-    /** Many requests may have been admitted before their browsers stopped reading. Their sockets would hold the data. */
-    private static ByteString withinMemory(ByteString ofApp) throws IOException {
-        if (ofApp.size() > SharedMemory.LEAST_SHARE && SharedMemory.CONNECTIONS.isExhausted()) {
-            throw new IOException("the buffers of this process are full (a larger heap raises their limit)");
-        }
-        return ofApp;
     }
 
     private final class Request implements Handshake<Route> {

@@ -164,8 +164,9 @@ public final class Gateway {
     public Flow<ByteString, ByteString, NotUsed> tunnel(TlsPeer device, Protocols protocols) {
         Servers<DeviceTunnel.Target> inside = target -> {
             String host = target.app().host();
-            return CarriedTls.accept(
-                            host, protocols.of(host, new Handlers(host, target.pass())), device, TUNNEL_TIMEOUT)
+            return BrowserConnection.BACKLOG
+                    .via(CarriedTls.accept(
+                            host, protocols.of(host, new Handlers(host, target.pass())), device, TUNNEL_TIMEOUT))
                     .mapMaterializedValue(handshake -> CompletableFuture.completedStage(Done.done()));
         };
         var running = Flow.fromGraph(new ProxyStage<>(
@@ -176,7 +177,7 @@ public final class Gateway {
                 .toProcessor()
                 .withAttributes(Circuit.EVENT_LOOP.and(TUNNEL_BUFFER))
                 .run(system);
-        return Flow.fromProcessor(() -> running).addAttributes(TUNNEL_BUFFER);
+        return Flow.fromProcessor(() -> running).via(BrowserConnection.BACKLOG);
     }
 
     /** Serves the connections whose TLS handshake has named one host. */
@@ -203,6 +204,7 @@ public final class Gateway {
             return new SharedConnection(shared, controller.sessions().browsers(), device, named -> {
                 if (named.equals(name.address().host()) && portal.isPresent() && portalLanes.tryAcquire()) {
                     return portal.get()
+                            .via(BrowserConnection.BACKLOG)
                             .watchTermination(
                                     (any, ended) -> ended.whenComplete((done, failure) -> portalLanes.release()));
                 }

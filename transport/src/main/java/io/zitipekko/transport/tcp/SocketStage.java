@@ -138,6 +138,11 @@ public final class SocketStage
                         claimed.add(array);
                     }
                     unsent = unsent.concat(bytes);
+                    if (held > 0) {
+                        // The kernel is full, and no write may come that would count this.
+                        giveBackArrays();
+                        hold(unsent.size());
+                    }
                     roomy = false;
                     if (!writeDue) {
                         // After the stream's other events, so that elements in a row share a write.
