@@ -94,6 +94,11 @@ public final class SharedMemory {
         return taken.get() / 3 > limit;
     }
 
+    /** Whether a quarter of the limit is left beyond exhaustion. It is for messages that cannot wait, and without which a channel would close. */
+    public boolean hasReserve() {
+        return taken.get() / 13 < limit / 4;
+    }
+
     /** Reports that a queue holds this many more bytes; negative for fewer. */
     public void add(long bytes) {
         if (limit != NO_LIMIT) {

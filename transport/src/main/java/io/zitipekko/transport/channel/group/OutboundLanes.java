@@ -34,6 +34,8 @@ final class OutboundLanes {
     /** The longest message for {@link #reserveAhead}. */
     private static final int SHORT = 4 << 10;
 
+    private static final long READS_WITHIN_NANOS = 2_000_000_000;
+
     private final long highWater;
     private final SharedMemory memory;
     private final List<FairQueue> queues = new ArrayList<>(LANES);
@@ -41,6 +43,9 @@ final class OutboundLanes {
     private final List<Queue<Runnable>> waiters = new ArrayList<>(LANES);
     /** Number of waiters, because counting the queue itself would walk through it. */
     private final AtomicInteger[] waiting = new AtomicInteger[LANES];
+
+    /** When an underlay last took a message. */
+    private volatile long drainedAt = System.nanoTime() - READS_WITHIN_NANOS;
 
     /** @param memory limit shared by these lanes and those of other channels */
     OutboundLanes(long highWater, SharedMemory memory) {
@@ -57,10 +62,13 @@ final class OutboundLanes {
     /**
      * Reserves room for a message that cannot wait, such as an answer. Data that waits in turn fills the lane only to
      * its high-water mark, so there is as much room above it. A lane that is full to twice this mark belongs to a peer
-     * that does not read. Such peers find less room when together they have overdrawn the shared memory.
+     * that does not read. Such peers find less room when the shared memory is overdrawn. One that reads keeps its room, or a burst would
+     * close a channel with all its connections, only because others hold the memory.
      */
     boolean reserve(Lane lane, long size) {
-        return reserve(lane, size, memory.isOverdrawn() ? highWater() : 2 * highWater);
+        boolean tight =
+                memory.isOverdrawn() && !(memory.hasReserve() && System.nanoTime() - drainedAt < READS_WITHIN_NANOS);
+        return reserve(lane, size, tight ? highWater() : 2 * highWater);
     }
 
     private boolean reserve(Lane lane, long size, long limit) {
@@ -157,7 +165,17 @@ final class OutboundLanes {
                 underlays.wake(lane);
             }
         }
+        if (!first) {
+            drained();
+        }
         return !first;
+    }
+
+    /** An underlay has taken messages, so the peer reads. */
+    void drained() {
+        if (memory.isOverdrawn()) {
+            drainedAt = System.nanoTime();
+        }
     }
 
     private FairQueue queue(Lane lane) {

@@ -33,6 +33,24 @@ class OutboundLanesTest {
     }
 
     @Test
+    void onlyAPeerThatReadsKeepsItsRoomWhileOthersOverdrawTheMemory() {
+        SharedMemory memory = SharedMemory.of(4 << 20);
+        memory.add(10 << 20);
+        OutboundLanes reading = new OutboundLanes(1 << 20, memory);
+        OutboundLanes deaf = new OutboundLanes(1 << 20, memory);
+        reading.drained();
+
+        for (OutboundLanes each : List.of(reading, deaf)) {
+            assertThat(each.reserve(Lane.HIGH, 20_000)).isTrue();
+        }
+
+        assertThat(reading.reserve(Lane.HIGH, SIZE)).isTrue();
+        assertThat(deaf.reserve(Lane.HIGH, SIZE)).isFalse();
+        memory.add(4 << 20);
+        assertThat(reading.reserve(Lane.HIGH, SIZE)).as("without a reserve").isFalse();
+    }
+
+    @Test
     void servesWaitingSendersInOrder() {
         fill();
         List<Integer> served = new ArrayList<>();
