@@ -67,6 +67,7 @@ public final class Dialer {
     private final Posture posture;
     private final DialingEnd exchanges;
     private final Redial redial;
+    private final DialTurns turns = new DialTurns(EdgeChannels.TIMER);
 
     public Dialer(
             SessionRefresher keeper, ServiceCatalog catalog, EdgeChannels channels, Posture posture, LocalEnd local) {
@@ -103,7 +104,8 @@ public final class Dialer {
     }
 
     private CompletionStage<Dialed> dial(String name, DialOptions options) {
-        return dial(name, true, (route, service) -> connect(route, service, options));
+        return turns.inTurn(
+                name, options.timeout(), () -> dial(name, true, (route, service) -> connect(route, service, options)));
     }
 
     /** @param atRouter sends the Connect */

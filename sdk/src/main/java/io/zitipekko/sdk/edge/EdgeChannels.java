@@ -54,7 +54,7 @@ public final class EdgeChannels {
     private static final Duration HEAD_START = Duration.ofSeconds(1);
 
     /** One for the process, because a gateway has a context for each person. */
-    private static final CircuitTimer TIMER = CircuitTimer.on(CircuitTimer.thread("ziti-sdk-circuit-time"));
+    public static final CircuitTimer TIMER = CircuitTimer.on(CircuitTimer.thread("ziti-sdk-circuit-time"));
 
     private enum Use {
         DIALING,
