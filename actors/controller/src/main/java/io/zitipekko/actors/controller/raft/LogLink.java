@@ -165,6 +165,7 @@ final class LogLink implements ReplicatedLog, ReplicatedLog.Listener {
 
     @Override
     public void leaderChanged() {
+        leadership.leaderChanged();
         onNewLeader.run();
     }
 

@@ -137,6 +137,7 @@ public final class ControllersActor extends AbstractBehavior<ControllersActor.Co
         if (other.misses(beat.stream(), beat.sent())) {
             cluster.send(other, new Missed(cluster.self(), beat.stream()));
         }
+        cluster.changed();
         return this;
     }
 

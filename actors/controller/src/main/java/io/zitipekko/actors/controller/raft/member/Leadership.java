@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 public final class Leadership {
     private final Listeners<Boolean> listeners = new Listeners<>();
     private volatile boolean leads;
+    private volatile Runnable onChange = () -> {};
 
     boolean leads() {
         return leads;
@@ -20,6 +21,16 @@ public final class Leadership {
     public void set(boolean now) {
         if (leads != now) {
             listeners.tell(now, () -> leads = now);
+            leaderChanged();
         }
+    }
+
+    /** @param task runs when any controller becomes the leader, and when this one stops leading. It must not block */
+    void onChange(Runnable task) {
+        onChange = task;
+    }
+
+    public void leaderChanged() {
+        onChange.run();
     }
 }

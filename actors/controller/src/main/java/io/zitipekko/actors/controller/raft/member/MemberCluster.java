@@ -12,7 +12,9 @@ import io.zitipekko.actors.controller.raft.artery.SilentControllers;
 import io.zitipekko.actors.controller.raft.entry.LogChecksums;
 import io.zitipekko.actors.controller.raft.entry.Replica;
 import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.stage.NegotiatedTls;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -24,6 +26,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -43,12 +48,15 @@ public final class MemberCluster implements ControllerCluster, MemberStates, Aut
     /** Beats between two questions to the other controllers. */
     private static final int ASKS_EVERY = 15;
 
+    /** A stop of the whole machine allows less time than another transfer has. */
+    private static final Duration RESIGN = Duration.ofSeconds(3);
+
     private final String self;
     private final ReplicatedLog log;
     private final Replica replica;
     private final ArteryPeers peers;
     private final Leadership leadership;
-    private final Membership membership;
+    private final Membership.Parts membership;
     private final long run = new SecureRandom().nextLong();
     private final Map<String, OtherController> others = new ConcurrentHashMap<>();
     private final Listeners<String> reachability = new Listeners<>();
@@ -86,7 +94,9 @@ public final class MemberCluster implements ControllerCluster, MemberStates, Aut
         this.peers = peers;
         this.leadership = leadership;
         this.silent = SilentControllers.of(system);
-        this.membership = new Membership(this, log, peers, joining, model, former, system);
+        this.membership = Membership.spawn(
+                new MemberList(this, log, peers, system), joining, new CertificateBlocks(model, former));
+        leadership.onChange(this::changed);
         this.removal = new RemovalDetector(
                 self, peers.known(), question, joining::dismissed, this::introduced, System::nanoTime);
         this.readmission = new ReadmissionDetector(
@@ -99,7 +109,7 @@ public final class MemberCluster implements ControllerCluster, MemberStates, Aut
 
     /** Begins to answer other controllers that ask about the list of members, or add this one. */
     public void answer() {
-        membership.answer();
+        peers.handleMembershipWith(new MemberRequests(membership)::handle);
     }
 
     @Override
@@ -167,11 +177,6 @@ public final class MemberCluster implements ControllerCluster, MemberStates, Aut
     }
 
     @Override
-    public boolean heardAfter(String nodeId, long nanoTime) {
-        return other(nodeId).heardAfter(nanoTime);
-    }
-
-    @Override
     public long index(String nodeId) {
         OtherController other = others.get(nodeId);
         return nodeId.equals(self)
@@ -236,22 +241,22 @@ public final class MemberCluster implements ControllerCluster, MemberStates, Aut
 
     @Override
     public CompletionStage<Void> admit(String nodeId) {
-        return membership.admit(nodeId);
+        return membership.request(MemberChange.admit(nodeId));
     }
 
     @Override
     public CompletionStage<Void> add(String nodeId, String address, boolean voter) {
-        return membership.add(nodeId, address, voter);
+        return membership.request(MemberChange.add(nodeId, address, voter));
     }
 
     @Override
     public CompletionStage<Void> remove(String nodeId, Proposal.Author author) {
-        return membership.remove(nodeId, author);
+        return membership.request(MemberChange.remove(nodeId, author));
     }
 
     @Override
     public CompletionStage<Void> transferLeadership(Optional<String> nodeId) {
-        return membership.transferLeadership(nodeId);
+        return membership.request(MemberChange.transfer(nodeId.orElse("")));
     }
 
     @Override
@@ -280,6 +285,12 @@ public final class MemberCluster implements ControllerCluster, MemberStates, Aut
     /** Notes that the process of a controller has ended. */
     void ended(OtherController other) {
         peers.ended(other.nodeId());
+        changed();
+    }
+
+    /** Lets the waiting changes of the members look again. */
+    void changed() {
+        membership.actor().tell(new Membership.ClusterChanged());
     }
 
     OtherController other(String nodeId) {
@@ -404,12 +415,28 @@ public final class MemberCluster implements ControllerCluster, MemberStates, Aut
      * after a leader that just stops.
      */
     public void resign() {
-        membership.resign();
+        if (!leads() || membership.members().bestSuccessor().isEmpty()) {
+            return;
+        }
+        try {
+            membership
+                    .members()
+                    .handOver("", RESIGN)
+                    .toCompletableFuture()
+                    .get(RESIGN.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (TimeoutException e) {
+            LOG.info("no member took over the leadership in time: the others will hold an election");
+        } catch (ExecutionException | ModelException e) {
+            LOG.info("leadership transfer failed ({}): the other members will hold an election", Explanation.of(e));
+        }
     }
 
     @Override
     public void close() {
         others.values().forEach(other -> send(other, new ControllersActor.Leaving(self)));
         actor.tell(new ControllersActor.Stop());
+        membership.actor().tell(new Membership.Stop());
     }
 }

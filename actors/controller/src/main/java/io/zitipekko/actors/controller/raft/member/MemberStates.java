@@ -14,9 +14,6 @@ interface MemberStates {
     /** Whether beats arrive from another controller. */
     boolean reachable(String nodeId);
 
-    /** Whether another controller is reachable, and was last heard after this {@link System#nanoTime}. */
-    boolean heardAfter(String nodeId, long nanoTime);
-
     /** The latest model index that a member has applied; -1 if unknown. */
     long index(String nodeId);
 }

@@ -54,10 +54,6 @@ final class OtherController {
         return reachable;
     }
 
-    boolean heardAfter(long nanoTime) {
-        return reachable && lastHeard - nanoTime > 0;
-    }
-
     /** Newest change of the model that the controller has applied; its index is -1 when unknown. */
     LogChecksums.Mark applied() {
         return applied;

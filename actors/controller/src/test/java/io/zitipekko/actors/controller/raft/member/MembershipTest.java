@@ -51,8 +51,9 @@ class MembershipTest {
             List.of(new Member("n1", address), new Member("n2", address), new Member("n3", address));
     private final BlockingQueue<Request> requests = new LinkedBlockingQueue<>();
     private final Set<String> exited = ConcurrentHashMap.newKeySet();
+    private final BlockingQueue<List<Member>> changedLists = new LinkedBlockingQueue<>();
     private final ArteryPeers peers;
-    private final Membership membership;
+    private final Membership.Parts membership;
 
     private volatile String leader = "n3";
 
@@ -69,8 +70,10 @@ class MembershipTest {
             return request.response();
         });
         Follower follower = new Follower();
-        membership = new Membership(
-                follower, follower, peers, new MemberClusterTest.Joined(), model, new RemovedMembers(), system);
+        membership = Membership.spawn(
+                new MemberList(follower, follower, peers, system),
+                new MemberClusterTest.Joined(),
+                new CertificateBlocks(model, new RemovedMembers()));
     }
 
     @AfterEach
@@ -80,11 +83,11 @@ class MembershipTest {
 
     @Test
     void aLeaderThatExitsBeforeItHandsOverIsRemovedByTheNextOne() throws InterruptedException {
-        CompletionStage<Void> removal = membership.remove("n3", Proposal.Author.CONTROLLER);
+        CompletionStage<Void> removal = membership.request(MemberChange.remove("n3", Proposal.Author.CONTROLLER));
         next("TRANSFER");
 
         leaderExits();
-        leader = "n2";
+        elect("n2");
         respond(next("REMOVE"), null);
 
         assertThat(removal).succeedsWithin(PATIENCE);
@@ -92,11 +95,11 @@ class MembershipTest {
 
     @Test
     void theNextLeaderGetsAnAdditionWhoseLeaderHasExited() throws InterruptedException {
-        CompletionStage<Void> addition = membership.add("n4", "127.0.0.1:1", true);
+        CompletionStage<Void> addition = membership.request(MemberChange.add("n4", "127.0.0.1:1", true));
         next("ADD");
 
         leaderExits();
-        leader = "n2";
+        elect("n2");
         respond(next("ADD"), null);
 
         assertThat(addition).succeedsWithin(PATIENCE);
@@ -104,10 +107,10 @@ class MembershipTest {
 
     @Test
     void theNextLeaderGetsAChangeWhoseLeaderIsSilent() throws InterruptedException {
-        CompletionStage<Void> transfer = membership.transferLeadership(Optional.of("n1"));
+        CompletionStage<Void> transfer = membership.request(MemberChange.transfer("n1"));
         next("TRANSFER");
 
-        leader = "n2";
+        elect("n2");
         respond(next("TRANSFER"), null);
 
         assertThat(transfer).succeedsWithin(PATIENCE);
@@ -115,7 +118,7 @@ class MembershipTest {
 
     @Test
     void aRemovalThatTheFormerLeaderHasAppliedSucceeds() throws InterruptedException {
-        CompletionStage<Void> removal = membership.remove("n2", Proposal.Author.CONTROLLER);
+        CompletionStage<Void> removal = membership.request(MemberChange.remove("n2", Proposal.Author.CONTROLLER));
 
         respond(next("REMOVE"), ModelException.Kind.NO_LEADER);
         respond(next("REMOVE"), ModelException.Kind.CONFLICT);
@@ -126,7 +129,7 @@ class MembershipTest {
 
     @Test
     void aControllerThatWasNoMemberIsNotFoundAlsoByTheNextLeader() throws InterruptedException {
-        CompletionStage<Void> removal = membership.remove("typo", Proposal.Author.CONTROLLER);
+        CompletionStage<Void> removal = membership.request(MemberChange.remove("typo", Proposal.Author.CONTROLLER));
 
         respond(next("REMOVE"), ModelException.Kind.NO_LEADER);
         respond(next("REMOVE"), ModelException.Kind.NOT_FOUND);
@@ -136,14 +139,33 @@ class MembershipTest {
 
     @Test
     void anElectionCompletesATransferToAnyMember() throws InterruptedException {
-        CompletionStage<Void> transfer = membership.transferLeadership(Optional.empty());
+        CompletionStage<Void> transfer = membership.request(MemberChange.transfer(""));
         next("TRANSFER");
 
         leaderExits();
-        leader = "n2";
+        elect("n2");
 
         assertThat(transfer).succeedsWithin(PATIENCE);
         assertThat(requests).isEmpty();
+    }
+
+    @Test
+    void aRemovalIsRefusedIfAVoterThatSeemsReachableDoesNotAnswer() {
+        elect("n1");
+
+        CompletionStage<Void> removal = membership.request(MemberChange.remove("n2", Proposal.Author.CONTROLLER));
+
+        assertThat(removal)
+                .failsWithin(PATIENCE)
+                .withThrowableThat()
+                .withMessageContaining("no quorum")
+                .withMessageEndingWith("unreachable n3");
+        assertThat(changedLists).isEmpty();
+    }
+
+    private void elect(String nodeId) {
+        leader = nodeId;
+        membership.actor().tell(new Membership.ClusterChanged());
     }
 
     private void leaderExits() {
@@ -170,7 +192,7 @@ class MembershipTest {
 
         @Override
         public boolean leads() {
-            return false;
+            return leader.equals(self());
         }
 
         @Override
@@ -181,11 +203,6 @@ class MembershipTest {
         @Override
         public boolean reachable(String nodeId) {
             return !ended(nodeId);
-        }
-
-        @Override
-        public boolean heardAfter(String nodeId, long nanoTime) {
-            return reachable(nodeId);
         }
 
         @Override
@@ -218,7 +235,8 @@ class MembershipTest {
 
         @Override
         public CompletionStage<Void> changeMembers(List<Member> present, List<Member> next) {
-            throw new UnsupportedOperationException();
+            changedLists.add(next);
+            return CompletableFuture.completedFuture(null);
         }
 
         @Override
