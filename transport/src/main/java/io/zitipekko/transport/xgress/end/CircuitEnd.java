@@ -137,6 +137,7 @@ public final class CircuitEnd {
     private final CircuitPath path;
     private @Nullable Runnable watcher;
     private final Alarm alarm;
+    private boolean started;
     // Whether a thread is calling Fabric.offer. That thread checks the state again before it stops.
     private boolean emitting;
     // Whether a thread is calling the sink of drain, and whether it must check again.
@@ -172,7 +173,13 @@ public final class CircuitEnd {
      * Starts the circuit. The initiator sends its first payload; the terminator begins to wait for it. Call it once.
      */
     public void start() {
-        change(CircuitState::start);
+        change(s -> {
+            if (started) {
+                throw new IllegalStateException("circuit end " + path.id() + " was already started");
+            }
+            started = true;
+            s.start();
+        });
     }
 
     /**
@@ -498,7 +505,7 @@ public final class CircuitEnd {
             emitting = true;
         }
         while (true) {
-            CircuitState.Outgoing next;
+            CircuitOutput.Outgoing next;
             Fabric fabric;
             int unblocked;
             synchronized (lock) {
