@@ -22,9 +22,11 @@
 
   <modules>
     <module>bom</module>
+    <module>transport/messages</module>
     <module>transport</module>
     <module>actors</module>
     <module>api</module>
+    <module>api/client</module>
     <module>sdk</module>
     <module>gateway</module>
     <module>cluster-config</module>
@@ -149,12 +151,14 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-transport</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-messages</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-model</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-fleet</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-controller</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-tunneler</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-router</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-api</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-management-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-sdk</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-node</artifactId><version>${project.version}</version></dependency>

@@ -12,15 +12,13 @@
     <maven.deploy.skip>false</maven.deploy.skip>
     <maven.source.skip>false</maven.source.skip>
     <maven.javadoc.skip>false</maven.javadoc.skip>
-    <!-- Half of this jar is generated code. The names of its local variables would count towards the SDK's size. -->
-    <maven.compiler.debuglevel>lines,source</maven.compiler.debuglevel>
   </properties>
   <dependencies>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-stream_${scala.binary}</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>
     <!-- Only nodes issue certificates and use the generated messages. The module model declares these two for them. -->
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><optional>true</optional></dependency>
-    <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-messages</artifactId><optional>true</optional></dependency>
     <!-- For programs that choose native cryptography. The JDK can do the same, so that applications get no native part without need. -->
     <dependency><groupId>software.amazon.cryptools</groupId><artifactId>AmazonCorrettoCryptoProvider</artifactId><classifier>${corretto.crypto.platform}</classifier><optional>true</optional></dependency>
     <dependency><groupId>org.conscrypt</groupId><artifactId>conscrypt-openjdk-uber</artifactId></dependency>
@@ -62,12 +60,7 @@
     </plugins></build>
   </profile></profiles>
   <build>
-    <extensions><extension><groupId>kr.motd.maven</groupId><artifactId>os-maven-plugin</artifactId><version>1.7.1</version></extension></extensions>
     <plugins>
-      <plugin>
-        <groupId>org.xolstice.maven.plugins</groupId><artifactId>protobuf-maven-plugin</artifactId>
-        <executions><execution><goals><goal>compile</goal></goals></execution></executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
         <executions>

@@ -8,7 +8,7 @@
   <dependencies>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-api</artifactId></dependency>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-router</artifactId></dependency>
-    <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-sdk</artifactId></dependency>
+    <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-management-client</artifactId></dependency>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-gateway</artifactId></dependency>
     <dependency><groupId>software.amazon.cryptools</groupId><artifactId>AmazonCorrettoCryptoProvider</artifactId><classifier>${corretto.crypto.platform}</classifier></dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-extension-autoconfigure</artifactId></dependency>
@@ -16,7 +16,6 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>jul-to-slf4j</artifactId></dependency>
     <dependency><groupId>com.exceptionfactory.jagged</groupId><artifactId>jagged-framework</artifactId></dependency>
     <dependency><groupId>com.exceptionfactory.jagged</groupId><artifactId>jagged-x25519</artifactId></dependency>
-    <dependency><groupId>org.shredzone.acme4j</groupId><artifactId>acme4j-client</artifactId></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId></dependency>
   </dependencies>
   <profiles><profile><id>tests</id><activation><property><name>!program.only</name></property></activation><dependencies>

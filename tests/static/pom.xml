@@ -22,6 +22,7 @@
             <configuration>
               <compileSourceRoots>
                 <root>${project.basedir}/../../api/src/main/java</root>
+                <root>${project.basedir}/../../api/client/src/main/java</root>
                 <root>${project.basedir}/../../gateway/src/main/java</root>
                 <root>${project.basedir}/../../cluster-config/node/src/main/java</root>
                 <root>${project.basedir}/../../cli/src/main/java</root>

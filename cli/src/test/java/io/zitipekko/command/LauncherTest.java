@@ -41,6 +41,7 @@ class LauncherTest {
             Files.createFile(Files.createDirectories(folder.resolve(parent)).resolve("pom.xml"));
         }
         for (String module : List.of(
+                "transport/messages",
                 "transport",
                 "actors/model",
                 "actors/fleet",
@@ -48,6 +49,7 @@ class LauncherTest {
                 "actors/tunneler",
                 "actors/router",
                 "api",
+                "api/client",
                 "sdk",
                 "gateway",
                 "cluster-config/node",

@@ -2,6 +2,7 @@ package io.zitipekko.api.retirement;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.controller.settings.AcmeKeys;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.type.web.KeyReplacements;
 import io.zitipekko.actors.model.type.web.KeyReplacements.Keys;

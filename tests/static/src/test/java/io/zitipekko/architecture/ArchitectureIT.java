@@ -1,5 +1,7 @@
 package io.zitipekko.architecture;
 
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noConstructors;
@@ -105,6 +107,18 @@ final class ArchitectureIT {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.apache.pekko.http..", "org.apache.pekko.actor.typed..");
+
+    /** design/architecture.md lists them, with what happens if a library changes. */
+    @ArchTest
+    static final ArchRule onlyFourPlacesUseOtherLibrariesInternals = noClasses()
+            .that()
+            .haveNameNotMatching(
+                    ".*\\.(ConscryptHooks|Descriptors|HandshakeLimit)(\\$.*)?|io\\.zitipekko\\.gateway\\.http2\\..*")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("org.apache.pekko..impl..", "sun..")
+            .orShould()
+            .callMethodWhere(target(nameMatching("setAccessible|trySetAccessible|privateLookupIn")));
 
     @ArchTest
     static final ArchRule actorsUseNoHttp = noClasses()

@@ -15,9 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,12 +24,6 @@ import org.slf4j.LoggerFactory;
 /** The sockets of a controller: the address for routers, and those of its web servers. */
 final class ControllerListeners {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerListeners.class);
-
-    private final List<SharedTlsListener> bound = new ArrayList<>();
-
-    private final Map<HostPort, String> failures = new HashMap<>();
-
-    private volatile Supplier<CompletionStage<Done>> gateway = () -> CompletableFuture.completedStage(Done.done());
 
     private ControllerListeners() {}
 
@@ -44,10 +37,12 @@ final class ControllerListeners {
      * @param ofPublicName the protocols of the public name, given that of its web server
      * @param tunnels the protocol by which devices reach the web gateway
      * @param refusals receives refused connections at an address {@code host:port}
+     * @return why addresses could not be bound
      */
-    static CompletionStage<ControllerListeners> bind(
+    static CompletionStage<Map<HostPort, String>> bind(
             ActorSystem<?> system,
             ControllerConfig file,
+            NodeParts parts,
             List<TlsServerProtocol> control,
             Function<ControllerConfig.WebServer, TlsServerProtocol> http,
             Function<TlsServerProtocol, List<TlsServerProtocol>> ofPublicName,
@@ -73,7 +68,11 @@ final class ControllerListeners {
                                 .add(one)));
             }
         }
-        ControllerListeners listeners = new ControllerListeners();
+        List<SharedTlsListener> bound = new CopyOnWriteArrayList<>();
+        Map<HostPort, String> failures = new HashMap<>();
+        parts.onStopAsync(() -> CompletableFuture.allOf(bound.stream()
+                .map(listener -> listener.close().toCompletableFuture())
+                .toArray(CompletableFuture[]::new)));
         CompletionStage<Void> all = CompletableFuture.completedFuture(null);
         for (Map.Entry<HostPort, List<TlsServerProtocol>> socket : sockets.entrySet()) {
             HostPort at = socket.getKey();
@@ -86,42 +85,18 @@ final class ControllerListeners {
                             refusals.apply(at.toString()))
                     .<Void>handle((listener, failure) -> {
                         if (failure == null) {
-                            listeners.bound.add(listener);
+                            bound.add(listener);
                             return null;
                         }
                         String reason = Explanation.of(failure);
                         if (socket.getValue().containsAll(control)) {
                             throw new NodeException(reason, failure);
                         }
-                        listeners.failures.put(at, reason);
+                        failures.put(at, reason);
                         LOG.error("{}; the APIs at this address are not available", reason);
                         return null;
                     }));
         }
-        return all.handle((done, failure) -> failure == null
-                        ? CompletableFuture.completedFuture(listeners)
-                        : listeners
-                                .close()
-                                .thenCompose(v -> CompletableFuture.<ControllerListeners>failedFuture(failure)))
-                .thenCompose(stage -> stage);
-    }
-
-    /** @param stop ends the web gateway, which shares one of the sockets */
-    void closeWith(Supplier<CompletionStage<Done>> stop) {
-        gateway = stop;
-    }
-
-    /** Why this address could not be bound. */
-    Optional<String> failureAt(HostPort address) {
-        return Optional.ofNullable(failures.get(address));
-    }
-
-    /** Closes all listeners and their connections. Never fails. */
-    CompletionStage<Void> close() {
-        return CompletableFuture.allOf(bound.stream()
-                        .map(listener -> listener.close().toCompletableFuture())
-                        .toArray(CompletableFuture[]::new))
-                .thenCombine(gateway.get(), (closed, stopped) -> closed)
-                .handle((done, failure) -> null);
+        return all.thenApply(done -> failures);
     }
 }

@@ -54,6 +54,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.jspecify.annotations.Nullable;
+import scala.concurrent.ExecutionContextExecutor;
 
 /**
  * A controller's actor system with its model, sessions and fabric, but without listeners. Both running and initializing
@@ -354,5 +355,10 @@ final class ControllerSystem {
         return CoordinatedShutdown.get(Adapter.toClassic(system))
                 .runAll(CoordinatedShutdown.actorSystemTerminateReason())
                 .whenComplete((done, failure) -> file.stopWatching());
+    }
+
+    /** For work that blocks. */
+    ExecutionContextExecutor blocking() {
+        return system.dispatchers().lookup(DispatcherSelector.blocking());
     }
 }

@@ -92,7 +92,7 @@ final class MemberStart implements MemberCalls {
                 EventOutput.check(output, clock);
             } catch (IOException e) {
                 file.stopWatching();
-                return CompletableFuture.failedFuture(ControllerNode.unwritable(output, e));
+                return CompletableFuture.failedFuture(ControllerEvents.unwritable(output, e));
             }
         }
         // The others refuse a certificate that ended while this controller was down.

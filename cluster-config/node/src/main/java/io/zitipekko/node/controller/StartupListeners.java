@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param system runs the listeners
  */
-record StartupListeners(ActorSystem<Void> system, ControllerListeners listeners) {
+record StartupListeners(ActorSystem<Void> system, NodeParts parts) {
     /**
      * @param members answers other controllers
      * @param state the reason why the controller does not serve
@@ -30,24 +30,22 @@ record StartupListeners(ActorSystem<Void> system, ControllerListeners listeners)
         ActorSystem<Void> system =
                 ActorSystem.create(Behaviors.empty(), "waiting", LocalSystem.config("ziti-router-node"));
         WaitingApi api = new WaitingApi(system, state);
-        return ControllerListeners.bind(
+        NodeParts parts = new NodeParts();
+        parts.onStop(system::terminate);
+        return parts.stoppedIfFailing(ControllerListeners.bind(
                         system,
                         file,
+                        parts,
                         List.of(members),
                         api::serving,
                         web -> List.of(),
                         web -> Optional.empty(),
                         address -> RefusalLog.to(LoggerFactory.getLogger(SharedTlsListener.class)))
-                .thenApply(listeners -> new StartupListeners(system, listeners))
-                .whenComplete((open, failure) -> {
-                    if (failure != null) {
-                        system.terminate();
-                    }
-                });
+                .thenApply(failures -> new StartupListeners(system, parts)));
     }
 
     /** Completes when the addresses are free. Never fails. */
     CompletionStage<Void> close() {
-        return listeners.close().whenComplete((closed, failure) -> system.terminate());
+        return parts.stop().thenAccept(done -> {});
     }
 }

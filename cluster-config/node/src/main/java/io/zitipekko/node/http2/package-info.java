@@ -1,5 +1,0 @@
-/** HTTP/2 for browsers: Pekko HTTP in front of connections that speak HTTP/1.1. */
-@NullMarked
-package io.zitipekko.node.http2;
-
-import org.jspecify.annotations.NullMarked;

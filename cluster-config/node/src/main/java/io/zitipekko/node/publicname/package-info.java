@@ -1,5 +1,0 @@
-/** The public name of a controller, and its certificate from an ACME server or from files. */
-@NullMarked
-package io.zitipekko.node.publicname;
-
-import org.jspecify.annotations.NullMarked;
