@@ -1,638 +1,525 @@
 package io.zitipekko.sdk.host;
 
 import io.zitipekko.sdk.ZitiException;
-import io.zitipekko.sdk.ZitiOptions;
+import io.zitipekko.sdk.auth.ApiSession;
 import io.zitipekko.sdk.auth.EdgeRouterDetail;
 import io.zitipekko.sdk.auth.ServiceDetail;
-import io.zitipekko.sdk.device.Posture;
-import io.zitipekko.sdk.edge.EdgeChannel;
-import io.zitipekko.sdk.edge.EdgeChannels;
 import io.zitipekko.sdk.edge.PathListener;
-import io.zitipekko.sdk.session.ServiceCatalog;
+import io.zitipekko.sdk.host.BindCalls.Terms;
 import io.zitipekko.sdk.session.ServiceSession;
-import io.zitipekko.sdk.session.SessionRefresher;
 import io.zitipekko.transport.edge.EdgeErrorCode;
 import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.retry.LogOnce;
-import io.zitipekko.transport.secret.KeyExchange;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
-import org.apache.pekko.Done;
-import org.apache.pekko.actor.ActorSystem;
-import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a service bound to up to {@link BindOptions#maxRouters} routers. Binds again after a loss, with growing pauses.
- * Each attempt asks the controller again, because the service may have been recreated with the same name, and routers
- * and permissions may have changed. When only the path has changed, it binds first and asks afterwards. Thread-safe.
+ * Keeps a service bound to up to {@link BindOptions#maxRouters} routers. Each round asks the controller again, because the service may have been
+ * recreated with the same name, and routers and permissions may have changed. When only the path has changed, it binds first and asks afterwards.
+ * Dials do not pass this actor. If it fails, it stops, and the hosting ends.
  */
-final class Hosting implements LiveBinding {
+final class Hosting extends AbstractBehavior<Hosting.Command> {
     private static final Logger LOG = LoggerFactory.getLogger(Hosting.class);
+    private static final Duration REVIEW_EVERY = Duration.ofMinutes(5);
 
-    private static final Duration REVIEW = Duration.ofMinutes(5);
     /** Time in which new policies reach the routers. */
-    private static final Duration A_MOMENT = Duration.ofMillis(500);
+    private static final Duration POLICY_DELAY = Duration.ofMillis(500);
 
     /** Services that are bound within this time share one list of routers. */
-    private static final Duration TOGETHER = Duration.ofMillis(250);
+    private static final Duration ROUTER_LIST_AGE = Duration.ofMillis(250);
 
-    private final ActorSystem system;
-    private final SessionRefresher keeper;
-    private final ServiceCatalog catalog;
-    private final EdgeChannels channels;
-    private final Posture posture;
-    private final String service;
-    private volatile BindOptions bindOptions;
-    private final HostKeys keys = new HostKeys(KeyExchange::generate);
-    private final Consumer<DialRequest> onDial;
-    // Stays the same for all routers and repeated binds, so that a router recognizes a new bind as the successor of an
-    // old one.
-    private final byte[] listenerId = UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8);
-    private final Backoff backoff;
-    /** The pauses between reviews while there are too few routers. Most routers that restart return soon. */
-    private final Backoff search =
-            new Backoff(Backoff.Policy.doubling(Duration.ofSeconds(1), REVIEW).with(Backoff.Jitter.SHORTEN));
+    sealed interface Command {}
 
-    private final LogOnce retrying = new LogOnce();
-    private final CompletableFuture<ServiceBinding> firstBound = new CompletableFuture<>();
-    private final CompletableFuture<Done> unbound = new CompletableFuture<>();
+    record Update(int cost, BindOptions.Precedence precedence) implements Command {}
 
-    /** Whether the application had no one-time password since the last successful bind. */
-    private volatile boolean withoutCode;
+    record ReportHealth(boolean passed) implements Command {}
 
-    /** Whether a bind without a service session was refused for a reason that a session may cure. */
-    private volatile boolean needsSession;
+    record Unbind() implements Command {}
 
-    /** The service as a controller has last described it. */
-    private volatile @Nullable ServiceDetail latest;
+    private record Prepared(Terms terms) implements Command {}
 
-    // Guarded by this.
-    private final List<RouterBinding> bound = new ArrayList<>();
-    /** Outdated listeners, which serve until there is another one. */
-    private final List<RouterBinding> leaving = new ArrayList<>();
+    private record NotPrepared(Throwable failure) implements Command {}
 
-    private final Set<String> binding = new HashSet<>();
-    /** The number of each router's last failure. Routers that have not failed come first, then the oldest failures. */
-    private final Map<String, Integer> failedLast = new HashMap<>();
+    private record PathChanged() implements Command {}
 
-    private int failures;
-    private int failuresBeforeRound;
-    private boolean stopped;
-    private boolean retryScheduled;
-    private boolean refused;
-    /** Whether the next attempt is scheduled because the first refusal may have come too early. */
-    private boolean tooEarly;
+    private record Rebind(Terms last, ApiSession current) implements Command {}
 
-    private @Nullable Cancellable review;
-    /** What the last successful bind used; null after a refusal. */
-    private @Nullable Terms proven;
-    /** Whether that was used again, so that a controller must confirm it. */
-    private boolean unconfirmed;
+    private record Bound(Terms terms, EdgeRouterDetail router, RouterBinding listener, BindOptions options)
+            implements Command {}
 
-    private record Terms(ServiceDetail detail, ServiceSession session) {}
+    private record NotBound(Terms terms, EdgeRouterDetail router, Throwable failure) implements Command {}
 
-    Hosting(
-            ActorSystem system,
-            ZitiOptions options,
-            SessionRefresher keeper,
-            ServiceCatalog catalog,
-            EdgeChannels channels,
-            Posture posture,
-            String service,
-            BindOptions bindOptions,
-            Consumer<DialRequest> onDial) {
-        this.system = system;
-        this.keeper = keeper;
-        this.catalog = catalog;
-        this.channels = channels;
-        this.posture = posture;
-        this.service = service;
-        this.bindOptions = bindOptions;
-        this.onDial = onDial;
-        this.backoff = new Backoff(
-                Backoff.Policy.doubling(options.retryMin(), options.retryMax()).with(Backoff.Jitter.SHORTEN));
+    private record Outdated(RouterBinding listener) implements Command {}
+
+    private record Lost(Terms terms, RouterBinding listener, Throwable reason) implements Command {}
+
+    /** @param given whether the service wanted a one-time password, and the application has given one */
+    private record CodeAsked(Throwable refusal, boolean given) implements Command {}
+
+    private record CodeMissing(Throwable failure) implements Command {}
+
+    private record Retry(Duration pause) implements Command {}
+
+    private record Review(Duration pause) implements Command {}
+
+    private record Reviewed(Duration pause, boolean moreRouters) implements Command {}
+
+    /** Binds that are under way go on in each of these states. */
+    private enum State {
+        /** No retry is scheduled. */
+        ACTIVE,
+        /** A retry is scheduled, after a pause that grows. */
+        BACKING_OFF,
+        /** A retry is scheduled, because the first refusal may have come before the router had the policy. That is no failure yet. */
+        AWAITING_POLICY,
+        /** Nothing is hosted any more. */
+        ENDED
     }
 
-    /**
-     * Starts hosting. Completes when the first router is bound. Fails when the first attempt fails at all routers and
-     * no further attempt is wanted.
-     */
-    CompletionStage<ServiceBinding> start() {
-        Runnable deaf = channels.listen(new PathListener() {
+    /** @param confirmed false once these terms were used again, so that a controller must confirm them */
+    private record ProvenTerms(Terms terms, boolean confirmed) {}
+
+    private final TimerScheduler<Command> timers;
+    private final BindCalls.Login login;
+    private final BindCalls calls;
+    private final HostedService hosted;
+    private final String service;
+    private final RouterListeners listeners;
+    private final Backoff retries;
+
+    /** The pauses between reviews while there are too few routers. Most routers that restart return soon. */
+    private final Backoff searches = new Backoff(
+            Backoff.Policy.doubling(Duration.ofSeconds(1), REVIEW_EVERY).with(Backoff.Jitter.SHORTEN));
+
+    private final LogOnce retryWarning = new LogOnce();
+    private final Runnable stopWatchingPaths;
+    private final Set<Experience> experience = EnumSet.noneOf(Experience.class);
+    private State state = State.ACTIVE;
+    private BindOptions options;
+
+    /** What the last successful bind used; null after a refusal. */
+    private @Nullable ProvenTerms proven;
+
+    /** What earlier rounds have shown. */
+    private enum Experience {
+        WAS_BOUND,
+        WAS_DENIED,
+        /** A bind without a service session was refused for a reason that a session may cure. */
+        NEEDS_SESSION,
+        /** The application has had no one-time password since the last successful bind. */
+        LACKS_CODE
+    }
+
+    private Hosting(
+            ActorContext<Command> context,
+            TimerScheduler<Command> timers,
+            BindCalls.Login login,
+            Backoff.Policy retries,
+            HostedService hosted,
+            BindOptions options,
+            Consumer<DialRequest> onDial) {
+        super(context);
+        this.timers = timers;
+        this.login = login;
+        this.calls = new BindCalls(login, hosted, onDial);
+        this.hosted = hosted;
+        this.service = hosted.service();
+        this.options = options;
+        this.listeners = new RouterListeners(options.maxRouters());
+        this.retries = new Backoff(retries);
+        ActorRef<Command> self = context.getSelf();
+        this.stopWatchingPaths = login.channels().listen(new PathListener() {
             @Override
             public void onHostingAgain(String router) {
-                rebind();
+                self.tell(new PathChanged());
             }
         });
-        var unused = unbound.whenComplete((done, failure) -> deaf.run());
-        round(TOGETHER);
-        return firstBound;
     }
 
-    /**
-     * Binds to further routers until there are enough.
-     *
-     * @param age of the oldest list of the identity's routers that is good enough
-     */
-    private void round(Duration age) {
-        synchronized (this) {
-            failuresBeforeRound = failures;
-        }
-        catalog.knownService(service)
-                .thenCompose(detail -> {
-                    latest = detail;
-                    if (!detail.mayBind()) {
-                        throw new ZitiException(
-                                ZitiException.Kind.NO_PERMISSION,
-                                "service '" + service + "': no policy lets this identity bind it");
-                    }
-                    if (detail.encryptionRequired()) {
-                        KeyExchange.prepare();
-                    }
-                    return posture.prepare(detail)
-                            .thenCompose(ready -> needsSession
-                                    ? catalog.session(detail, ServiceSession.Type.BIND)
-                                    : catalog.bindSessionIfNeeded(detail, age))
-                            .handle((session, failure) -> {
-                                if (failure == null) {
-                                    bindMissing(detail, session);
-                                } else {
-                                    catalog.forget(service);
-                                    failedAt(detail, ZitiException.unwrapped(failure));
-                                }
-                                return null;
-                            });
-                })
-                .whenComplete((done, failure) -> {
-                    if (failure != null) {
-                        catalog.forget(service);
-                        failed(ZitiException.unwrapped(failure));
-                    }
-                });
+    static Behavior<Command> create(
+            BindCalls.Login login,
+            Backoff.Policy retries,
+            HostedService hosted,
+            BindOptions options,
+            Consumer<DialRequest> onDial) {
+        return Behaviors.setup(context -> Behaviors.withTimers(timers ->
+                new Hosting(context, timers, login, retries, hosted, options, onDial).round(ROUTER_LIST_AGE)));
     }
 
-    /** Binds at once, without a pause and without a controller, to connected routers first. */
-    private void rebind() {
-        Terms last;
-        synchronized (this) {
-            last = proven;
-        }
-        if (last == null || keeper.refusal().isPresent()) {
-            return;
-        }
-        keeper.session().thenAccept(now -> {
-            if (!now.id().equals(last.session().apiSession().id())) {
-                round(TOGETHER);
-                return;
-            }
-            ServiceSession session = last.session().with(now);
-            List<EdgeRouterDetail> wanted;
-            synchronized (this) {
-                failuresBeforeRound = failures;
-                wanted = wanted(
-                        session, Integer.MAX_VALUE, Comparator.comparing(router -> !channels.hostsAt(now, router)));
-                unconfirmed |= !wanted.isEmpty();
-            }
-            wanted.forEach(router -> bind(last.detail(), session, router));
-        });
+    @Override
+    public Receive<Command> createReceive() {
+        return newReceiveBuilder()
+                .onMessage(Prepared.class, prepared -> onPrepared(prepared.terms()))
+                .onMessage(NotPrepared.class, this::onNotPrepared)
+                .onMessage(PathChanged.class, changed -> rebind())
+                .onMessage(Rebind.class, this::onRebind)
+                .onMessage(Bound.class, this::onBound)
+                .onMessage(NotBound.class, this::onNotBound)
+                .onMessage(Outdated.class, this::onOutdated)
+                .onMessage(Lost.class, this::onLost)
+                .onMessage(CodeAsked.class, this::onCodeAsked)
+                .onMessage(CodeMissing.class, this::onCodeMissing)
+                .onMessage(Retry.class, this::onRetry)
+                .onMessage(Review.class, this::onReview)
+                .onMessage(Reviewed.class, this::onReviewed)
+                .onMessage(Update.class, this::onUpdate)
+                .onMessage(ReportHealth.class, this::onReportHealth)
+                .onMessage(Unbind.class, unbind -> end(null))
+                .onSignal(PostStop.class, stop -> onStop())
+                .build();
     }
 
-    private void move(RouterBinding listener) {
-        synchronized (this) {
-            if (!bound.remove(listener)) {
-                return;
-            }
-            leaving.add(listener);
-            failedLast.put(listener.router(), ++failures);
-        }
-        unbindLeaving();
-        search.reset();
-        scheduleReview();
-        rebind();
-    }
-
-    private void unbindLeaving() {
-        List<RouterBinding> replaced;
-        synchronized (this) {
-            replaced = bound.isEmpty() && !stopped ? List.of() : List.copyOf(leaving);
-            leaving.removeAll(replaced);
-        }
-        replaced.forEach(RouterBinding::unbind);
+    /** @param age of the oldest list of the identity's routers that is good enough */
+    private Behavior<Command> round(Duration age) {
+        listeners.beginRound();
+        getContext()
+                .pipeToSelf(
+                        calls.terms(experience.contains(Experience.NEEDS_SESSION), age),
+                        (terms, failure) -> failure == null
+                                ? new Prepared(terms)
+                                : new NotPrepared(ZitiException.unwrapped(failure)));
+        return this;
     }
 
     /** A round that the application did not ask for. */
-    private void nextRound(Duration pause) {
-        keeper.refusal().ifPresentOrElse(this::failed, () -> round(pause.dividedBy(4)));
+    private Behavior<Command> nextRound(Duration pause) {
+        return login.sessions().refusal().map(this::failed).orElseGet(() -> round(pause.dividedBy(4)));
     }
 
-    private void bindMissing(ServiceDetail detail, ServiceSession session) {
-        takeBackOthersThan(detail);
-        if (detail.encryptionRequired()) {
-            keys.get(); // fails at once on a machine without libsodium
-        }
-        List<EdgeRouterDetail> wanted = wanted(session, Integer.MAX_VALUE);
-        if (wanted.isEmpty() && routers().isEmpty()) {
-            catalog.forget(detail, ServiceSession.Type.BIND);
-            failed(new ZitiException(
+    private Behavior<Command> onPrepared(Terms terms) {
+        listeners.keepOnly(terms.detail());
+        hosted.boundAt(listeners.routers());
+        List<EdgeRouterDetail> routers = listeners.take(terms.session().edgeRouters(), router -> true);
+        if (routers.isEmpty() && listeners.routers().isEmpty()) {
+            login.catalog().forget(terms.detail(), ServiceSession.Type.BIND);
+            return failed(new ZitiException(
                     ZitiException.Kind.NO_ROUTER,
                     "service '" + service + "': no edge router with a tls address to bind to"));
         }
-        wanted.forEach(router -> bind(detail, session, router));
+        return bind(terms, routers);
     }
 
-    /** Removes listeners of an earlier service that had the same name, and of this service with other encryption. */
-    private void takeBackOthersThan(ServiceDetail detail) {
-        List<RouterBinding> outdated;
-        synchronized (this) {
-            outdated =
-                    bound.stream().filter(listener -> !listener.serves(detail)).toList();
-            bound.removeAll(outdated);
+    private Behavior<Command> onNotPrepared(NotPrepared outcome) {
+        login.catalog().forget(service);
+        return outcome.failure() instanceof BindCalls.NoSession refusal
+                ? askForCode(refusal.detail, Objects.requireNonNull(refusal.getCause()))
+                : failed(outcome.failure());
+    }
+
+    /** Binds at once, without a pause and without a controller. */
+    private Behavior<Command> rebind() {
+        if (proven != null && login.sessions().refusal().isEmpty()) {
+            Terms last = proven.terms();
+            ActorRef<Command> self = getContext().getSelf();
+            // Without an API session, the next retry or review tries again.
+            login.sessions().session().thenAccept(current -> self.tell(new Rebind(last, current)));
         }
-        outdated.forEach(RouterBinding::unbind);
+        return this;
     }
 
-    /**
-     * Looks for changes that are not announced, such as a recreated service, or a router that is new or has returned.
-     * Begins with the first router, because failures lead to further attempts until then.
-     */
-    private synchronized void scheduleReview() {
-        if (review != null) {
-            review.cancel();
+    private Behavior<Command> onRebind(Rebind rebind) {
+        Terms last = rebind.last();
+        if (!rebind.current().id().equals(last.session().apiSession().id())) {
+            return round(ROUTER_LIST_AGE);
         }
-        if (stopped) {
-            return;
+        Terms terms = new Terms(last.detail(), last.session().with(rebind.current()));
+        listeners.beginRound();
+        List<EdgeRouterDetail> routers = listeners.take(
+                terms.session().edgeRouters(), router -> login.channels().hostsAt(rebind.current(), router));
+        if (!routers.isEmpty()) {
+            proven = new ProvenTerms(last, false);
         }
-        Duration pause = bound.size() < bindOptions.maxRouters()
-                ? search.next()
-                : REVIEW.plusMillis(ThreadLocalRandom.current().nextLong(REVIEW.toMillis() / 5));
-        review = system.scheduler().scheduleOnce(pause, () -> review(pause), system.dispatcher());
+        return bind(terms, routers);
     }
 
-    private void review(Duration pause) {
-        if (isSettled()) {
-            mayHaveMoreRouters(pause.dividedBy(4)).thenAccept(more -> {
-                if (more) {
-                    // A new session comes with a new list of routers.
-                    catalog.forgetSessions(service);
-                }
-                catalog.forgetUnlessFollowed(service);
-                if (isSettled()) {
-                    nextRound(pause);
-                }
-            });
+    private Behavior<Command> bind(Terms terms, List<EdgeRouterDetail> routers) {
+        BindOptions asked = options;
+        for (EdgeRouterDetail router : routers) {
+            getContext()
+                    .pipeToSelf(
+                            calls.bind(terms, router, asked),
+                            (listener, failure) -> failure == null
+                                    ? new Bound(terms, router, listener, asked)
+                                    : new NotBound(terms, router, ZitiException.unwrapped(failure)));
         }
-        scheduleReview();
+        return this;
     }
 
-    private synchronized boolean isSettled() {
-        return !stopped && !retryScheduled && binding.isEmpty();
-    }
-
-    /** Whether too few routers are bound, and the identity has another. All hosted services share that list. */
-    private CompletionStage<Boolean> mayHaveMoreRouters(Duration age) {
-        List<String> present = routers();
-        if (present.size() >= bindOptions.maxRouters() || keeper.refusal().isPresent()) {
-            return CompletableFuture.completedStage(false);
+    private Behavior<Command> onBound(Bound bound) {
+        RouterBinding listener = bound.listener();
+        String router = bound.router().name();
+        boolean unconfirmed = proven != null && !proven.confirmed();
+        proven = new ProvenTerms(bound.terms(), true);
+        listeners.add(bound.router(), listener);
+        hosted.boundAt(listeners.routers());
+        if (!bound.options().equals(options)) {
+            listener.update(options);
         }
-        return catalog.edgeRoutersYoungerThan(age)
-                .handle((listed, failure) -> failure != null
-                        || listed.stream()
-                                .anyMatch(router -> router.address().isPresent() && !present.contains(router.name())));
-    }
-
-    /**
-     * Takes the next routers to bind to.
-     *
-     * @param lastFailure leaves out routers that have failed after this one
-     */
-    private List<EdgeRouterDetail> wanted(ServiceSession session, int lastFailure) {
-        return wanted(session, lastFailure, (one, other) -> 0);
-    }
-
-    private synchronized List<EdgeRouterDetail> wanted(
-            ServiceSession session, int lastFailure, Comparator<EdgeRouterDetail> first) {
-        if (stopped) {
-            return List.of();
-        }
-        Set<String> taken = new HashSet<>(binding);
-        bound.forEach(b -> taken.add(b.router()));
-        List<EdgeRouterDetail> wanted = session.edgeRouters().stream()
-                .filter(router -> router.address().isPresent() && !taken.contains(router.name()))
-                .filter(router -> failedLast(router) <= lastFailure)
-                .sorted(first.thenComparing(router -> !router.online()).thenComparing(this::failedLast))
-                .limit(Math.max(0, bindOptions.maxRouters() - taken.size()))
-                .toList();
-        wanted.forEach(router -> binding.add(router.name()));
-        return wanted;
-    }
-
-    private int failedLast(EdgeRouterDetail router) {
-        return failedLast.getOrDefault(router.name(), 0);
-    }
-
-    /** The routers that take the place of one that has failed. Each is tried once in a round. */
-    private synchronized List<EdgeRouterDetail> insteadOf(
-            EdgeRouterDetail router, ServiceSession session, Throwable failure) {
-        binding.remove(router.name());
-        failedLast.put(router.name(), ++failures);
-        // A refusal with a code is about the service or this identity, so the others would refuse as well.
-        boolean general =
-                failure instanceof ZitiException refusal && refusal.code().isPresent();
-        return general ? List.of() : wanted(session, failuresBeforeRound);
-    }
-
-    private void bind(ServiceDetail detail, ServiceSession session, EdgeRouterDetail router) {
-        BindOptions asked = bindOptions;
-        channels.connect(session.apiSession(), router)
-                .thenCompose(
-                        channel -> posture.tell(channel, session.apiSession()).thenApply(told -> channel))
-                .thenCompose(channel -> sessionFor(channel, detail, session).thenCompose(shown -> {
-                    RouterBinding listener =
-                            channel.register(id -> new RouterBinding(channel, id, detail, () -> latest, shown, onDial));
-                    return listener.bind(asked, listenerId, keys).thenApply(nothing -> listener);
-                }))
-                .whenComplete((listener, failure) -> {
-                    if (failure != null) {
-                        Throwable cause = ZitiException.unwrapped(failure);
-                        List<EdgeRouterDetail> others = insteadOf(router, session, cause);
-                        if (others.isEmpty()) {
-                            refused(detail, session, cause);
-                        } else {
-                            LogLine.debug(LOG).serviceName(service).log("{}; trying another router", Cause.text(cause));
-                            others.forEach(other -> bind(detail, session, other));
-                        }
-                    } else {
-                        established(detail, session, router, listener, asked);
-                    }
-                });
-    }
-
-    /** OpenZiti's routers and those of earlier releases need a service session. */
-    private CompletionStage<ServiceSession> sessionFor(
-            EdgeChannel channel, ServiceDetail detail, ServiceSession known) {
-        return known.isIssued()
-                        || (channel.bindsWithoutSession() && known.apiSession().hasAccessToken())
-                ? CompletableFuture.completedStage(known)
-                : catalog.session(detail, ServiceSession.Type.BIND);
-    }
-
-    private void established(
-            ServiceDetail detail,
-            ServiceSession session,
-            EdgeRouterDetail router,
-            RouterBinding listener,
-            BindOptions asked) {
-        boolean late;
-        boolean confirm;
-        synchronized (this) {
-            binding.remove(router.name());
-            failedLast.remove(router.name());
-            late = stopped;
-            proven = new Terms(detail, session);
-            confirm = unconfirmed;
-            unconfirmed = false;
-            if (!late) {
-                bound.add(listener);
-                if (!asked.equals(bindOptions)) {
-                    listener.update(bindOptions);
-                }
-            }
-        }
-        if (late) {
-            listener.unbind();
-            return;
-        }
-        unbindLeaving();
-        backoff.reset();
-        withoutCode = false;
+        retries.reset();
+        experience.remove(Experience.LACKS_CODE);
         LogLine.debug(LOG)
                 .serviceName(service)
-                .routerName(router.name())
-                .log("service {} is bound at router {}", service, router.name());
-        if (retrying.clear()) {
+                .routerName(router)
+                .log("service {} is bound at router {}", service, router);
+        if (retryWarning.clear()) {
             LogLine.info(LOG)
                     .serviceName(service)
-                    .routerName(router.name())
-                    .log("service '{}' is hosted through router '{}'", service, router.name());
+                    .routerName(router)
+                    .log("service '{}' is hosted through router '{}'", service, router);
         }
-        if (firstBound.complete(this)) {
+        if (experience.add(Experience.WAS_BOUND)) {
+            tellApplication(hosted::firstBound);
             scheduleReview();
         }
-        if (confirm) {
-            catalog.forgetUnlessFollowed(service);
-            nextRound(TOGETHER);
+        getContext().pipeToSelf(listener.outdated(), (nothing, never) -> new Outdated(listener));
+        getContext().pipeToSelf(listener.ended(), (reason, never) -> new Lost(bound.terms(), listener, reason));
+        if (!unconfirmed) {
+            return this;
         }
-        listener.outdated().thenRunAsync(() -> move(listener), system.dispatcher());
-        listener.ended().whenComplete((reason, never) -> {
-            boolean lost;
-            synchronized (this) {
-                leaving.remove(listener);
-                lost = bound.remove(listener) && !stopped;
-            }
-            if (lost) {
-                LogLine.debug(LOG).serviceName(service).log("{}; rebinding", reason.getMessage());
-                search.reset();
-                scheduleReview();
-                refused(detail, session, reason);
-            }
-        });
+        login.catalog().forgetUnlessFollowed(service);
+        return nextRound(ROUTER_LIST_AGE);
     }
 
-    private void refused(ServiceDetail detail, ServiceSession session, Throwable failure) {
-        if (failure instanceof ZitiException refusal && refusal.code().isPresent()) {
-            synchronized (this) {
-                proven = null;
-            }
+    private Behavior<Command> onNotBound(NotBound outcome) {
+        listeners.failed(outcome.router());
+        // A refusal with a code is about the service or this identity, so the other routers would refuse as well.
+        List<EdgeRouterDetail> others = code(outcome.failure()).isPresent()
+                ? List.of()
+                : listeners.takeUntried(outcome.terms().session().edgeRouters());
+        if (others.isEmpty()) {
+            return refused(outcome.terms(), outcome.failure());
+        }
+        LogLine.debug(LOG).serviceName(service).log("{}; trying another router", Cause.text(outcome.failure()));
+        return bind(outcome.terms(), others);
+    }
+
+    private Behavior<Command> onOutdated(Outdated outdated) {
+        if (!listeners.retire(outdated.listener())) {
+            return this;
+        }
+        searchAnew();
+        return rebind();
+    }
+
+    private Behavior<Command> onLost(Lost lost) {
+        if (!listeners.forget(lost.listener())) {
+            return this;
+        }
+        LogLine.debug(LOG).serviceName(service).log("{}; rebinding", Cause.text(lost.reason()));
+        searchAnew();
+        return refused(lost.terms(), lost.reason());
+    }
+
+    private Behavior<Command> refused(Terms terms, Throwable failure) {
+        if (code(failure).isPresent()) {
+            proven = null;
         }
         // The router may return under another address, and the session may be gone. So ask the controller again.
-        catalog.forget(detail, ServiceSession.Type.BIND);
-        posture.forget();
+        login.catalog().forget(terms.detail(), ServiceSession.Type.BIND);
+        login.posture().forget();
         if (has(failure, EdgeErrorCode.INVALID_API_SESSION)) {
-            keeper.invalidate(session.apiSession());
+            login.sessions().invalidate(terms.session().apiSession());
         }
-        if (!session.isIssued()
+        if (!terms.session().isIssued()
                 && (has(failure, EdgeErrorCode.INVALID_SESSION)
                         || has(failure, EdgeErrorCode.INVALID_EDGE_ROUTER_FOR_SESSION))) {
             // A controller is of an earlier release, or the service no longer allows all routers.
-            needsSession = true;
-            nextRound(Duration.ZERO);
-        } else {
-            failedAt(detail, failure);
+            experience.add(Experience.NEEDS_SESSION);
+            return nextRound(Duration.ZERO);
         }
+        return askForCode(terms.detail(), failure);
+    }
+
+    private static Optional<EdgeErrorCode> code(Throwable failure) {
+        return failure instanceof ZitiException refusal ? refusal.code() : Optional.empty();
     }
 
     private static boolean has(Throwable failure, EdgeErrorCode code) {
-        return failure instanceof ZitiException refusal && refusal.code().equals(Optional.of(code));
+        return code(failure).equals(Optional.of(code));
     }
 
     /** Asks the application for a one-time password if the service wants one, but not again when it has none. */
-    private void failedAt(ServiceDetail detail, Throwable failure) {
-        if (withoutCode) {
-            failed(failure);
-            return;
+    private Behavior<Command> askForCode(ServiceDetail detail, Throwable refusal) {
+        if (experience.contains(Experience.LACKS_CODE)) {
+            return failed(refusal);
         }
-        posture.refused(detail, failure).whenComplete((given, missing) -> {
-            if (missing != null) {
-                withoutCode = true;
-                failed(ZitiException.unwrapped(missing));
-            } else if (given) {
-                round(TOGETHER);
-            } else if (isTooEarly(failure) && isFirstRefusal()) {
-                retryAfter(A_MOMENT);
-            } else {
-                failed(failure);
-            }
-        });
+        getContext()
+                .pipeToSelf(
+                        login.posture().refused(detail, refusal),
+                        (given, missing) -> missing == null
+                                ? new CodeAsked(refusal, given)
+                                : new CodeMissing(ZitiException.unwrapped(missing)));
+        return this;
     }
 
-    /** Whether a router refused for a missing right. The controllers' data may not have reached it yet. */
-    private static boolean isTooEarly(Throwable failure) {
-        return has(failure, EdgeErrorCode.ACCESS_DENIED);
+    private Behavior<Command> onCodeAsked(CodeAsked asked) {
+        if (asked.given()) {
+            return round(ROUTER_LIST_AGE);
+        }
+        boolean firstDenial =
+                has(asked.refusal(), EdgeErrorCode.ACCESS_DENIED) && experience.add(Experience.WAS_DENIED);
+        return firstDenial && state == State.ACTIVE
+                ? retryAfter(State.AWAITING_POLICY, POLICY_DELAY)
+                : failed(asked.refusal());
     }
 
-    private synchronized boolean isFirstRefusal() {
-        boolean first = !refused && !stopped && !retryScheduled;
-        refused = true;
-        retryScheduled |= first;
-        tooEarly |= first;
-        return first;
+    private Behavior<Command> onCodeMissing(CodeMissing missing) {
+        experience.add(Experience.LACKS_CODE);
+        return failed(missing.failure());
     }
 
-    private void failed(Throwable failure) {
-        if (channels.isClosed()) {
-            stop(null);
-            return;
+    private Behavior<Command> failed(Throwable failure) {
+        if (login.channels().isClosed()) {
+            return end(null);
         }
-        boolean alone;
-        synchronized (this) {
-            alone = bound.isEmpty() && binding.isEmpty() && !tooEarly;
+        boolean hostedNowhere =
+                listeners.routers().isEmpty() && !listeners.isBinding() && state != State.AWAITING_POLICY;
+        if (hostedNowhere && !experience.contains(Experience.WAS_BOUND) && !options.keepsTrying()) {
+            return end(failure);
         }
-        if (alone && !firstBound.isDone() && !bindOptions.keepsTrying()) {
-            stop(failure);
-            return;
+        if (state != State.ACTIVE) {
+            return this;
         }
-        synchronized (this) {
-            if (stopped || retryScheduled) {
-                return;
-            }
-            retryScheduled = true;
-        }
-        if (alone) {
-            channels.keepRecovering();
-            retrying.log(
+        if (hostedNowhere) {
+            login.channels().keepRecovering();
+            retryWarning.log(
                     LogLine.warn(LOG).serviceName(service)::log,
                     "service '" + service + "' is not hosted, retrying: " + Explanation.of(failure));
         }
-        retryAfter(backoff.next());
+        return retryAfter(State.BACKING_OFF, retries.next());
     }
 
-    private void retryAfter(Duration pause) {
-        system.scheduler()
-                .scheduleOnce(
-                        pause,
-                        () -> {
-                            synchronized (this) {
-                                retryScheduled = false;
-                                tooEarly = false;
-                            }
-                            nextRound(pause);
-                        },
-                        system.dispatcher());
+    private Behavior<Command> retryAfter(State waiting, Duration pause) {
+        state = waiting;
+        timers.startSingleTimer(Retry.class, new Retry(pause), pause);
+        return this;
     }
 
-    private void stop(@Nullable Throwable failure) {
-        List<RouterBinding> open;
-        synchronized (this) {
-            if (stopped) {
-                return;
-            }
-            stopped = true;
-            if (review != null) {
-                review.cancel();
-            }
-            open = List.copyOf(bound);
-            bound.clear();
+    private Behavior<Command> onRetry(Retry retry) {
+        state = State.ACTIVE;
+        return nextRound(retry.pause());
+    }
+
+    private void searchAnew() {
+        hosted.boundAt(listeners.routers());
+        searches.reset();
+        scheduleReview();
+    }
+
+    /** A review looks for changes that are not announced, such as a recreated service, or a router that is new or has returned. */
+    private void scheduleReview() {
+        Duration pause = listeners.areEnough()
+                ? REVIEW_EVERY.plusMillis(ThreadLocalRandom.current().nextLong(REVIEW_EVERY.toMillis() / 5))
+                : searches.next();
+        timers.startSingleTimer(Review.class, new Review(pause), pause);
+    }
+
+    private Behavior<Command> onReview(Review review) {
+        scheduleReview();
+        if (isSettled() && listeners.areEnough()) {
+            return onReviewed(new Reviewed(review.pause(), false));
         }
-        open.forEach(RouterBinding::unbind);
-        unbindLeaving();
-        if (failure != null) {
-            keys.close();
+        if (isSettled()) {
+            getContext()
+                    .pipeToSelf(
+                            calls.mayHaveOtherRouters(
+                                    listeners.routers(), review.pause().dividedBy(4)),
+                            (more, never) -> new Reviewed(review.pause(), more));
         }
-        if (failure == null) {
-            firstBound.completeExceptionally(new ZitiException("service '" + service + "': no longer hosted"));
-            unbound.complete(Done.getInstance());
-        } else {
-            firstBound.completeExceptionally(failure);
-            unbound.completeExceptionally(failure);
+        return this;
+    }
+
+    private Behavior<Command> onReviewed(Reviewed reviewed) {
+        if (reviewed.moreRouters()) {
+            // A new session comes with a new list of routers.
+            login.catalog().forgetSessions(service);
         }
+        login.catalog().forgetUnlessFollowed(service);
+        return isSettled() ? nextRound(reviewed.pause()) : this;
     }
 
-    /** The keys for services that require encryption. */
-    HostKeys keys() {
-        return keys;
+    private boolean isSettled() {
+        return state == State.ACTIVE && !listeners.isBinding();
     }
 
-    @Override
-    public String service() {
-        return service;
-    }
-
-    @Override
-    public synchronized List<String> routers() {
-        return bound.stream().map(RouterBinding::router).toList();
-    }
-
-    @Override
-    public synchronized void update(int cost, BindOptions.Precedence precedence) {
-        BindOptions wanted = bindOptions.withCost(cost).withPrecedence(precedence);
-        if (!wanted.equals(bindOptions)) {
-            bindOptions = wanted;
-            List.copyOf(bound).forEach(listener -> listener.update(wanted));
+    private Behavior<Command> onUpdate(Update update) {
+        BindOptions wanted = options.withCost(update.cost()).withPrecedence(update.precedence());
+        if (!wanted.equals(options)) {
+            options = wanted;
+            listeners.bound().forEach(listener -> listener.update(wanted));
         }
+        return this;
     }
 
-    @Override
-    public synchronized void reportHealth(boolean passed) {
-        List.copyOf(bound).forEach(listener -> listener.reportHealth(passed));
+    private Behavior<Command> onReportHealth(ReportHealth health) {
+        listeners.bound().forEach(listener -> listener.reportHealth(health.passed()));
+        return this;
     }
 
-    @Override
-    public CompletionStage<Done> unbind() {
-        stop(null);
-        return unbound;
+    private Behavior<Command> end(@Nullable Throwable failure) {
+        release();
+        tellApplication(() -> hosted.ended(failure));
+        return ended();
     }
 
-    @Override
-    public CompletionStage<ServiceBinding> whenBound() {
-        return firstBound;
+    /** The last state. It takes back the binds that were under way. */
+    private Behavior<Command> ended() {
+        if (!listeners.isBinding()) {
+            return Behaviors.stopped();
+        }
+        return Behaviors.receive(Command.class)
+                .onMessage(Bound.class, late -> {
+                    listeners.add(late.router(), late.listener());
+                    listeners.unbindAll();
+                    return ended();
+                })
+                .onMessage(NotBound.class, late -> {
+                    listeners.failed(late.router());
+                    return ended();
+                })
+                .onAnyMessage(other -> Behaviors.same())
+                .build();
     }
 
-    @Override
-    public CompletionStage<Done> whenUnbound() {
-        return unbound;
+    /** The actor system has stopped, or a handler has thrown. */
+    private Behavior<Command> onStop() {
+        if (state != State.ENDED) {
+            release();
+            hosted.ended(null);
+        }
+        return this;
     }
 
-    @Override
-    public String toString() {
-        return "ServiceBinding[" + service + " at " + routers() + "]";
+    private void release() {
+        state = State.ENDED;
+        timers.cancelAll();
+        stopWatchingPaths.run();
+        listeners.unbindAll();
+        hosted.boundAt(List.of());
+    }
+
+    /** The application's code may block, or wait for this actor. */
+    private void tellApplication(Runnable news) {
+        getContext().getExecutionContext().execute(news);
     }
 }

@@ -14,6 +14,7 @@ import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.refusal.RefusalLimiter;
 import io.zitipekko.transport.resume.ResumeRequest;
+import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.verified.HostingEnd;
 import java.time.Duration;
@@ -25,6 +26,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ActorSystem;
@@ -117,30 +119,32 @@ public final class IncomingConnections
     }
 
     /**
-     * Hosts the service without a stream, which would cost an actor for each of thousands of services.
+     * Hosts the service without a stream, which would cost much memory for each of thousands of services.
      *
      * @param clients gets each dial on the event loop, several at a time; must not block
      */
     public LiveBinding serve(Consumer<IncomingConnection> clients) {
-        CompletableFuture<Hosting> made = new CompletableFuture<>();
         Executor eventLoop = system.dispatchers().lookup(EventLoopConfigurator.DISPATCHER);
-        Hosting hosting = hosting(request -> eventLoop.execute(() -> admit(request, made.join(), dial -> {
-            if (made.join().whenUnbound().toCompletableFuture().isDone()) {
+        return host((request, hosted) -> eventLoop.execute(() -> admit(request, hosted, dial -> {
+            if (hosted.whenUnbound().toCompletableFuture().isDone()) {
                 dial.refuse(GONE);
             } else {
                 incoming(dial).ifPresent(clients);
             }
         })));
-        made.complete(hosting);
-        hosting.start();
-        return hosting;
     }
 
-    private Hosting hosting(Consumer<DialRequest> onDial) {
-        return new Hosting(system, options, keeper, catalog, channels, posture, service, bindOptions, onDial);
+    private HostedService host(BiConsumer<DialRequest, HostedService> onDial) {
+        HostedService hosted = new HostedService(service);
+        BindCalls.Login login = new BindCalls.Login(system, keeper, catalog, channels, posture);
+        Backoff.Policy retries =
+                Backoff.Policy.doubling(options.retryMin(), options.retryMax()).with(Backoff.Jitter.SHORTEN);
+        hosted.start(
+                system, Hosting.create(login, retries, hosted, bindOptions, request -> onDial.accept(request, hosted)));
+        return hosted;
     }
 
-    private void admit(DialRequest request, Hosting hosting, Consumer<OpenDial> admitted) {
+    private void admit(DialRequest request, HostedService hosting, Consumer<OpenDial> admitted) {
         OpenDial dial = new OpenDial(request, hosting.keys(), channels.tracer());
         Optional<ResumeRequest> resume =
                 request.message().headers().string(EdgeHeader.CONNECTION_MARKER).flatMap(ResumeRequest::parse);
@@ -159,7 +163,7 @@ public final class IncomingConnections
         private final CompletableFuture<ServiceBinding> materialized;
         private final ArrayDeque<OpenDial> waiting = new ArrayDeque<>();
         private final AsyncCallback<OpenDial> admitted = createAsyncCallback(this::onAdmitted);
-        private @Nullable Hosting hosting;
+        private @Nullable HostedService hosting;
 
         Logic(CompletableFuture<ServiceBinding> materialized) {
             super(shape);
@@ -177,7 +181,7 @@ public final class IncomingConnections
             AsyncCallback<DialRequest> dialed = createAsyncCallback(this::onDial);
             AsyncCallback<NotUsed> ended = createAsyncCallback(nothing -> completeStage());
             AsyncCallback<Throwable> failed = createAsyncCallback(this::failStage);
-            Hosting fresh = hosting(dialed::invoke);
+            HostedService fresh = host((request, hosted) -> dialed.invoke(request));
             hosting = fresh;
             fresh.whenUnbound().whenComplete((done, failure) -> {
                 if (failure == null) {
@@ -186,7 +190,7 @@ public final class IncomingConnections
                     failed.invoke(ZitiException.unwrapped(failure));
                 }
             });
-            fresh.start().whenComplete((binding, failure) -> {
+            fresh.whenBound().whenComplete((binding, failure) -> {
                 if (failure == null) {
                     materialized.complete(binding);
                 } else {

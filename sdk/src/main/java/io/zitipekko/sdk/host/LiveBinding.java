@@ -5,7 +5,7 @@ import java.util.concurrent.CompletionStage;
 
 /** What a tunneler changes while it hosts a service. Thread-safe. */
 @Internal
-public sealed interface LiveBinding extends ServiceBinding permits Hosting {
+public sealed interface LiveBinding extends ServiceBinding permits HostedService {
     /** @param binding from {@link io.zitipekko.sdk.ZitiContext#bind} */
     static LiveBinding of(ServiceBinding binding) {
         return (LiveBinding) binding;
