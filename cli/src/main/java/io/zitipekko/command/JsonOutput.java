@@ -12,12 +12,6 @@ public final class JsonOutput {
             description = "Print the controller's response as JSON.")
     boolean requested;
 
-    public static JsonOutput of(boolean requested) {
-        JsonOutput output = new JsonOutput();
-        output.requested = requested;
-        return output;
-    }
-
     public boolean isRequested() {
         return requested;
     }

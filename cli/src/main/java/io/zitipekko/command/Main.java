@@ -55,10 +55,8 @@ import java.security.Security;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -181,35 +179,15 @@ public final class Main {
         if (!command.get(0).equals("quickstart")) {
             EnvironmentProxy.install(System.getenv());
         }
-        return execute(args, () -> commandLineFor(args));
+        return commandLineFor(args).execute(args);
     }
 
     /** Runs one command with its own streams and logins, and leaves the log and the proxy of the process as they are. */
     public static int run(Invocation invocation, String... args) {
-        return invocation.during(() -> execute(args, () -> commandLineFor(args)
+        return invocation.during(() -> commandLineFor(args)
                 .setOut(new PrintWriter(Invocation.out(), true, StandardCharsets.UTF_8))
-                .setErr(new PrintWriter(Invocation.err(), true, StandardCharsets.UTF_8))));
-    }
-
-    private static int execute(String[] args, Supplier<CommandLine> line) {
-        Optional<Runnable> plain = PlainCalls.of(List.of(args));
-        if (plain.isEmpty()) {
-            return line.get().execute(args);
-        }
-        try {
-            prepareProcess(List.of());
-        } catch (IllegalArgumentException wrongSetting) {
-            // The full command fails in the same way, and adds its usage.
-            return line.get().execute(args);
-        }
-        try {
-            return SessionOptions.during(() -> {
-                plain.get().run();
-                return 0;
-            });
-        } catch (RuntimeException e) {
-            return failed(e, line.get());
-        }
+                .setErr(new PrintWriter(Invocation.err(), true, StandardCharsets.UTF_8))
+                .execute(args));
     }
 
     private static int failed(Exception failure, CommandLine command) {

@@ -9,12 +9,6 @@ public final class TableOutput {
             description = "Print the table as CSV. A cell that a spreadsheet would change gets a leading apostrophe.")
     boolean csv;
 
-    public static TableOutput of(boolean csv) {
-        TableOutput output = new TableOutput();
-        output.csv = csv;
-        return output;
-    }
-
     public boolean isCsv() {
         return csv;
     }

@@ -79,23 +79,6 @@ public final class ApiCommand implements Runnable {
     @Spec
     CommandSpec spec = CommandSpec.create();
 
-    /** Returns the command for {@code GET PATH [--paginate]}, and nothing for other arguments. */
-    public static Optional<Runnable> plain(List<String> arguments) {
-        List<String> rest = new ArrayList<>(arguments);
-        boolean paginate = rest.remove("--paginate");
-        if (rest.size() != 2
-                || !rest.get(0).equals("GET")
-                || rest.get(1).startsWith("-")
-                || URL.matcher(rest.get(1)).matches()) {
-            return Optional.empty();
-        }
-        ApiCommand call = new ApiCommand();
-        call.method = rest.get(0);
-        call.path = rest.get(1);
-        call.paginate = paginate;
-        return Optional.of(call);
-    }
-
     @Override
     public void run() {
         method = method.toUpperCase(Locale.ROOT);

@@ -15,7 +15,6 @@ import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.command.local.OwnServices;
 import io.zitipekko.command.local.UpIdentity;
 import io.zitipekko.management.ManagementClient;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -98,21 +97,6 @@ public abstract class ListEntities implements Runnable {
                 paramLabel = "TYPE",
                 description = "With -j: include the services' configs of these types, or of 'all'.")
         List<String> configTypes = List.of();
-
-        /** Returns the command for {@code TYPE [FILTER] [--all] [-j] [--csv]}, and nothing for other arguments. */
-        public static Optional<Runnable> plain(List<String> arguments) {
-            List<String> rest = new ArrayList<>(arguments);
-            OfEdge list = new OfEdge();
-            list.all = rest.remove("--all");
-            list.json = JsonOutput.of(rest.remove("-j"));
-            list.output = TableOutput.of(rest.remove("--csv"));
-            if (rest.isEmpty() || rest.size() > 2 || rest.stream().anyMatch(word -> word.startsWith("-"))) {
-                return Optional.empty();
-            }
-            list.type = rest.get(0);
-            list.filter = rest.size() == 2 ? rest.get(1) : "";
-            return Optional.of(list);
-        }
 
         @Override
         public void run() {

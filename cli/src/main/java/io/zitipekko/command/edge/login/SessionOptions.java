@@ -98,11 +98,7 @@ public record SessionOptions(Optional<String> identity, RequestSettings requests
                         false,
                         printer(given.get(BODIES), Invocation.out()),
                         printer(given.get(VERBOSE), Invocation.err()))));
-        return during(command);
-    }
 
-    /** Runs a command that has none of these options. */
-    public static int during(IntSupplier command) {
         try {
             AFTERWARDS.set(() -> {});
             int code = command.getAsInt();
