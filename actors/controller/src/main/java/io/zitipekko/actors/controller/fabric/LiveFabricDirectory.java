@@ -190,6 +190,7 @@ final class LiveFabricDirectory implements FabricDirectory {
         state.circuits().toUpdates(state.cluster().self()).forEach(circuit -> all.put(circuit.id(), circuit));
         return all.values().stream()
                 .flatMap(circuit -> CircuitAccess.lost(circuit, after, now)
+                        .map(CircuitAccess.Loss::reason)
                         .filter(reason ->
                                 CircuitAccess.lost(circuit, before, now).isEmpty())
                         .map(reason -> new LostCircuit(

@@ -8,6 +8,7 @@ import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.policy.verdict.EndCause;
 import io.zitipekko.actors.model.policy.verdict.Origin;
 import io.zitipekko.actors.model.policy.verdict.SessionOrigin;
 import io.zitipekko.actors.model.policy.verdict.Use;
@@ -22,77 +23,79 @@ import java.util.Optional;
  * to host, each over the router at its end. These are the same checks as for the dial. Without side effects.
  */
 public final class CircuitAccess {
+    /** @param ofRouter whether both ends keep their access, so that they may resume at other routers */
+    public record Loss(String reason, boolean ofRouter) {}
+
+    private static final Loss SERVICE_DELETED = new Loss("its service was deleted", false);
+
     private CircuitAccess() {}
 
     /** The reason why the circuit must end; empty if it may continue. */
-    public static Optional<String> lost(CircuitTable.Entry circuit, ModelView view, Instant now) {
+    public static Optional<Loss> lost(CircuitTable.Entry circuit, ModelView view, Instant now) {
         return dialerLost(circuit.dial(), circuit.ingress(), view, now).or(() -> hostLost(circuit, view, now));
     }
 
     /** The same for the host alone, if this state of the model has admitted the dialer. */
-    static Optional<String> hostLost(CircuitTable.Entry circuit, ModelView view, Instant now) {
+    static Optional<Loss> hostLost(CircuitTable.Entry circuit, ModelView view, Instant now) {
         return circuit.ends().flatMap(end -> hostLost(end, circuit.dial(), view, now));
     }
 
     /** The same for an open circuit of any controller. */
-    public static Optional<String> lost(CircuitUpdate circuit, ModelView view, Instant now) {
+    public static Optional<Loss> lost(CircuitUpdate circuit, ModelView view, Instant now) {
         return circuit.toDial(view)
                 .map(dial -> dialerLost(dial, new RouterId(circuit.nodes().get(0)), view, now)
                         .or(() ->
                                 hostLost(new CircuitTable.Ends(circuit.toPlan(), circuit.hostedBy()), dial, view, now)))
-                .orElse(Optional.of("its service was deleted"));
+                .orElse(Optional.of(SERVICE_DELETED));
     }
 
-    /** Whether one of these reasons leaves both ends their access, so that they may resume at other routers. */
-    static boolean concernsRouter(String reason) {
-        return reason.contains(" router");
-    }
-
-    private static Optional<String> dialerLost(CircuitDial dial, RouterId ingress, ModelView view, Instant now) {
+    private static Optional<Loss> dialerLost(CircuitDial dial, RouterId ingress, ModelView view, Instant now) {
         ServiceId service = dial.service().id();
         if (view.get(Services.TYPE, service).isEmpty()) {
-            return Optional.of("its service was deleted");
+            return Optional.of(SERVICE_DELETED);
         }
         if (!mayServe(ingress, view)) {
-            return Optional.of("the dialing router was deleted or disabled");
+            return Optional.of(new Loss("the dialing router was deleted or disabled", true));
         }
 
         if (dial.identity().isEmpty()) {
             return CircuitAdmission.mayUse(ingress, dial.service(), view)
                     ? Optional.empty()
-                    : Optional.of("its service is no longer allowed on router " + ingress);
+                    : Optional.of(new Loss("its service is no longer allowed on router " + ingress, true));
         }
         return lost(
                 "its ", dial.identity().get(), dial.access(), Use.over(ingress, service, PolicyType.DIAL), view, now);
     }
 
-    private static Optional<String> hostLost(CircuitTable.Ends end, CircuitDial dial, ModelView view, Instant now) {
+    private static Optional<Loss> hostLost(CircuitTable.Ends end, CircuitDial dial, ModelView view, Instant now) {
         if (!mayServe(end.router(), view)) {
-            return Optional.of("the hosting router was deleted or disabled");
+            return Optional.of(new Loss("the hosting router was deleted or disabled", true));
         }
         Use use = Use.over(end.router(), dial.service().id(), PolicyType.BIND);
         return end.host().flatMap(host -> lost("its host's ", host, end.hostedBy(), use, view, now)
                 .or(() -> dial.identity()
                         .flatMap(dialer -> Verdicts.ofGrantOnApp(view, dialer, dial.service(), host)
                                 .cause())
-                        .map(cause -> "its identity is an app, on which its grant does not work")));
+                        .map(cause -> new Loss("its identity is an app, on which its grant does not work", false))));
     }
 
     /** @param session empty if a router dials or hosts by itself */
-    private static Optional<String> lost(
+    private static Optional<Loss> lost(
             String whose, IdentityId identity, Optional<SessionOrigin> session, Use use, ModelView view, Instant now) {
         Origin origin = session.isPresent() ? session.get() : new Origin.Tunneler(identity);
         return Verdicts.of(view, origin, use, now)
                 .cause()
-                .map(cause -> whose
-                        + switch (cause) {
-                            case NOT_PERMITTED ->
-                                "identity no longer has " + use.type() + " permission for the service";
-                            case ROUTER_NOT_PERMITTED ->
-                                "identity may no longer use router "
-                                        + use.router().orElseThrow() + " for the service";
-                            default -> cause.text();
-                        });
+                .map(cause -> new Loss(
+                        whose
+                                + switch (cause) {
+                                    case NOT_PERMITTED ->
+                                        "identity no longer has " + use.type() + " permission for the service";
+                                    case ROUTER_NOT_PERMITTED ->
+                                        "identity may no longer use router "
+                                                + use.router().orElseThrow() + " for the service";
+                                    default -> cause.text();
+                                },
+                        cause == EndCause.ROUTER_NOT_PERMITTED));
     }
 
     private static boolean mayServe(RouterId router, ModelView view) {

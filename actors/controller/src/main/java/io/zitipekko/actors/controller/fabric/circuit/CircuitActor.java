@@ -106,11 +106,10 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
             return new Remove(true, reason, null, Optional.empty());
         }
 
-        /** @param reason from {@link CircuitAccess} */
-        static Remove ofAccess(String reason) {
-            return CircuitAccess.concernsRouter(reason)
-                    ? ofPath(reason)
-                    : new Remove(true, reason, PathNotice.ACCESS_LOST, Optional.empty());
+        static Remove ofAccess(CircuitAccess.Loss loss) {
+            return loss.ofRouter()
+                    ? ofPath(loss.reason())
+                    : new Remove(true, loss.reason(), PathNotice.ACCESS_LOST, Optional.empty());
         }
     }
 
@@ -209,7 +208,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
             ModelView now = state.model().view();
             Optional<String> lost = now == admittedBy && dial.access().isPresent()
                     ? Optional.empty()
-                    : CircuitAccess.lost(entry, now, state.now());
+                    : CircuitAccess.lost(entry, now, state.now()).map(CircuitAccess.Loss::reason);
             if (lost.isPresent()) {
                 state.circuits().release(id, entry);
                 state.events().publish(ingress.refusal(state.now(), PolicyType.DIAL, dial.parties(), lost.get()));
