@@ -3,6 +3,7 @@ package io.zitipekko.api.history;
 import io.zitipekko.actors.controller.history.HistoryRecord;
 import io.zitipekko.actors.controller.history.HistoryRecordBuilder;
 import io.zitipekko.actors.controller.history.Named;
+import io.zitipekko.actors.controller.history.fact.StoredFact;
 import io.zitipekko.actors.controller.history.query.ClusterHistory.Answer;
 import io.zitipekko.actors.controller.history.query.ClusterHistory.Coverage;
 import java.util.List;
@@ -41,6 +42,7 @@ final class OwnHistory {
                         .filter(HistoryRecord.Permit::grant)
                         .toList())
                 .detail(hasReason ? "" : record.detail())
+                .fact(hasReason ? StoredFact.NONE : record.fact())
                 .build();
     }
 

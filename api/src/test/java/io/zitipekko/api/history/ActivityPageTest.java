@@ -1,6 +1,12 @@
 package io.zitipekko.api.history;
 
+import static io.zitipekko.api.history.SampleEdit.created;
+import static io.zitipekko.api.history.SampleEdit.deleted;
+import static io.zitipekko.api.history.SampleEdit.names;
+import static io.zitipekko.api.history.SampleEdit.plain;
+import static io.zitipekko.api.history.SampleEdit.updated;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.actors.controller.history.Action;
@@ -9,6 +15,14 @@ import io.zitipekko.actors.controller.history.HistoryRecord.Kind;
 import io.zitipekko.actors.controller.history.HistoryRecord.Result;
 import io.zitipekko.actors.controller.history.HistoryRecordBuilder;
 import io.zitipekko.actors.controller.history.Named;
+import io.zitipekko.actors.controller.history.fact.AccessChange.Right;
+import io.zitipekko.actors.controller.history.fact.Fact;
+import io.zitipekko.actors.controller.history.fact.Fact.Attempt;
+import io.zitipekko.actors.controller.history.fact.Fact.Credential;
+import io.zitipekko.actors.controller.history.fact.Fact.PersonState;
+import io.zitipekko.actors.controller.history.fact.StoredFact;
+import io.zitipekko.actors.controller.history.fact.Value;
+import io.zitipekko.actors.controller.history.fact.Values;
 import io.zitipekko.actors.controller.history.query.ClusterHistory.Answer;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Proposal;
@@ -22,9 +36,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 final class ActivityPageTest {
     private static final Named ALICE = new Named("a", "alice");
@@ -51,6 +68,14 @@ final class ActivityPageTest {
                 .detail(detail);
     }
 
+    private HistoryRecordBuilder change(Fact fact) {
+        return change("its text is not read").fact(StoredFact.of(fact));
+    }
+
+    private HistoryRecordBuilder change(SampleEdit edit) {
+        return change(edit.fact());
+    }
+
     private static Action action(String id, String summary) {
         return new Action(id, "", summary, List.of(), List.of(), List.of());
     }
@@ -70,6 +95,197 @@ final class ActivityPageTest {
                 .toList();
     }
 
+    private static Fact login(Credential credential, String reason) {
+        return new Fact.Login(credential, "", "192.0.2.7", reason, false);
+    }
+
+    static Stream<Arguments> recordsOfADevice() {
+        return Stream.of(
+                arguments(
+                        Kind.CONNECTION, Result.OK, new Fact.Connected(""), "bob on laptop connected to db for 12 min"),
+                arguments(
+                        Kind.CONNECTION,
+                        Result.OK,
+                        new Fact.Connected("root"),
+                        "bob on laptop logged in to db1 as root for 12 min"),
+                arguments(
+                        Kind.CONNECTION,
+                        Result.REFUSED,
+                        new Fact.NotConnected(Attempt.DIAL, "no policies provide access"),
+                        "bob on laptop was refused db: no rule allows it"),
+                arguments(
+                        Kind.CONNECTION,
+                        Result.REFUSED,
+                        new Fact.NotConnected(Attempt.HOSTING, "posture checks failed"),
+                        "bob on laptop was refused as a host of db: the device fails a posture check"),
+                arguments(
+                        Kind.CONNECTION,
+                        Result.FAILED,
+                        new Fact.NotConnected(Attempt.DIAL, "no terminators"),
+                        "bob on laptop could not reach db: no machine hosts it"),
+                arguments(
+                        Kind.CONNECTION,
+                        Result.FAILED,
+                        new Fact.NotConnected(Attempt.DIAL, "conn refused: cannot connect to localhost:81"),
+                        "bob on laptop could not reach db: cannot connect to localhost:81"),
+                arguments(
+                        Kind.CONNECTION,
+                        Result.FAILED,
+                        new Fact.NotConnected(
+                                Attempt.DIAL, "conn refused: error creating route for [c1] on [r1] (cannot c…"),
+                        "bob on laptop could not reach db: nothing listens at its target"),
+                arguments(
+                        Kind.CONNECTION,
+                        Result.FAILED,
+                        new Fact.NotConnected(
+                                Attempt.DIAL, "exceeded maximum [2] retries creating circuit [c1] (error cr…"),
+                        "bob on laptop could not reach db: its host or a router refused the connection"),
+                arguments(
+                        Kind.CONNECTION,
+                        Result.FAILED,
+                        new Fact.NotConnected(Attempt.WEB_REQUEST, "the app sent no response"),
+                        "bob on laptop could not open db: the app sent no response"),
+                arguments(
+                        Kind.LOGIN,
+                        Result.OK,
+                        login(Credential.CERTIFICATE, ""),
+                        "bob on laptop logged in with a certificate"),
+                arguments(
+                        Kind.CONNECTION,
+                        Result.FAILED,
+                        new Fact.NotConnected(
+                                Attempt.DIAL, "the gateway cannot reach this app: service 'db' has no terminators"),
+                        "bob on laptop could not reach db: no machine hosts it"),
+                arguments(
+                        Kind.LOGIN,
+                        Result.REFUSED,
+                        login(Credential.PASSWORD, "wrong password for identity c0mybcmju"),
+                        "bob on laptop could not log in with a password: wrong password"),
+                arguments(
+                        Kind.LOGIN,
+                        Result.REFUSED,
+                        login(Credential.PASSWORD, "identity c0mybcmju is disabled"),
+                        "bob on laptop could not log in with a password: the account is disabled"),
+                arguments(
+                        Kind.LOGIN,
+                        Result.REFUSED,
+                        login(Credential.CERTIFICATE, "identity 'Bob's old laptop' is disabled"),
+                        "bob on laptop could not log in with a certificate: the account is disabled"),
+                arguments(
+                        Kind.LOGIN,
+                        Result.REFUSED,
+                        login(
+                                Credential.CERTIFICATE,
+                                "the auth policy of identity 'the Smiths' laptop' does not allow certificate login"),
+                        "bob on laptop could not log in with a certificate: the auth policy does not allow certificate login"),
+                arguments(
+                        Kind.CONNECTION,
+                        Result.FAILED,
+                        new Fact.NotConnected(
+                                Attempt.DIAL, "rejected by application: service 'other' has no terminators"),
+                        "bob on laptop could not reach db: service 'other' has no terminators"),
+                arguments(
+                        Kind.CONNECTION,
+                        Result.FAILED,
+                        new Fact.NotConnected(Attempt.DIAL, "rejected by application: no proof of identity given"),
+                        "bob on laptop could not reach db: no proof of identity given"),
+                arguments(
+                        Kind.CONNECTION,
+                        Result.FAILED,
+                        new Fact.NotConnected(
+                                Attempt.DIAL, "no online terminators: service 'db' has no online terminators"),
+                        "bob on laptop could not reach db: its host is offline"),
+                arguments(
+                        Kind.LOGIN,
+                        Result.REFUSED,
+                        login(Credential.ENROLLMENT, "ENROLLMENT_EXPIRED"),
+                        "bob on laptop could not join: its token has expired"),
+                arguments(
+                        Kind.LOGIN,
+                        Result.REFUSED,
+                        login(Credential.ENROLLMENT, "ENROLLMENT_NO_VALID_CAS"),
+                        "bob on laptop could not join: its certificate is not accepted"),
+                arguments(
+                        Kind.LOGIN,
+                        Result.REFUSED,
+                        login(Credential.ENROLLMENT, "COULD_NOT_PROCESS_CSR"),
+                        "bob on laptop could not join: its request is not valid"),
+                arguments(
+                        Kind.LOGIN,
+                        Result.REFUSED,
+                        login(Credential.SSO, "the login has expired"),
+                        "bob on laptop could not log in by SSO: the login has expired"),
+                arguments(
+                        Kind.LOGIN,
+                        Result.REFUSED,
+                        login(Credential.SSO, "'bob' is revoked: ask an administrator"),
+                        "bob on laptop could not log in by SSO: the account is revoked"),
+                arguments(
+                        Kind.LOGIN,
+                        Result.REFUSED,
+                        login(Credential.CERTIFICATE, "person 'bob' is revoked"),
+                        "bob on laptop could not log in with a certificate: the account is revoked"),
+                arguments(
+                        Kind.LOGIN,
+                        Result.OK,
+                        new Fact.Browser(Fact.BrowserStep.OPENED_APP),
+                        "bob opened db in a browser"),
+                arguments(
+                        Kind.LOGIN,
+                        Result.OK,
+                        new Fact.Browser(Fact.BrowserStep.LEFT_PORTAL),
+                        "bob logged out of the portal"),
+                arguments(
+                        Kind.REQUEST,
+                        Result.OK,
+                        new Fact.Request("requested", "", 5400, "incident {}"),
+                        "bob asked for db for 1 h 30 min: “incident {}”"),
+                arguments(
+                        Kind.REQUEST,
+                        Result.REFUSED,
+                        new Fact.Request("denied", "alice", 7200, "no"),
+                        "alice denied the request of bob for db: “no”"),
+                arguments(
+                        Kind.REQUEST,
+                        Result.OK,
+                        new Fact.Request("expired", "", 7200, ""),
+                        "the request of bob for db expired"),
+                arguments(
+                        Kind.GRANT,
+                        Result.OK,
+                        new Fact.Grant("created", "alice", "2026-12-24T12:00:00Z"),
+                        "alice granted bob access to db until 2026-12-24T12:00:00Z"),
+                arguments(
+                        Kind.GRANT,
+                        Result.OK,
+                        new Fact.Grant("ended", "alice", ""),
+                        "alice ended the access of bob to db"),
+                arguments(Kind.GRANT, Result.OK, new Fact.Grant("expired", "", ""), "the access of bob to db expired"),
+                arguments(
+                        Kind.CHANGE,
+                        Result.OK,
+                        new Fact.Verification(false, names("kiosk")),
+                        "db accepts unverified clients because of kiosk"),
+                arguments(Kind.CHANGE, Result.OK, new Fact.NewDevice(), "bob got the new device laptop"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("recordsOfADevice")
+    void aRecordOfADeviceNamesItsOwnerAndHost(Kind kind, Result result, Fact fact, String sentence) {
+        add(ofDevice(kind, result).fact(StoredFact.of(fact)));
+
+        assertThat(sentences()).containsExactly(sentence);
+    }
+
+    private HistoryRecordBuilder ofDevice(Kind kind, Result result) {
+        return HistoryRecord.of(now, kind, result)
+                .person(BOB)
+                .device(LAPTOP)
+                .service(DB)
+                .host(DB1)
+                .duration(Duration.ofSeconds(725));
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -77,107 +293,143 @@ final class ActivityPageTest {
             textBlock =
                     """
             CONNECTION | OK | `` | bob on laptop connected to db for 12 min
-            CONNECTION | OK | Unix user root on db1.ziti | bob on laptop logged in to db1 as root for 12 min
-            CONNECTION | REFUSED | no policies provide access (reported by router r1) | bob on laptop was refused db: no rule allows it
-            CONNECTION | REFUSED | hosting: posture checks failed | bob on laptop was refused as a host of db: the device fails a posture check
-            CONNECTION | FAILED | Unix user root, no terminators | bob on laptop could not reach db: no machine hosts it
-            CONNECTION | FAILED | conn refused: cannot connect to localhost:81 | bob on laptop could not reach db: cannot connect to localhost:81
-            CONNECTION | FAILED | conn refused: error creating route for [c1] on [r1] (cannot c… | bob on laptop could not reach db: nothing listens at its target
-            CONNECTION | FAILED | exceeded maximum [2] retries creating circuit [c1] (error cr… | bob on laptop could not reach db: its host or a router refused the connection
-            CONNECTION | FAILED | web request from [::1]: the app sent no response | bob on laptop could not open db: the app sent no response
-            LOGIN | OK | certificate 3f9a0c1d77e2 from 192.0.2.7 | bob on laptop logged in with a certificate
-            CONNECTION | FAILED | the gateway cannot reach this app: service 'db' has no terminators | bob on laptop could not reach db: no machine hosts it
-            LOGIN | REFUSED | password from 192.0.2.7: wrong password for identity c0mybcmju | bob on laptop could not log in with a password: wrong password
-            LOGIN | REFUSED | password from 192.0.2.7: identity c0mybcmju is disabled | bob on laptop could not log in with a password: the account is disabled
-            LOGIN | REFUSED | certificate 3f9a0c1d77e2 from 192.0.2.7: identity 'Bob's old laptop' is disabled | bob on laptop could not log in with a certificate: the account is disabled
-            LOGIN | REFUSED | certificate 3f9a0c1d77e2 from 192.0.2.7: the auth policy of identity 'the Smiths' laptop' does not allow certificate login | bob on laptop could not log in with a certificate: the auth policy does not allow certificate login
-            CONNECTION | FAILED | rejected by application: service 'other' has no terminators | bob on laptop could not reach db: service 'other' has no terminators
-            CONNECTION | FAILED | rejected by application: no proof of identity given | bob on laptop could not reach db: no proof of identity given
-            CONNECTION | FAILED | no online terminators: service 'db' has no online terminators | bob on laptop could not reach db: its host is offline
-            LOGIN | REFUSED | enrollment from 192.0.2.7: ENROLLMENT_EXPIRED | bob on laptop could not join: its token has expired
-            LOGIN | REFUSED | enrollment from 192.0.2.7: ENROLLMENT_NO_VALID_CAS | bob on laptop could not join: its certificate is not accepted
-            LOGIN | REFUSED | enrollment from 192.0.2.7: COULD_NOT_PROCESS_CSR | bob on laptop could not join: its request is not valid
-            LOGIN | REFUSED | SSO from 192.0.2.7: the login has expired | bob on laptop could not log in by SSO: the login has expired
-            LOGIN | REFUSED | SSO from 192.0.2.7: 'bob' is revoked: ask an administrator | bob on laptop could not log in by SSO: the account is revoked
-            LOGIN | REFUSED | certificate 3f9a0c1d77e2 from 192.0.2.7: person 'bob' is revoked | bob on laptop could not log in with a certificate: the account is revoked
-            LOGIN | OK | browser session 3f9a0c1d used from 192.0.2.7 | bob opened db in a browser
-            LOGIN | OK | logout of the portal from 192.0.2.7 | bob logged out of the portal
-            REQUEST | OK | requested (request 62z73hww, for 1h30m): incident {} | bob asked for db for 1 h 30 min: “incident {}”
-            REQUEST | REFUSED | denied by alice (request 62z73hww, for 2h): no | alice denied the request of bob for db: “no”
-            REQUEST | OK | expired (request 62z73hww, for 2h) | the request of bob for db expired
-            GRANT | OK | granted by alice, until 2026-12-24T12:00:00Z | alice granted bob access to db until 2026-12-24T12:00:00Z
-            GRANT | OK | ended by alice | alice ended the access of bob to db
-            GRANT | OK | expired | the access of bob to db expired
-            CHANGE | OK | verification of clients is lifted by 'kiosk' | db accepts unverified clients because of kiosk
-            CHANGE | OK | new device from 192.0.2.7 | bob got the new device laptop
+            CONNECTION | OK | Unix user root | bob on laptop connected to db for 12 min: Unix user root
+            CONNECTION | FAILED | no terminators | bob on laptop could not reach db: no terminators
+            LOGIN | OK | password from 192.0.2.7 | bob on laptop: password from 192.0.2.7
+            LOGIN | REFUSED | password: wrong password | bob on laptop could not log in: password: wrong password
+            REQUEST | OK | expired (request 62z73hww, for 2h) | bob has a request for db: expired (request 62z73hww, for 2h)
+            GRANT | OK | ended by alice | bob has a grant for db: ended by alice
+            CHANGE | OK | created identity 'a'; admin: true; b' | bob: created identity 'a'; admin: true; b'
             """)
-    void aRecordOfADeviceNamesItsOwnerAndHost(Kind kind, Result result, String detail, String sentence) {
-        add(HistoryRecord.of(now, kind, result)
-                .person(BOB)
-                .device(LAPTOP)
-                .service(DB)
-                .host(DB1)
-                .duration(Duration.ofSeconds(725))
-                .detail(detail));
+    void aRecordWithoutAFactThatThisReleaseKnowsShowsItsStoredText(
+            Kind kind, Result result, String detail, String sentence) {
+        for (String fact : List.of("", "{\"is\":\"OfALaterRelease\"}", "{\"is\":\"Login\"}", "null")) {
+            records.clear();
+            add(ofDevice(kind, result).detail(detail).fact(new StoredFact(fact)));
 
-        assertThat(sentences()).containsExactly(sentence);
+            assertThat(sentences()).as(fact).containsExactly(sentence);
+        }
+    }
+
+    static Stream<Arguments> changes() {
+        return Stream.of(
+                arguments(
+                        updated("config", "db.host", "data")
+                                .replaced("data.port", plain("80"), plain("81"))
+                                .fact(),
+                        "changed the target port of db from 80 to 81"),
+                arguments(
+                        updated("config", "db.intercept", "data")
+                                .added("data.portRanges", Values.of(new Value(Value.Kind.RANGE, "81", "81")))
+                                .fact(),
+                        "added 81 to the ports of db"),
+                arguments(
+                        updated("config", "db.web", "data")
+                                .replaced("data.groups", Values.NONE, plain("false"))
+                                .fact(),
+                        "turned off forwarding of groups for db"),
+                arguments(
+                        updated("config", "db.ssh", "data")
+                                .replaced("data.user", names("root"), names("deploy"))
+                                .fact(),
+                        "changed the Unix user of db from root to deploy"),
+                arguments(
+                        created("config", "db.verified")
+                                .set("configTypeId", names("verified.v1"))
+                                .fact(),
+                        "required verified connections to db"),
+                arguments(
+                        updated("service", "db", "tags")
+                                .replaced("ziti-pekko-direct", names("false"), Values.NONE)
+                                .fact(),
+                        "turned on direct paths for db"),
+                arguments(
+                        updated("request policy", "db.requests", "maxDurationSeconds")
+                                .replaced("maxDurationSeconds", plain("3600"), plain("7200"))
+                                .fact(),
+                        "changed the longest grant of db from 1 h to 2 h"),
+                arguments(
+                        updated("sso provider", "company", "clientSecret").fact(),
+                        "changed the client secret of the SSO provider company"),
+                arguments(
+                        created("sso provider", "company")
+                                .set("adminGroup", names("admins"))
+                                .fact(),
+                        "added the SSO provider company, with group admins as administrators"),
+                arguments(
+                        updated("person", "bob", "localGroups")
+                                .joined(names("eng", "ops"))
+                                .mayNowDial("db")
+                                .fact(),
+                        "added bob to group eng and group ops; bob may now reach db"),
+                arguments(
+                        updated("person", "bob", "revokedAt")
+                                .person(PersonState.REVOKED)
+                                .fact(),
+                        "revoked bob"),
+                arguments(
+                        updated("person", "bob", "revokedAt")
+                                .person(PersonState.ACTIVE)
+                                .fact(),
+                        "undid the revocation of bob"),
+                arguments(
+                        updated("person", "bob", "active")
+                                .person(PersonState.DEACTIVATED)
+                                .fact(),
+                        "deactivated bob"),
+                arguments(new Fact.SshKeyChanged(true, "yubikey"), "added the SSH key yubikey of bob"),
+                arguments(new Fact.LoginsEnded(false), "ended a login of bob"),
+                arguments(deleted("mfa", "k2x9").fact(), "removed the MFA of bob"),
+                arguments(created("scim token", "k2x9").fact(), "added a SCIM token of bob"),
+                arguments(created("posture check", "linux").fact(), "added the posture check linux"),
+                arguments(
+                        updated("config", "db.intercept", "data")
+                                .added("data.addresses", names("b.ziti"))
+                                .removed("data.addresses", names("a.ziti"))
+                                .fact(),
+                        "replaced a.ziti by b.ziti in the addresses of db"),
+                arguments(new Fact.ModeSet(Fact.Mode.STRICT, true), "turned strict mode on"),
+                arguments(
+                        updated("service policy", "db.dial", "identityRoles")
+                                .added("identityRoles", names("#group:eng"))
+                                .removed("identityRoles", names("@kiosk"))
+                                .fact(),
+                        "let group eng reach db and stopped letting kiosk reach db"),
+                arguments(updated("config", "db.host", "data").fact(), "changed the settings of db"));
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
-            updated config 'db.host': data; data.port: 80 -> 81 | changed the target port of db from 80 to 81
-            updated config 'db.intercept': data; data.portRanges added: (low 81, high 81) | added 81 to the ports of db
-            updated config 'db.web': data; data.groups: none -> false | turned off forwarding of groups for db
-            updated config 'db.ssh': data; data.user: 'root' -> 'deploy' | changed the Unix user of db from root to deploy
-            created config 'db.verified'; configTypeId: 'verified.v1' | required verified connections to db
-            updated service 'db': tags; ziti-pekko-direct: 'false' -> none | turned on direct paths for db
-            updated request policy 'db.requests': maxDurationSeconds; maxDurationSeconds: 3600 -> 7200 | changed the longest grant of db from 1 h to 2 h
-            updated sso provider 'company': clientSecret | changed the client secret of the SSO provider company
-            created sso provider 'company'; adminGroup: 'admins' | added the SSO provider company, with group admins as administrators
-            updated person 'bob': localGroups; groups added: eng, ops; may now dial 'db' | added bob to group eng and group ops; bob may now reach db
-            updated person 'bob': revokedAt; revoked | revoked bob
-            updated person 'bob': revokedAt; active | undid the revocation of bob
-            updated person 'bob': active; deactivated | deactivated bob
-            added SSH key SHA256:abc ('yubikey') of 'bob' from 192.0.2.7 | added the SSH key yubikey of bob
-            deleted API session 'k2x9' of 'bob' | ended a login of bob
-            deleted mfa 'k2x9' of 'bob' | removed the MFA of bob
-            created scim token 'k2x9' | added a SCIM token of bob
-            created posture check 'linux' | added the posture check linux
-            updated config 'db.intercept': data; data.addresses added: 'b.ziti'; data.addresses removed: 'a.ziti' | replaced a.ziti by b.ziti in the addresses of db
-            turned strict mode on | turned strict mode on
-            updated service policy 'db.dial': identityRoles; added: '#group:eng'; removed: '@kiosk' | let group eng reach db and stopped letting kiosk reach db
-            updated config 'db.host': data | changed the settings of db
-            """)
-    void aChangeNamesItsAuthorAndNoId(String detail, String predicate) {
-        add(change(detail).service(DB).otherPerson(BOB));
+    @MethodSource("changes")
+    void aChangeNamesItsAuthorAndNoId(Fact fact, String predicate) {
+        add(change(fact).service(DB).otherPerson(BOB));
 
         assertThat(sentences()).containsExactly("alice " + predicate);
     }
 
-    private void addPolicy(String name, String values, String summary) {
-        add(change("created " + name + "; " + values).service(DB).action(action("1", summary)));
+    private void addPolicy(String type, String who, Right right, String what) {
+        add(change(created("service policy", "db." + type)
+                        .set("type", plain(type))
+                        .set("identityRoles", names(who))
+                        .set("serviceRoles", names(what))
+                        .lets(who, right, what))
+                .service(DB)
+                .action(action("1", "said")));
     }
 
     @Test
     void anExposeIsOneSentenceThatHidesNoWiderPolicy() {
-        add(change("created config 'db.host'; data.port: 80").service(DB).action(action("1", "")));
-        add(change("created service 'db'").service(DB).action(action("1", "created service 'db'")));
-        addPolicy(
-                "service policy 'db.bind'",
-                "type: bind; identityRoles: '@db1'; serviceRoles: '@db'",
-                "policy 'db.bind' lets '@db1' host '@db'");
-        addPolicy(
-                "service policy 'db.dial'",
-                "type: dial; identityRoles: '#all'; serviceRoles: '#all'",
-                "policy 'db.dial' lets '#all' dial '#all'");
-        addPolicy(
-                "request policy 'db.requests'",
-                "serviceRoles: '@db'",
-                "policy 'db.requests' lets '#group:support' ask for '@db'; policy 'db.requests' lets '#person:carol' approve '@db'");
+        add(change(created("config", "db.host").set("data.port", plain("80")))
+                .service(DB)
+                .action(action("1", "")));
+        add(change(created("service", "db")).service(DB).action(action("1", "said")));
+        addPolicy("bind", "@db1", Right.HOST, "@db");
+        addPolicy("dial", "#all", Right.DIAL, "#all");
+        add(change(created("request policy", "db.requests")
+                        .set("serviceRoles", names("@db"))
+                        .lets("#group:support", Right.ASK_FOR, "@db")
+                        .lets("#person:carol", Right.APPROVE, "@db"))
+                .service(DB)
+                .action(action("1", "said")));
 
         assertThat(sentences())
                 .containsExactly(
@@ -188,20 +440,30 @@ final class ActivityPageTest {
     void theRecordsOfACommitOfRelease040AreOneActionToo() {
         add(change("created config 'db.host'"));
         add(change("created service 'db'").service(DB));
-        add(change("created service policy 'db.dial'"));
         now = now.plusSeconds(1);
         add(change("created identity 'db1'").otherDevice(DB1));
         add(change("created enrollment 'e1' of 'db1'").otherDevice(DB1));
 
-        assertThat(sentences()).containsExactly("alice invited db1", "alice exposed db");
+        assertThat(sentences())
+                .containsExactly(
+                        "alice: created identity 'db1' and created enrollment 'e1' of 'db1'",
+                        "alice: created config 'db.host' and created service 'db'");
+    }
+
+    @Test
+    void anActionOfRelease050ShowsTheSummariesOfItsRecords() {
+        add(change("created config 'db.host'").action(action("1", "")));
+        add(change("created service 'db'; configs: 'db.host'").action(action("1", "created service 'db'")));
+
+        assertThat(sentences()).containsExactly("alice: created service 'db'");
     }
 
     @Test
     void aRoutersSetupNamesNeitherItsSystemPolicyNorAToken() {
         Named router = new Named("r", "router1");
-        add(change("created edge router 'router1'").otherDevice(router).action(action("1", "created edge router")));
-        add(change("created edge router policy 'edge-router-r-system'").action(action("1", "created a policy")));
-        add(change("updated enrollment 'e1' of 'router1': token, expiresAt, jwt")
+        add(change(created("edge router", "router1")).otherDevice(router).action(action("1", "said")));
+        add(change(created("edge router policy", "edge-router-r-system")).action(action("1", "said")));
+        add(change(updated("enrollment", "e1", "token", "expiresAt", "jwt"))
                 .otherDevice(router)
                 .action(action("2", "")));
 
@@ -211,11 +473,13 @@ final class ActivityPageTest {
 
     @Test
     void aDeviceThatComesOrGoesIsItsOwners() {
-        for (String detail : List.of(
-                "invited a device of 'bob'",
-                "created identity 'l'; roleAttributes: 'group:eng', 'kiosks', 'person:bob'",
-                "deleted identity 'l'")) {
-            add(change(detail).otherPerson(BOB).otherDevice(LAPTOP).action(action(detail, detail)));
+        for (Fact fact : List.of(
+                new Fact.DeviceAdded(true),
+                created("identity", "l")
+                        .set("roleAttributes", names("group:eng", "kiosks", "person:bob"))
+                        .fact(),
+                deleted("identity", "l").fact())) {
+            add(change(fact).otherPerson(BOB).otherDevice(LAPTOP).action(action(fact.toString(), "said")));
         }
 
         assertThat(sentences())
@@ -227,13 +491,18 @@ final class ActivityPageTest {
 
     @Test
     void theRecordsOfOneDeviceNameNoStoredField() {
+        Values time = Values.of(new Value(Value.Kind.TIME, "2026-12-24T12:00:00Z", ""));
         Map.of(
-                        "updated device 'l' of 'l': suspendedAt; suspendedAt: none -> 2026-12-24T12:00:00Z", "1",
-                        "updated identity 'l': disabledAt; disabledAt: none -> 2026-12-24T12:00:00Z", "1",
-                        "updated identity 'l': roleAttributes; roleAttributes added: 'group:eng', 'group:ops'", "3",
-                        "updated identity 'l': roleAttributes; roleAttributes removed: 'group:eng', 'kiosks'", "4")
-                .forEach((detail, id) ->
-                        add(change(detail).otherPerson(BOB).otherDevice(LAPTOP).action(action(id, ""))));
+                        updated("device", "l", "suspendedAt").replaced("suspendedAt", Values.NONE, time), "1",
+                        updated("identity", "l", "disabledAt").replaced("disabledAt", Values.NONE, time), "1",
+                        updated("identity", "l", "roleAttributes")
+                                        .added("roleAttributes", names("group:eng", "group:ops")),
+                                "3",
+                        updated("identity", "l", "roleAttributes")
+                                        .removed("roleAttributes", names("group:eng", "kiosks")),
+                                "4")
+                .forEach((edit, id) ->
+                        add(change(edit).otherPerson(BOB).otherDevice(LAPTOP).action(action(id, ""))));
 
         assertThat(sentences())
                 .containsExactlyInAnyOrder(
@@ -244,16 +513,15 @@ final class ActivityPageTest {
 
     @Test
     void anApprovalIsUnderItsApprover() {
-        for (Kind kind : List.of(Kind.REQUEST, Kind.GRANT)) {
-            add(HistoryRecord.of(now, kind, Result.OK)
+        for (Fact fact : List.of(
+                new Fact.Request("approved", "alice", 7200, ""),
+                new Fact.Grant("created", "alice", "2026-12-24T12:00:00Z"))) {
+            add(HistoryRecord.of(now, fact instanceof Fact.Grant ? Kind.GRANT : Kind.REQUEST, Result.OK)
                     .person(BOB)
                     .otherPerson(ALICE)
                     .service(DB)
                     .action(action("1", "said"))
-                    .detail(
-                            kind == Kind.GRANT
-                                    ? "granted by alice, until 2026-12-24T12:00:00Z"
-                                    : "approved by alice (request r, for 2h)"));
+                    .fact(StoredFact.of(fact)));
         }
 
         assertThat(sentences()).containsExactly("alice approved the request of bob for db for 2 h");
@@ -270,8 +538,9 @@ final class ActivityPageTest {
                     .toCompletableFuture()
                     .join();
         }
-        add(change("updated person 'bob': revokedAt; revoked").otherPerson(BOB));
-        add(change("updated service policy 'db.dial': identityRoles; added: '#person:bob'")
+        add(change(updated("person", "bob", "revokedAt").person(PersonState.REVOKED))
+                .otherPerson(BOB));
+        add(change(updated("service policy", "db.dial", "identityRoles").added("identityRoles", names("#person:bob")))
                 .service(DB));
 
         assertThat(page(1, OptionalLong.empty()).at("/rows/0/sentence").findValuesAsText("name"))

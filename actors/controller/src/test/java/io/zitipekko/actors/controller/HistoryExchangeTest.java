@@ -17,6 +17,7 @@ import io.zitipekko.actors.controller.history.HistoryRecordBuilder;
 import io.zitipekko.actors.controller.history.Named;
 import io.zitipekko.actors.controller.history.exchange.AuditCopier;
 import io.zitipekko.actors.controller.history.exchange.HistoryHandover;
+import io.zitipekko.actors.controller.history.fact.Fact;
 import io.zitipekko.actors.controller.history.query.ClusterHistory;
 import io.zitipekko.actors.controller.history.query.RemovalGaps;
 import io.zitipekko.actors.controller.history.query.Shares;
@@ -294,6 +295,12 @@ final class HistoryExchangeTest {
                 .filteredOn(record -> record.detail().contains("service"))
                 .extracting(HistoryRecord::at)
                 .containsExactly(now));
+        assertThat(late.page().records())
+                .filteredOn(record -> record.detail().contains("service"))
+                .allSatisfy(moved -> {
+                    assertThat(moved.action().summary()).isNotEmpty();
+                    assertThat(moved.fact().read()).containsInstanceOf(Fact.Edit.class);
+                });
     }
 
     private static HistoryRecord lastRecord(Member member) {

@@ -2,7 +2,14 @@ package io.zitipekko.api.history.sentence;
 
 import io.zitipekko.actors.controller.history.HistoryRecord;
 import io.zitipekko.actors.controller.history.Named;
-import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.controller.history.fact.AccessChange;
+import io.zitipekko.actors.controller.history.fact.AccessChange.Right;
+import io.zitipekko.actors.controller.history.fact.Fact;
+import io.zitipekko.actors.controller.history.fact.Fact.Verb;
+import io.zitipekko.actors.controller.history.fact.FieldChange;
+import io.zitipekko.actors.controller.history.fact.FieldChange.How;
+import io.zitipekko.actors.controller.history.fact.Values;
+import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.api.history.sentence.Sentences.Clause;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,20 +18,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What one record of a change adds to the sentence of its action. */
+/** What the change of one entity adds to the sentence of its action. */
 final class ChangeWords {
-    private static final Pattern RULE = Pattern.compile("(?s)policy '.{0,310}?' (lets|no longer lets) (all of )?('.*?)"
-            + " (dial|host|ask for|approve) (all of )?('.*?)( with posture checks)?(?:; (?=policy ')|$)");
-    private static final Pattern GAIN = Pattern.compile("(?s)(may now|may no longer) (dial|host|ask for|approve) (.*)");
-    private static final Pattern LIFTING =
-            Pattern.compile("(?s)verification of (\\w+)(?: of '.*')? is (?:also )?lifted by (.*)");
-    private static final Map<String, String> VERBS = Map.of("dial", "reach", "approve", "approve requests for");
-
     /** These have an id in place of a name. */
     private static final Set<String> NAMELESS = Set.of(
             "authenticator",
@@ -54,25 +52,23 @@ final class ChangeWords {
                             .split(",\\s"))
             .collect(Collectors.toMap(pair -> pair.split("=", 2)[0], pair -> pair.split("=", 2)[1]));
 
-    private final List<Edit> action;
-    private final Edit edit;
+    private final ActionFacts action;
+    private final Edited edit;
     private final HistoryRecord record;
     private final Parties parties;
     private final List<Clause> clauses = new ArrayList<>();
 
-    private ChangeWords(ModelView view, List<Edit> action, Edit edit) {
+    private ChangeWords(Parties parties, ActionFacts action, Edited edit) {
         this.action = action;
         this.edit = edit;
         this.record = edit.record();
-        this.parties = new Parties(view, record);
+        this.parties = parties;
     }
 
     /** Empty if the other records of the action say it. */
-    static List<Clause> of(ModelView view, List<Edit> action, Edit edit) {
-        ChangeWords words = new ChangeWords(view, action, edit);
-        if (edit.verb().isEmpty()) {
-            words.other(words.record.detail());
-        } else if (!words.isImplied()) {
+    static List<Clause> of(Parties parties, ActionFacts action, Edited edit) {
+        ChangeWords words = new ChangeWords(parties, action, edit);
+        if (!action.implies(edit)) {
             words.entity();
             words.gains();
         }
@@ -87,272 +83,260 @@ final class ChangeWords {
         clauses.add(new Clause(parties.actor(), words));
     }
 
-    private boolean has(String verb, String type, String name) {
-        return action.stream()
-                .anyMatch(other -> other.is(verb, type) && other.name().equals(name));
-    }
-
-    private boolean isOwn() {
-        return record.person().equals(record.otherPerson())
-                && (!record.person().equals(Named.NONE) || record.device().equals(record.otherDevice()));
-    }
-
-    private boolean isImplied() {
-        if (has("deleted", "service", edit.service()) || isInExposure(edit) || isPolicyOfRouter()) {
-            return true;
-        }
-        if (!record.action().id().isEmpty()) {
-            // The routers of an exposed service follow those who may reach it.
-            return action.size() > 1
-                    && (record.action().summary().isEmpty()
-                            || (edit.part().equals("routers") && edit.type().equals("edge router policy")));
-        }
-        // A record of release 0.4.0 does not tell, but what belongs to a person or identity follows it.
-        return !edit.type().equals("person")
-                && action.stream()
-                        .anyMatch(whole -> whole.type().equals("person")
-                                ? whole.record().otherPerson().equals(record.otherPerson())
-                                : whole.type().equals("identity")
-                                        && !edit.type().equals("identity")
-                                        && whole.record().otherDevice().equals(record.otherDevice()));
-    }
-
-    /** The system policy that comes and goes with a router's tunneler. */
-    private boolean isPolicyOfRouter() {
-        return edit.type().equals("edge router policy")
-                && action.stream()
-                        .anyMatch(router -> router.type().equals("edge router")
-                                && edit.name()
-                                        .equals("edge-router-"
-                                                + router.record().otherDevice().id() + "-system"));
-    }
-
-    /** A policy that gives more than its service, or demands more, gets words of its own. */
-    private boolean isInExposure(Edit part) {
-        return part.verb().equals("created")
-                && has("created", "service", part.service())
-                && (part.value("serviceRoles").isEmpty()
-                        || (List.of("dial", "bind").contains(part.part())
-                                && part.value("type").equals(part.part())
-                                && part.value("serviceRoles").equals("'@" + part.service() + "'")
-                                && part.value("postureCheckRoles").isEmpty()));
-    }
-
     private void entity() {
-        Matcher rule = RULE.matcher(record.action().summary());
-        if (edit.type().endsWith("policy") && rule.lookingAt()) {
-            rule.reset()
-                    .results()
-                    .forEach(found -> let(
-                            found.group(1).equals("lets"),
-                            parties.roles(found.group(3), false)
-                                    .with(" {}", found.group(2) == null ? "" : "(all at once)"),
-                            found.group(4),
-                            parties.roles(found.group(6), true)
-                                    .with(" {}", found.group(5) == null ? "" : "(all at once)")
-                                    .with(" {}", found.group(7) == null ? "" : "with posture checks")));
+        List<AccessChange.Rule> rules = edit.fact().access().rules();
+        if (!rules.isEmpty()) {
+            rules.forEach(rule -> let(
+                    rule.lets(),
+                    roles(rule.who(), false),
+                    rule.right(),
+                    roles(rule.what(), true).with(" {}", rule.withPostureChecks() ? "with posture checks" : "")));
         } else if (edit.type().equals("person")) {
             person();
-        } else if (edit.is("updated", "enrollment") && edit.fields().contains("token")) {
+        } else if (edit.is(Verb.UPDATED, "enrollment") && edit.fact().fields().contains("token")) {
             say("renewed the invitation of {}", parties.subject());
-        } else if (edit.verb().equals("updated")) {
+        } else if (edit.verb() == Verb.UPDATED) {
             update();
-        } else if (edit.is("created", "service")) {
+        } else if (edit.is(Verb.CREATED, "service")) {
             exposure();
-        } else if (edit.is("created", "identity")) {
+        } else if (edit.is(Verb.CREATED, "identity")) {
             identity();
         } else {
-            boolean created = edit.verb().equals("created");
-            switch (isPart() ? edit.part() : edit.type()) {
-                case "web" -> say(created ? "made {} a web app" : "stopped serving {} as a web app", parties.service());
-                case "verified" ->
-                    say(
-                            created
-                                    ? "required verified connections to {}"
-                                    : "stopped requiring verified connections to {}",
-                            parties.service());
-                case "company" -> say(created ? "named the company {}" : "removed the company’s name", edit.name());
-                case "mfa" -> say(created ? "set up MFA for {}" : "removed the MFA of {}", parties.subject());
-                case "enrollment" -> say(created ? "invited {}" : "withdrew an invitation of {}", parties.subject());
-                case "revoked account" ->
-                    say(created ? "kept {} revoked" : "undid the revocation of {}", Words.name(edit.name()));
-                default ->
-                    say(Words.of(
-                                    created ? "added {}" : "removed {}",
-                                    thing(edit.type().matches("service|identity")))
-                            .with(
-                                    ", with {} as administrators",
-                                    created ? Parties.members(edit.value("adminGroup"), Parties::group) : ""));
-            }
+            cameOrWent(edit.verb() == Verb.CREATED);
         }
     }
 
-    private void let(boolean lets, Words who, String verb, Words what) {
-        say((lets ? "let {} " : "stopped letting {} ") + VERBS.getOrDefault(verb, verb) + " {}", who, what);
+    private void cameOrWent(boolean created) {
+        switch (edit.isPart() ? edit.part() : edit.type()) {
+            case "web" -> say(created ? "made {} a web app" : "stopped serving {} as a web app", parties.service());
+            case "verified" ->
+                say(
+                        created
+                                ? "required verified connections to {}"
+                                : "stopped requiring verified connections to {}",
+                        parties.service());
+            case "company" -> say(created ? "named the company {}" : "removed the company’s name", edit.name());
+            case "mfa" -> say(created ? "set up MFA for {}" : "removed the MFA of {}", parties.subject());
+            case "enrollment" -> say(created ? "invited {}" : "withdrew an invitation of {}", parties.subject());
+            case "revoked account" ->
+                say(created ? "kept {} revoked" : "undid the revocation of {}", Words.name(edit.name()));
+            default ->
+                say(Words.of(
+                                created ? "added {}" : "removed {}",
+                                thing(edit.type().matches("service|identity")))
+                        .with(
+                                ", with {} as administrators",
+                                created ? Words.list(edit.values("adminGroup"), Parties::group) : ""));
+        }
+    }
+
+    private Words roles(AccessChange.Roles roles, boolean ofServices) {
+        return parties.roles(roles.roles(), ofServices).with(" {}", roles.allAtOnce() ? "(all at once)" : "");
+    }
+
+    private void let(boolean lets, Words who, Right right, Words what) {
+        say((lets ? "let {} " : "stopped letting {} ") + verb(right) + " {}", who, what);
+    }
+
+    private static String verb(Right right) {
+        return switch (right) {
+            case DIAL -> "reach";
+            case HOST -> "host";
+            case ASK_FOR -> "ask for";
+            case APPROVE -> "approve requests for";
+        };
     }
 
     private void exposure() {
-        Map<String, Edit> parts = action.stream()
-                .filter(part -> part.service().equals(edit.name()) && isInExposure(part))
-                .collect(Collectors.toMap(Edit::part, Function.identity(), (first, second) -> first));
+        Map<String, Edited> parts = action.edits().stream()
+                .filter(part -> part.service().equals(edit.name()) && action.isInExposure(part))
+                .collect(Collectors.toMap(Edited::part, Function.identity(), (first, second) -> first));
         Function<String, Words> who =
-                part -> parties.roles(parts.getOrDefault(part, edit).value("identityRoles"), false);
+                part -> parties.roles(parts.getOrDefault(part, edit).values("identityRoles"), false);
         String what = parts.containsKey("web") ? "the web app " : parts.containsKey("ssh") ? "the SSH service " : "";
         say(Words.of(parts.isEmpty() ? "created the service {}" : "exposed " + what + "{}", parties.service())
                 .with(" on {}", who.apply("bind"))
                 .with(" to {}", who.apply("dial"))
-                .with(" as {}", Parties.members(parts.getOrDefault("ssh", edit).value("data.user"), Words::name)));
+                .with(" as {}", Words.list(parts.getOrDefault("ssh", edit).values("data.user"), Words::name)));
     }
 
     private void identity() {
-        String admission = edit.values().keySet().stream()
-                .filter(remark -> remark.matches("(?s)(join rule|enrollment key) '.*"))
-                .findFirst()
-                .orElse("");
-        // A device has these two kinds from its person.
-        String roles = edit.value("roleAttributes").replaceAll("(, )?'(group|person):[^']*'", "");
-        boolean invited = action.stream()
-                .anyMatch(other -> other.is("created", "enrollment")
+        Fact.Admission admission = edit.fact().admission();
+        Values attributes = edit.values("roleAttributes");
+        // A device has the reserved ones from its person.
+        Values roles = new Values(
+                attributes.listed().stream()
+                        .filter(role -> !ReservedAttributes.isReserved(role.text()))
+                        .toList(),
+                attributes.more());
+        boolean invited = action.edits().stream()
+                .anyMatch(other -> other.is(Verb.CREATED, "enrollment")
                         && other.record().otherDevice().equals(record.otherDevice()));
-        say(Words.of(isOwn() ? "joined" : invited ? "invited {}" : "added {}", thing(true))
-                .with(" by {}", admission.replace("'", ""))
-                .with(" as {}", edit.value("admin").equals("true") ? "an administrator" : "")
-                .with(" with role {}", Parties.members(roles, Words::name))
-                .with(" with permission {}", Parties.members(edit.value("permissions"), Words::name)));
+        say(Words.of(parties.isOwn() ? "joined" : invited ? "invited {}" : "added {}", thing(true))
+                .with(" by enrollment key {}", admission.joinRule().isEmpty() ? admission.enrollmentKey() : "")
+                .with(" by join rule {}", admission.joinRule())
+                .with(", subject {}", admission.subject())
+                .with(" as {}", edit.values("admin").are("true") ? "an administrator" : "")
+                .with(" with role {}", Words.list(roles, Words::name))
+                .with(" with permission {}", Words.list(edit.values("permissions"), Words::name)));
     }
 
     private void person() {
         Words person = parties.subject();
-        Set<String> remarks = edit.values().keySet();
-        Function<String, Words> groups =
-                how -> Words.list(Stream.of(edit.value("groups " + how).split(", "))
-                        .filter(key -> !key.isEmpty())
-                        .map(Parties::group)
-                        .toList());
-        if (edit.verb().equals("deleted")) {
+        Fact.PersonChange change = edit.fact().person();
+        Words joined = Words.list(change.groupsAdded(), Parties::group);
+        Words left = Words.list(change.groupsRemoved(), Parties::group);
+        if (edit.verb() == Verb.DELETED) {
             say("removed {}", person);
             return;
         }
         // Groups that come with the person's own login are their provider's word.
-        boolean byLogin = isOwn() && record.device().equals(Named.NONE);
-        if (edit.verb().equals("created")) {
-            boolean invited =
-                    action.stream().anyMatch(other -> other.record().detail().startsWith("invited a device"));
+        boolean byLogin = parties.isOwn() && record.device().equals(Named.NONE);
+        Words author = byLogin ? Words.of("SSO") : parties.actor();
+        if (edit.verb() == Verb.CREATED) {
+            boolean invited = action.has(new Fact.DeviceAdded(true)::equals);
             say(Words.of(byLogin ? "joined by SSO" : invited ? "invited {}" : "added {}", person)
-                    .with(" as a member of {}", groups.apply("added")));
+                    .with(" as a member of {}", joined));
         } else {
-            Stream.of("added", "removed")
-                    .filter(how -> remarks.contains("groups " + how))
-                    .forEach(how -> clauses.add(new Clause(
-                            byLogin ? Words.of("SSO") : parties.actor(),
-                            Words.of(
-                                    how.equals("added") ? "added {} to {}" : "removed {} from {}",
-                                    person,
-                                    groups.apply(how)))));
+            if (!joined.equals(Words.NONE)) {
+                clauses.add(new Clause(author, Words.of("added {} to {}", person, joined)));
+            }
+            if (!left.equals(Words.NONE)) {
+                clauses.add(new Clause(author, Words.of("removed {} from {}", person, left)));
+            }
         }
-        if (remarks.contains("active")) {
-            say(edit.fields().contains("revokedAt") ? "undid the revocation of {}" : "reactivated {}", person);
+        switch (change.state()) {
+            case ACTIVE ->
+                say(
+                        edit.fact().fields().contains("revokedAt") ? "undid the revocation of {}" : "reactivated {}",
+                        person);
+            case REVOKED -> say("revoked {}", person);
+            case DEACTIVATED -> say("deactivated {}", person);
+            case UNCHANGED -> {}
         }
-        Stream.of("revoked", "deactivated").filter(remarks::contains).forEach(verb -> say(verb + " {}", person));
-        if (clauses.isEmpty() || remarks.contains("name")) {
+        if (clauses.isEmpty() || edit.changes("name")) {
             update();
         }
     }
 
     private void gains() {
-        for (String remark : edit.values().keySet()) {
-            Matcher gain = GAIN.matcher(remark);
-            if (gain.matches()) {
-                String words = gain.group(1) + " " + VERBS.getOrDefault(gain.group(2), gain.group(2)) + " {}";
-                clauses.add(new Clause(
-                        parties.subject(), Words.of(words, Parties.members(gain.group(3), parties::service))));
-            } else if (remark.matches("is (now|no longer) an administrator")) {
-                clauses.add(new Clause(parties.subject(), Words.of(remark)));
-            }
+        AccessChange access = edit.fact().access();
+        switch (access.administration()) {
+            case GAINED -> clauses.add(new Clause(parties.subject(), Words.of("is now an administrator")));
+            case LOST -> clauses.add(new Clause(parties.subject(), Words.of("is no longer an administrator")));
+            case UNCHANGED -> {}
+        }
+        for (AccessChange.Gain gain : access.gains()) {
+            Words services = gain.services().listed().isEmpty()
+                    ? Words.of("{}", gain.services().count() + " services")
+                    : Words.list(gain.services(), parties::service);
+            clauses.add(new Clause(
+                    parties.subject(),
+                    Words.of((gain.gained() ? "may now " : "may no longer ") + verb(gain.right()) + " {}", services)));
         }
     }
 
     private void update() {
         Words thing = thing(true);
-        edit.values().forEach((key, value) -> {
-            // Release 0.4.0 has values only for the identities of a service policy, and does not name that field.
-            String field = key.matches("added|removed") ? "identityRoles" : key.replaceFirst(" (added|removed)$", "");
-            String[] ends = value.split(" -> ", 2);
-            boolean isOfParts = field.equals("configs")
-                    && action.stream().anyMatch(part -> part.service().equals(edit.name()));
+        boolean hasParts =
+                action.edits().stream().anyMatch(part -> part.service().equals(edit.name()));
+        for (FieldChange change : edit.fact().values()) {
             // The record of a device's identity tells of its suspension.
-            if (value.isEmpty() || field.matches("groups|suspendedAt") || isOfParts) {
-                return;
-            } else if (field.equals("roleAttributes")
-                    && !record.otherPerson().equals(Named.NONE)
-                    && Stream.of(value.split(", (?=')")).allMatch(role -> role.startsWith("'group:"))) {
-                say(
-                        key.endsWith("added") ? "added {} to {}" : "removed {} from {}",
-                        parties.on(record.otherPerson(), Named.NONE),
-                        Parties.members(value, role -> Parties.group(role.replaceFirst("^group:", ""))));
-            } else if (field.equals("identityRoles") && isPart() && edit.type().equals("service policy")) {
-                let(
-                        key.endsWith("added"),
-                        shown(field, value),
-                        edit.part().equals("bind") ? "host" : "dial",
-                        parties.service());
-            } else if (field.startsWith("data.")
-                    && edit.values().keySet().containsAll(List.of(field + " added", field + " removed"))) {
-                // Both keys make the same clause, which the sentence has once.
-                say(
-                        "replaced {} by {} in the {} of {}",
-                        shown(field, edit.value(field + " removed")),
-                        shown(field, edit.value(field + " added")),
-                        label(field),
-                        thing);
-            } else if (!key.equals(field) || ends.length == 1) {
-                say(
-                        key.endsWith("added") ? "added {} to the {} of {}" : "removed {} from the {} of {}",
-                        shown(field, value),
-                        label(field),
-                        thing);
-            } else if (field.equals("name")) {
-                say("renamed {} to {}", shown(field, ends[0]), thing);
-            } else if (field.equals("disabledAt")) {
-                boolean timed = edit.values().containsKey("disabledUntil");
-                say(ends[1].equals("none") ? "enabled {} again" : timed ? "disabled {}" : "revoked {}", thing);
-            } else if (ends[1].matches("'?(true|false)'?")
-                    || (ends[0].matches("'?false'?") && ends[1].equals("none"))) {
-                say("turned " + (ends[1].contains("false") ? "off" : "on") + " {} for {}", label(field), thing);
-            } else {
-                String template = ends[1].equals("none")
-                        ? "removed the {} of {}"
-                        : ends[0].equals("none") ? "set the {} of {}" : "changed the {} of {} from {}";
-                say(Words.of(template, label(field), thing, shown(field, ends[0]))
-                        .with(" to {}", ends[1].equals("none") ? "" : shown(field, ends[1])));
+            if (change.path().equals("suspendedAt") || (change.path().equals("configs") && hasParts)) {
+                continue;
             }
-        });
-        // The history has no values of secrets, and release 0.4.0 has stored hardly any.
-        List<Words> others = edit.fields().stream()
-                .filter(field -> edit.values().keySet().stream()
-                        .noneMatch(key -> key.startsWith(field.equals("tags") ? "ziti-pekko-" : field)
-                                || (field.equals("identityRoles") && key.matches("added|removed"))))
+            if (change.how() == How.REPLACED) {
+                replaced(change, thing);
+            } else {
+                addedOrRemoved(change, thing);
+            }
+        }
+        // The history has no values of secrets.
+        List<Words> others = edit.fact().fields().stream()
+                .filter(field -> edit.fact().values().stream()
+                        .noneMatch(change -> change.path().startsWith(field.equals("tags") ? "ziti-pekko-" : field)))
                 .map(field -> Words.of("{}", label(field)))
                 .toList();
         if (!others.isEmpty()) {
             say("changed the {} of {}", Words.list(others), thing);
-        } else if (edit.fields().isEmpty() && action.size() == 1) {
+        } else if (edit.fact().fields().isEmpty() && action.all().size() == 1) {
             say("saved {} without a change", thing);
         }
     }
 
-    private Words shown(String field, String value) {
-        if (field.endsWith("Seconds") && value.matches("\\d{1,12}")) {
-            return Words.of(Sentences.duration(Duration.ofSeconds(Long.parseLong(value))));
-        } else if (value.matches("\\d{4}-[\\d-]{5}T[\\d:]{8}Z")) {
-            return Words.part(value, "time", "");
-        } else if (field.matches("(identity|requester|approver|service)Roles")) {
-            return parties.roles(value, field.equals("serviceRoles"));
+    private void addedOrRemoved(FieldChange change, Words thing) {
+        String field = change.path();
+        boolean added = change.how() == How.ADDED;
+        Values gone = edit.values(field, How.REMOVED);
+        Values come = edit.values(field, How.ADDED);
+        if (field.equals("roleAttributes")
+                && !record.otherPerson().equals(Named.NONE)
+                && change.values().listed().stream()
+                        .allMatch(role -> role.text().startsWith(ReservedAttributes.GROUP))) {
+            say(
+                    added ? "added {} to {}" : "removed {} from {}",
+                    parties.on(record.otherPerson(), Named.NONE),
+                    Words.list(
+                            change.values(), role -> Parties.group(role.substring(ReservedAttributes.GROUP.length()))));
+        } else if (field.equals("identityRoles") && edit.isPart() && edit.type().equals("service policy")) {
+            let(
+                    added,
+                    shown(field, change.values()),
+                    edit.part().equals("bind") ? Right.HOST : Right.DIAL,
+                    parties.service());
+        } else if (field.startsWith("data.") && gone.count() > 0 && come.count() > 0) {
+            // Both changes make the same clause, which the sentence has once.
+            say("replaced {} by {} in the {} of {}", shown(field, gone), shown(field, come), label(field), thing);
+        } else {
+            say(
+                    added ? "added {} to the {} of {}" : "removed {} from the {} of {}",
+                    shown(field, change.values()),
+                    label(field),
+                    thing);
         }
-        return Parties.members(
-                value.replaceAll("\\(low (\\d+), high \\1\\)", "$1")
-                        .replaceAll("\\(low (\\d+), high (\\d+)\\)", "$1–$2"),
-                text -> Words.name(text.replaceFirst("^@", "")));
+    }
+
+    private void replaced(FieldChange change, Words thing) {
+        String field = change.path();
+        Values now = change.values();
+        if (field.equals("name")) {
+            say("renamed {} to {}", shown(field, change.before()), thing);
+        } else if (field.equals("disabledAt")) {
+            say(
+                    now.count() == 0
+                            ? "enabled {} again"
+                            : edit.changes("disabledUntil") ? "disabled {}" : "revoked {}",
+                    thing);
+        } else if (now.are("true") || now.are("false") || (change.before().are("false") && now.count() == 0)) {
+            say("turned " + (now.are("false") ? "off" : "on") + " {} for {}", label(field), thing);
+        } else if (now.count() == 0) {
+            say("removed the {} of {}", label(field), thing);
+        } else if (change.before().count() == 0) {
+            say("set the {} of {} to {}", label(field), thing, shown(field, now));
+        } else {
+            say(
+                    "changed the {} of {} from {} to {}",
+                    label(field),
+                    thing,
+                    shown(field, change.before()),
+                    shown(field, now));
+        }
+    }
+
+    private Words shown(String field, Values values) {
+        if (field.matches("(identity|requester|approver|service)Roles")) {
+            return parties.roles(values, field.equals("serviceRoles"));
+        }
+        return Words.listOf(values, value -> switch (value.kind()) {
+            case NAME -> Words.name(field.endsWith("Roles") ? value.text().replaceFirst("^@", "") : value.text());
+            case TIME -> Words.part(value.text(), "time", "");
+            case RANGE ->
+                Words.of("{}", value.text().equals(value.upTo()) ? value.text() : value.text() + "–" + value.upTo());
+            case PLAIN ->
+                field.endsWith("Seconds") && value.text().matches("\\d{1,12}")
+                        ? Words.of(Sentences.duration(Duration.ofSeconds(Long.parseLong(value.text()))))
+                        : Words.of("{}", value.text());
+        });
     }
 
     private static String label(String key) {
@@ -363,22 +347,13 @@ final class ChangeWords {
                         .toLowerCase(Locale.ROOT));
     }
 
-    private boolean isPart() {
-        return !edit.service().isEmpty()
-                && edit.service().equals(record.service().name());
-    }
-
     /** @param bare whether a part may go by its service, and a service, person or identity by its name alone */
     private Words thing(boolean bare) {
-        if (edit.type().matches("identity|")
-                && !record.otherPerson().equals(Named.NONE)
-                && !edit.verb().equals("updated")) {
-            return Words.of(
-                    "the {} of {}",
-                    parties.called(record.otherPerson(), record.otherDevice()),
-                    parties.on(record.otherPerson(), Named.NONE));
+        if (edit.type().equals("identity") && !record.otherPerson().equals(Named.NONE) && edit.verb() != Verb.UPDATED) {
+            return parties.deviceOfSubject();
         } else if (bare
-                && (edit.type().equals("service") || (isPart() && !edit.type().equals("service policy")))) {
+                && (edit.type().equals("service")
+                        || (edit.isPart() && !edit.type().equals("service policy")))) {
             return parties.service();
         } else if (bare
                 && edit.type().matches("person|identity")
@@ -389,46 +364,5 @@ final class ChangeWords {
                 ? Words.of(edit.type().matches("[aeiou].*") ? "an {}" : "a {}", label(edit.type()))
                         .with(" of {}", parties.subject())
                 : Words.of("the {} {}", label(edit.type()), Words.name(edit.name()));
-    }
-
-    /** The changes that the history has words of its own for. */
-    private void other(String detail) {
-        Matcher lifting = LIFTING.matcher(detail);
-        Words of = isOwn() ? Words.NONE : parties.subject();
-        if (detail.matches("(?s)new (certificate|password) .*")) {
-            Words what = Words.of(
-                    isOwn() ? "got a new {}" : "set a new {} for {}", detail.split(" ", 3)[1], parties.subject());
-            clauses.add(new Clause(isOwn() ? parties.subject() : parties.actor(), what));
-        } else if (detail.startsWith("new device")) {
-            say("got the new {}", parties.called(record.person(), record.device()));
-        } else if (detail.matches("(?s)(invited|added) a device of .*")) {
-            if (!has("created", "person", record.otherPerson().name())) {
-                say(detail.split(" ", 2)[0] + " {}", thing(true));
-            }
-        } else if (detail.matches("(?s)(added|removed) SSH key .*")) {
-            String name = detail.replaceFirst("(?s)^\\w+ SSH key \\S+(?: \\('(.*)'\\))?.*", "$1");
-            say(Words.of(
-                            detail.split(" ", 2)[0] + (name.isEmpty() ? " an SSH key" : " the SSH key {}"),
-                            Words.name(name))
-                    .with(" of {}", of));
-        } else if (detail.matches("(?s)\\w+ the SSH settings.*")) {
-            String verb = detail.startsWith("created")
-                    ? "set up SSH"
-                    : detail.startsWith("deleted") ? "turned off SSH" : "changed the SSH settings";
-            say(Words.of(verb).with(" on {}", of));
-        } else if (detail.startsWith("deleted API session")) {
-            say("ended a login of {}", parties.subject());
-        } else if (detail.startsWith("verification of ")) {
-            String side = detail.startsWith("verification of hosts") ? "hosts" : "clients";
-            clauses.add(new Clause(
-                    record.service().equals(Named.NONE) ? Words.of("more than one service") : parties.service(),
-                    lifting.matches()
-                            ? Words.of(
-                                    "accepts unverified " + side + " because of {}",
-                                    Parties.members(lifting.group(2), parties::identity))
-                            : Words.of("verifies its " + side + " again")));
-        } else {
-            say("{}", detail.replace("'", ""));
-        }
     }
 }

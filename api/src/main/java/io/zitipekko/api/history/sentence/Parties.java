@@ -2,6 +2,7 @@ package io.zitipekko.api.history.sentence;
 
 import io.zitipekko.actors.controller.history.HistoryRecord;
 import io.zitipekko.actors.controller.history.Named;
+import io.zitipekko.actors.controller.history.fact.Values;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Entity;
@@ -14,15 +15,10 @@ import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.people.DeviceNames;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /** The names in one record. Each is that of the record's time, and links only to the same entity, because names are reused. */
 record Parties(ModelView view, HistoryRecord record) {
-    private static final Pattern MEMBER =
-            Pattern.compile("(?s)'(.*?)'(?=, '| and \\d+ more$|$)|(\\d+ (?:more|services))$");
 
     /** Who has acted. For a request or grant, that is whom it is for. */
     Words actor() {
@@ -90,8 +86,8 @@ record Parties(ModelView view, HistoryRecord record) {
     }
 
     /** The stored roles of identities, or of services. */
-    Words roles(String list, boolean ofServices) {
-        return members(list, role -> {
+    Words roles(Values roles, boolean ofServices) {
+        return Words.list(roles, role -> {
             String name = role.replaceFirst("^(#group:|#person:|#|@)", "");
             if (role.equals("#all")) {
                 return Words.of(ofServices ? "all services" : "everybody");
@@ -106,13 +102,18 @@ record Parties(ModelView view, HistoryRecord record) {
         });
     }
 
-    /** A stored list of quoted texts. Any other text stays as it is. */
-    static Words members(String list, Function<String, Words> each) {
-        List<Words> all = MEMBER.matcher(list)
-                .results()
-                .map(found -> found.group(1) == null ? Words.of("{}", found.group(2)) : each.apply(found.group(1)))
-                .toList();
-        return all.isEmpty() ? Words.of("{}", list) : Words.list(all);
+    /** Whether somebody has changed something of their own. */
+    boolean isOwn() {
+        return record.person().equals(record.otherPerson())
+                && (!record.person().equals(Named.NONE) || record.device().equals(record.otherDevice()));
+    }
+
+    /** Such as {@code the device laptop of bob}. */
+    Words deviceOfSubject() {
+        return Words.of(
+                "the {} of {}",
+                called(record.otherPerson(), record.otherDevice()),
+                on(record.otherPerson(), Named.NONE));
     }
 
     Words identity(String name) {

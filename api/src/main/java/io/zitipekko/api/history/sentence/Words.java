@@ -1,7 +1,11 @@
 package io.zitipekko.api.history.sentence;
 
+import io.zitipekko.actors.controller.history.fact.Value;
+import io.zitipekko.actors.controller.history.fact.Values;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** A piece of a sentence. Users' text is always a part of its own, so that a page can set it apart. */
 public record Words(List<Part> parts) {
@@ -46,5 +50,15 @@ public record Words(List<Part> parts) {
             list = list.with(i == 0 ? "{}" : i < all.size() - 1 ? ", {}" : " and {}", all.get(i));
         }
         return list;
+    }
+
+    /** @param each gives the words for a value's text */
+    static Words list(Values values, Function<String, Words> each) {
+        return listOf(values, value -> each.apply(value.text()));
+    }
+
+    static Words listOf(Values values, Function<Value, Words> each) {
+        Stream<Words> rest = values.more() == 0 ? Stream.empty() : Stream.of(of("{}", values.more() + " more"));
+        return list(Stream.concat(values.listed().stream().map(each), rest).toList());
     }
 }

@@ -1,6 +1,7 @@
 package io.zitipekko.actors.controller.history;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
+import io.zitipekko.actors.controller.history.fact.StoredFact;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param count how often the same thing happened within a minute of the start; at least 1
  * @param detail the reason of a refusal, the method and address of a login, or what was decided or changed
  * @param action only in the audit trail; {@link Action#NONE} in a record that release 0.4.0 wrote or passed on
+ * @param fact the detail as data; none if there is no detail, or a release before 0.6.0 wrote it or passed it on
  */
 @RecordBuilder
 public record HistoryRecord(
@@ -54,7 +56,8 @@ public record HistoryRecord(
         boolean verified,
         int count,
         String detail,
-        Action action) {
+        Action action,
+        StoredFact fact) {
 
     public HistoryRecord {
         Objects.requireNonNull(kind, "kind");
@@ -71,6 +74,7 @@ public record HistoryRecord(
         count = Math.max(count, 1);
         detail = Objects.requireNonNullElse(detail, "");
         action = Objects.requireNonNullElse(action, Action.NONE);
+        fact = Objects.requireNonNullElse(fact, StoredFact.NONE);
     }
 
     /** What a record is about. The store keeps the ordinal, so add new ones at the end. */

@@ -2,6 +2,7 @@ package io.zitipekko.actors.controller.history.query;
 
 import io.zitipekko.actors.controller.history.HistoryRecord;
 import io.zitipekko.actors.controller.history.HistoryRecordBuilder;
+import io.zitipekko.actors.controller.history.fact.StoredFact;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -39,13 +40,14 @@ final class ConnectionParts {
 
         /**
          * Leaves out the later copies of each event. A controller that was cut off has recorded it too late. A copy of
-         * release 0.4.0 comes last, because it says less, and fewer filters find it.
+         * an earlier release comes last, because it says less.
          */
         static Stream<Part> firstCopies(Stream<Part> parts) {
             Set<String> seen = new HashSet<>();
             return parts
                     .sorted(Comparator.<Part, Boolean>comparing(
                                     part -> part.record().action().id().isEmpty())
+                            .thenComparing(part -> part.record().fact().equals(StoredFact.NONE))
                             .thenComparing(OLDEST_FIRST))
                     .filter(part -> !part.isOfEvent() || seen.add(part.record().eventId()))
                     .toList()

@@ -42,6 +42,7 @@ public record Share(String controller, HistoryPage page, String problem) {
                 + size(record.host())
                 + record.detail().length()
                 + record.action().length()
+                + record.fact().json().length()
                 + record.sharedId().length();
         for (HistoryRecord.Permit permit : record.allowedBy()) {
             size += PERMIT_SIZE

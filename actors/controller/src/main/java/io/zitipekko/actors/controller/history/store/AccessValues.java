@@ -2,6 +2,10 @@ package io.zitipekko.actors.controller.history.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.actors.controller.event.EntityChangeEvent;
+import io.zitipekko.actors.controller.history.fact.FieldChange;
+import io.zitipekko.actors.controller.history.fact.FieldChange.How;
+import io.zitipekko.actors.controller.history.fact.Value;
+import io.zitipekko.actors.controller.history.fact.Values;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Config;
@@ -14,11 +18,11 @@ import io.zitipekko.actors.model.type.registry.EntityTypes;
 import io.zitipekko.transport.identity.Fingerprint;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,10 +32,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Puts the {@link AccessFields} of a changed entity into words, with the names that ids had in the two states of its commit. */
+/** Reads the {@link AccessFields} of a changed entity, with the names that ids had in the two states of its commit. */
 record AccessValues(ModelView before, ModelView after) {
     /** For all values of one record. They share it evenly, so that a long one hides no other. */
     private static final int ROOM = 6000;
+
+    private static final int LONGEST_COMPOSITE = 2000;
 
     private static final Pattern SECRETS_OF_URL = Pattern.compile("(?<=://)[^/]*@|(?<=[?#]).+", Pattern.DOTALL);
     private static final String PERSON = "#" + ReservedAttributes.PERSON;
@@ -39,50 +45,62 @@ record AccessValues(ModelView before, ModelView after) {
             .filter(type -> AccessFields.of(type.type()).marked().contains("name"))
             .toList();
 
-    /** One text, or the members of a list. */
-    private record Value(List<String> texts, boolean isList) {
-        static final Value NONE = new Value(List.of("none"), false);
-
+    /** One value, or the members of a list. */
+    private record Field(List<Value> values, boolean isList) {
         boolean isUnset() {
-            return texts.isEmpty() || texts.equals(List.of("false"));
+            return values.isEmpty() || values.equals(List.of(Value.plain("false")));
+        }
+
+        Value inline() {
+            return isList ? composite(values.toString()) : values.get(0);
         }
     }
 
-    /** All that is set in a created or deleted entity, or what an update has changed. Each part begins with a semicolon. */
-    String of(EntityChangeEvent change) {
-        Map<String, Value> was = values(change.before());
-        Map<String, Value> is = values(change.after());
-        Map<String, List<String>> parts = new LinkedHashMap<>();
+    /** All that is set in a created or deleted entity, or what an update has changed. */
+    List<FieldChange> of(EntityChangeEvent change) {
+        Map<String, Field> was = values(change.before());
+        Map<String, Field> is = values(change.after());
+        List<FieldChange> changes = new ArrayList<>();
         if (change.before() == null || change.after() == null) {
-            (change.after() == null ? was : is).forEach((path, value) -> {
-                if (!value.isUnset() && !path.equals("name")) {
-                    parts.put(path, value.texts());
+            (change.after() == null ? was : is).forEach((path, field) -> {
+                if (!field.isUnset() && !path.equals("name")) {
+                    changes.add(new FieldChange(path, How.SET, Values.NONE, new Values(field.values(), 0)));
                 }
             });
         } else {
             Stream.concat(is.keySet().stream(), was.keySet().stream())
                     .distinct()
-                    .forEach(path -> compare(path, was.get(path), is.get(path), parts));
+                    .forEach(path -> compare(path, was.get(path), is.get(path), changes));
         }
-        parts.values().removeIf(List::isEmpty);
-        return parts.entrySet().stream()
-                .map(part -> "; " + part.getKey() + ": " + Changes.list(part.getValue(), ROOM / parts.size()))
-                .collect(Collectors.joining());
+        return changes.stream()
+                .map(whole -> new FieldChange(
+                        whole.path(),
+                        whole.how(),
+                        whole.before(),
+                        Values.within(ROOM / changes.size(), whole.values().listed())))
+                .toList();
     }
 
-    private static void compare(String path, @Nullable Value was, @Nullable Value is, Map<String, List<String>> parts) {
+    private static void compare(String path, @Nullable Field was, @Nullable Field is, List<FieldChange> changes) {
         if ((was == null || was.isList()) && (is == null || is.isList())) {
-            List<String> had = was == null ? List.of() : was.texts();
-            List<String> has = is == null ? List.of() : is.texts();
-            parts.put(path + " added", Changes.without(has, had));
-            parts.put(path + " removed", Changes.without(had, has));
+            List<Value> had = was == null ? List.of() : was.values();
+            List<Value> has = is == null ? List.of() : is.values();
+            Stream.of(
+                            new FieldChange(path, How.ADDED, Values.NONE, new Values(Changes.without(has, had), 0)),
+                            new FieldChange(path, How.REMOVED, Values.NONE, new Values(Changes.without(had, has), 0)))
+                    .filter(change -> change.values().count() > 0)
+                    .forEach(changes::add);
         } else if (!Objects.equals(was, is)) {
-            parts.put(path, List.of(inline(was) + " -> " + inline(is)));
+            changes.add(new FieldChange(
+                    path,
+                    How.REPLACED,
+                    was == null ? Values.NONE : Values.of(was.inline()),
+                    is == null ? Values.NONE : Values.of(is.inline())));
         }
     }
 
-    private Map<String, Value> values(@Nullable Entity entity) {
-        Map<String, Value> values = new LinkedHashMap<>();
+    private Map<String, Field> values(@Nullable Entity entity) {
+        Map<String, Field> values = new LinkedHashMap<>();
         if (entity != null) {
             Map<String, @Nullable Object> parts = parts(entity);
             if (entity instanceof Config config
@@ -97,11 +115,11 @@ record AccessValues(ModelView before, ModelView after) {
         return values;
     }
 
-    private void collect(String path, @Nullable Object value, Map<String, Value> values) {
+    private void collect(String path, @Nullable Object value, Map<String, Field> values) {
         if (value != null && hasParts(value)) {
             parts(value).forEach((field, part) -> collect(path + "." + field, part, values));
         } else if (value != null) {
-            values.put(path, value(path, value));
+            values.put(path, field(path, value));
         }
     }
 
@@ -127,62 +145,75 @@ record AccessValues(ModelView before, ModelView after) {
         return parts;
     }
 
-    private Value value(String field, Object value) {
-        Stream<String> members;
+    private Field field(String name, Object value) {
+        Stream<Value> members;
         if (hasParts(value)) {
-            Map<String, Value> parts = new LinkedHashMap<>();
-            collect("", value, parts);
-            String all = parts.entrySet().stream()
-                    .map(part -> part.getKey().substring(1) + " " + inline(part.getValue()))
-                    .collect(Collectors.joining(", ", "(", ")"));
-            return new Value(List.of(all), false);
+            return new Field(List.of(ofParts(value)), false);
         } else if (value instanceof Map<?, ?> map) {
             members = map.entrySet().stream()
-                    .map(entry -> inline(value(field, entry.getKey())) + " = " + inline(value(field, entry.getValue())))
-                    .sorted();
+                    .map(entry -> composite(field(name, entry.getKey()).inline() + " = "
+                            + field(name, entry.getValue()).inline()))
+                    .sorted(Comparator.comparing(Value::text));
         } else if (value instanceof Collection<?> all) {
-            members = all.stream().map(one -> inline(value(field, one)));
+            members = all.stream().map(one -> field(name, one).inline());
         } else if (value instanceof JsonNode json && json.isArray()) {
-            members = json.valueStream().map(one -> inline(value(field, one)));
+            members = json.valueStream().map(one -> field(name, one).inline());
         } else {
-            return new Value(List.of(text(field, value)), false);
+            return new Field(List.of(single(name, value)), false);
         }
         // However many roles a list has, the widest one must not be among those that are only counted.
-        return new Value(
-                members.sorted(Comparator.comparing(text -> !text.equals("'#all'")))
+        return new Field(
+                members.sorted(Comparator.comparing(member -> !member.equals(Value.name("#all"))))
                         .toList(),
                 true);
     }
 
-    private static String inline(@Nullable Value value) {
-        Value known = Objects.requireNonNullElse(value, Value.NONE);
-        return known.isList() ? known.texts().toString() : known.texts().get(0);
+    private Value ofParts(Object whole) {
+        Map<String, Field> parts = new LinkedHashMap<>();
+        collect("", whole, parts);
+        if (parts.size() == 2
+                && whole instanceof JsonNode json
+                && json.path("low").isInt()
+                && json.path("high").isInt()) {
+            return new Value(
+                    Value.Kind.RANGE,
+                    json.path("low").asText(),
+                    json.path("high").asText());
+        }
+        return composite(parts.entrySet().stream()
+                .map(part -> part.getKey().substring(1) + " " + part.getValue().inline())
+                .collect(Collectors.joining(", ", "(", ")")));
+    }
+
+    private static Value composite(String text) {
+        return Value.plain(Columns.clipped(text, LONGEST_COMPOSITE));
     }
 
     /** The roles of this field, such as {@code identityRoles}. */
-    List<String> roles(String field, List<String> roles) {
-        return value(field, roles).texts();
+    List<Value> roles(String field, List<String> roles) {
+        return field(field, roles).values();
     }
 
-    private String text(String field, Object value) {
+    private Value single(String field, Object value) {
         if (value instanceof EntityId id) {
-            return Changes.quoted(name(
+            return Changes.name(name(
                     NAMED.stream()
                             .filter(type -> type.idOf().apply(id.value()).equals(id))
                             .toList(),
                     id.value()));
         }
         if (value instanceof Fingerprint fingerprint) {
-            return Changes.certificate(fingerprint);
+            return Value.plain(Changes.certificate(fingerprint));
         }
         if (value instanceof Enum<?> constant) {
-            return constant.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+            return Value.plain(Changes.words(constant));
         }
         if (value instanceof Instant time) {
-            return time.truncatedTo(ChronoUnit.SECONDS).toString();
+            return new Value(
+                    Value.Kind.TIME, time.truncatedTo(ChronoUnit.SECONDS).toString(), "");
         }
         String text = value instanceof JsonNode json ? json.textValue() : value instanceof String plain ? plain : null;
-        return text == null ? value.toString() : Changes.quoted(resolved(field, text));
+        return text == null ? composite(value.toString()) : Changes.name(resolved(field, text));
     }
 
     private String resolved(String field, String text) {

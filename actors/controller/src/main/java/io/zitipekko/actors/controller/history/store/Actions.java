@@ -27,6 +27,9 @@ final class Actions {
                     WHERE id = old.account;
                 DELETE FROM actions WHERE position = old.position;
                 DELETE FROM concerned WHERE position = old.position; END;
+            CREATE TRIGGER IF NOT EXISTS action_moved AFTER UPDATE OF position ON records BEGIN
+                UPDATE actions SET position = new.position WHERE position = old.position;
+                UPDATE concerned SET position = new.position WHERE position = old.position; END;
             """;
 
     private Actions() {}

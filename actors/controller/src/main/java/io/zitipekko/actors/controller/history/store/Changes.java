@@ -1,14 +1,13 @@
 package io.zitipekko.actors.controller.history.store;
 
-import io.zitipekko.actors.controller.enrollment.JobEnrollments;
-import io.zitipekko.actors.controller.enrollment.KeyEnrollments;
 import io.zitipekko.actors.controller.event.EntityChangeEvent;
+import io.zitipekko.actors.controller.history.fact.Value;
+import io.zitipekko.actors.controller.history.fact.Values;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.AccessRequest;
 import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.Controller;
 import io.zitipekko.actors.model.entity.Device;
-import io.zitipekko.actors.model.entity.DirectMode;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Grant;
@@ -17,7 +16,6 @@ import io.zitipekko.actors.model.entity.Logout;
 import io.zitipekko.actors.model.entity.Mfa;
 import io.zitipekko.actors.model.entity.OwnEnd;
 import io.zitipekko.actors.model.entity.Person;
-import io.zitipekko.actors.model.entity.RemovedController;
 import io.zitipekko.actors.model.entity.Revocation;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.entity.SpentToken;
@@ -32,13 +30,11 @@ import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.people.DeviceNames;
 import io.zitipekko.transport.identity.Fingerprint;
-import io.zitipekko.transport.ssh.SshPublicKey;
 import java.lang.reflect.RecordComponent;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -47,14 +43,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Selects and describes changes of the model. It names the changed fields, and {@link AccessValues} adds their values. */
+/** Selects the changes of the model that the history records, and reads their entities. */
 final class Changes {
     private static final Pattern ADMINISTRATIVE = Pattern.compile("\\S+ /(edge/management|fabric)/");
     private static final Pattern REVOKING = Pattern.compile("\\S+ /edge/management/v1/(revocations|api-sessions/)");
-    private static final Pattern WORD = Pattern.compile("(?<=[a-z])(?=[A-Z])");
     private static final Set<String> OWNERS = Set.of("identityId", "routerId", "personId");
     private static final int LONGEST_LIST = 4000;
-    private static final int LONGEST_NAME = 305;
 
     private Changes() {}
 
@@ -126,12 +120,13 @@ final class Changes {
                 .equals(Optional.ofNullable(change.after()).map(type::cast).map(part));
     }
 
-    private static Optional<String> newCredential(EntityChangeEvent change) {
+    /** A new certificate's fingerprint, or a new password's salt. */
+    static Optional<Object> newCredential(EntityChangeEvent change) {
         Object credential = credential(change.after());
         if (credential == null || credential.equals(credential(change.before()))) {
             return Optional.empty();
         }
-        return Optional.of(credential instanceof Fingerprint fingerprint ? certificate(fingerprint) : "password");
+        return Optional.of(credential);
     }
 
     /** A certificate's fingerprint, or a password's salt, which a stronger hash keeps. */
@@ -163,125 +158,40 @@ final class Changes {
                 : field(entity, OWNERS).filter(EntityId.class::isInstance).map(EntityId.class::cast);
     }
 
-    /**
-     * For example {@code updated service policy 'db.dial': identityRoles}.
-     *
-     * @param subject the name of the entity's {@link #subject}; empty if it has none
-     */
-    static String describe(EntityChangeEvent change, String subject) {
-        Entity entity = entity(change);
-        Proposal.Source source = change.author().source();
-        String origin = source == null ? "" : Records.from(source.remoteAddress());
-        String owner = subject.isEmpty() ? "" : " of " + quoted(subject);
-        Optional<String> credential = newCredential(change);
-        if (credential.isPresent()) {
-            return "new " + credential.get() + owner + origin;
-        }
-        if (entity instanceof Logout) {
-            return "ended all logins" + owner;
-        }
-        if (entity instanceof StrictMode) {
-            return "turned strict mode " + (change.after() == null ? "off" : "on");
-        }
-        if (entity instanceof DirectMode) {
-            return "turned direct paths " + (change.after() == null ? "off" : "on");
-        }
-        if (entity instanceof Device device && namesDevice(change)) {
-            String name = DeviceNames.chosen(device);
-            return name.isEmpty() ? "removed the name of a device" : "named a device " + quoted(name);
-        }
-        if (entity instanceof SshKey key) {
-            return (change.after() == null ? "removed" : "added") + " SSH key "
-                    + SshPublicKey.parse(key.key()).fingerprint()
-                    + (key.name().isEmpty() ? "" : " (" + quoted(key.name()) + ")") + owner + origin;
-        }
-        if (entity instanceof SshHost host) {
-            return change.eventType() + " the SSH settings" + owner + ", with the host key "
-                    + SshPublicKey.parse(host.key()).fingerprint() + origin;
-        }
-        if (entity instanceof RemovedController removed) {
-            return (removed.beingAdded() ? "admitted" : "removed") + " controller " + quoted(change.entityId());
-        }
-        if (entity instanceof Controller
-                && change.eventType().equals("updated")
-                && fields(change).isEmpty()) {
-            return "added controller " + quoted(change.entityId());
-        }
-        String type = WORD.matcher(entity.getClass().getSimpleName()).replaceAll(" ");
-        String what = change.eventType() + " " + type.toLowerCase(Locale.ROOT) + " "
-                + field(entity, Set.of("name")).map(Changes::quoted).orElse(quoted(change.entityId()) + owner)
-                + fields(change);
-        if (entity instanceof Identity && change.before() == null && !isAdministrator(change.author())) {
-            return what + origin + admission(entity.meta().tags());
-        }
-        return entity instanceof Person ? what + access((Person) change.before(), (Person) change.after()) : what;
-    }
-
-    private static String fields(EntityChangeEvent change) {
+    /** The fields that an update has changed. */
+    static List<String> fields(EntityChangeEvent change) {
         Entity before = change.before();
         Entity after = change.after();
         if (before == null || after == null) {
-            return "";
+            return List.of();
         }
-        List<String> changed = Stream.of(after.getClass().getRecordComponents())
+        return Stream.of(after.getClass().getRecordComponents())
                 .filter(field -> field.getType() == Entity.Meta.class
                         ? !before.meta().tags().equals(after.meta().tags())
                         : !Objects.deepEquals(value(field, before), value(field, after)))
                 .map(field -> field.getType() == Entity.Meta.class ? "tags" : field.getName())
                 .toList();
-        return changed.isEmpty() ? "" : ": " + String.join(", ", changed);
     }
 
-    /** What has admitted an identity that no administrator created. The tags are deleted with it. */
-    private static String admission(Map<String, Object> tags) {
-        Object key = tags.get(KeyEnrollments.KEY_TAG);
-        Object rule = tags.get(JobEnrollments.RULE_TAG);
-        if (rule == null) {
-            return key == null ? "" : "; enrollment key " + quoted(key);
-        }
-        return "; join rule " + quoted(rule) + ", subject " + quoted(tags.getOrDefault(JobEnrollments.SUBJECT_TAG, ""));
+    static <T> List<T> without(List<T> all, Collection<T> others) {
+        Set<T> known = new HashSet<>(others);
+        return all.stream().filter(one -> !known.contains(one)).toList();
     }
 
-    private static String access(@Nullable Person before, @Nullable Person after) {
-        Set<String> had = before == null ? Set.of() : before.groups();
-        Set<String> has = after == null ? Set.of() : after.groups();
-        String state = after == null ? "" : state(after);
-        return (state.isEmpty() || state.equals(before == null ? "active" : state(before)) ? "" : "; " + state)
-                + groups("added", has, had)
-                + groups("removed", had, has);
+    static Values list(Stream<Value> all) {
+        return Values.within(LONGEST_LIST, all.toList());
     }
 
-    private static String state(Person person) {
-        return person.revokedAt() != null ? "revoked" : person.active() ? "active" : "deactivated";
+    static Value name(Object text) {
+        return Value.name(Columns.clipped(text.toString()));
     }
 
-    private static String groups(String how, Set<String> in, Set<String> notIn) {
-        List<String> groups = without(List.copyOf(in), notIn);
-        return groups.isEmpty() ? "" : "; groups " + how + ": " + list(groups);
-    }
-
-    static List<String> without(List<String> texts, Collection<String> others) {
-        Set<String> known = new HashSet<>(others);
-        return texts.stream().filter(text -> !known.contains(text)).toList();
-    }
-
-    static String list(List<String> texts) {
-        return list(texts, LONGEST_LIST);
-    }
-
-    /** Counts those that find no room. */
-    static String list(List<String> texts, int longest) {
-        int fitting = 0;
-        for (int room = longest; fitting < texts.size() && room > 0; fitting++) {
-            room -= texts.get(fitting).length() + 2;
-        }
-        // The last one may be of any length.
-        return Columns.clipped(String.join(", ", texts.subList(0, fitting)), longest + LONGEST_NAME)
-                + (fitting < texts.size() ? " and " + (texts.size() - fitting) + " more" : "");
+    static String words(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
     static String quoted(Object text) {
-        return "'" + Columns.clipped(text.toString()) + "'";
+        return name(text).toString();
     }
 
     /** The first of these fields that has a value. */

@@ -3,6 +3,13 @@ package io.zitipekko.actors.controller.history.store;
 import io.zitipekko.actors.controller.event.EntityChangeEvent;
 import io.zitipekko.actors.controller.history.Action;
 import io.zitipekko.actors.controller.history.Named;
+import io.zitipekko.actors.controller.history.fact.AccessChange;
+import io.zitipekko.actors.controller.history.fact.AccessChange.Administration;
+import io.zitipekko.actors.controller.history.fact.AccessChange.Gain;
+import io.zitipekko.actors.controller.history.fact.AccessChange.Right;
+import io.zitipekko.actors.controller.history.fact.AccessChange.Roles;
+import io.zitipekko.actors.controller.history.fact.Value;
+import io.zitipekko.actors.controller.history.fact.Values;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Config;
@@ -33,7 +40,8 @@ import io.zitipekko.actors.model.type.people.SsoAdministrators;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,14 +62,14 @@ final class Effects {
     /**
      * One statement of a policy.
      *
-     * @param verb empty if it gives no service, so that it makes no sentence
+     * @param right null if it gives no service, so that it makes no sentence
      * @param terms all else that its effect depends on
      */
-    private record Rule(List<String> who, List<String> what, Semantic semantic, String verb, List<?> terms) {
-        static final Rule NONE = new Rule(List.of(), List.of(), Semantic.ANY_OF, "", List.of());
+    private record Rule(List<String> who, List<String> what, Semantic semantic, @Nullable Right right, List<?> terms) {
+        static final Rule NONE = new Rule(List.of(), List.of(), Semantic.ANY_OF, null, List.of());
 
         Rule with(List<String> otherWho, List<String> otherWhat) {
-            return new Rule(otherWho, otherWhat, semantic, verb, terms);
+            return new Rule(otherWho, otherWhat, semantic, right, terms);
         }
     }
 
@@ -70,8 +78,9 @@ final class Effects {
     private final Set<String> services = new TreeSet<>();
     private final Set<String> people = new TreeSet<>();
     private final Set<String> devices = new TreeSet<>();
-    private final List<String> sentences = new ArrayList<>();
-    private final StringBuilder gains = new StringBuilder();
+    private final List<AccessChange.Rule> statements = new ArrayList<>();
+    private final List<Gain> gains = new ArrayList<>();
+    private Administration administration = Administration.UNCHANGED;
     private boolean isSaid = true;
 
     Effects(AccessValues values, EntityChangeEvent change) {
@@ -102,13 +111,7 @@ final class Effects {
                     .forEach(person -> people.add(person.id().value()));
         } else if (change.after() instanceof Person person
                 && administers(values.before(), person) != administers(values.after(), person)) {
-            gains.append(administers(values.after(), person) ? "; is now" : "; is no longer")
-                    .append(" an administrator");
-        }
-        if (entity instanceof RevokedAccount
-                && change.after() == null
-                && change.author().type().equals("scim")) {
-            gains.append("; their new person stays revoked");
+            administration = administers(values.after(), person) ? Administration.GAINED : Administration.LOST;
         }
         // Jobs and enrollment keys make identities all the time. Their access was given with the rule or the key.
         if (change.after() instanceof Person
@@ -126,26 +129,26 @@ final class Effects {
 
     private static List<Rule> rules(@Nullable Entity entity) {
         if (entity instanceof ServicePolicy policy) {
-            String verb = policy.type() == PolicyType.DIAL ? "dial" : "host";
+            Right right = policy.type() == PolicyType.DIAL ? Right.DIAL : Right.HOST;
             return List.of(new Rule(
                     policy.identityRoles(),
                     policy.serviceRoles(),
                     policy.semantic(),
-                    verb,
+                    right,
                     policy.postureCheckRoles()));
         }
         if (entity instanceof RequestPolicy policy) {
             List<?> terms = List.of(policy.maxDurationSeconds());
             return List.of(
-                    new Rule(policy.requesterRoles(), policy.serviceRoles(), Semantic.ANY_OF, "ask for", terms),
-                    new Rule(policy.approverRoles(), policy.serviceRoles(), Semantic.ANY_OF, "approve", terms));
+                    new Rule(policy.requesterRoles(), policy.serviceRoles(), Semantic.ANY_OF, Right.ASK_FOR, terms),
+                    new Rule(policy.approverRoles(), policy.serviceRoles(), Semantic.ANY_OF, Right.APPROVE, terms));
         }
         if (entity instanceof EdgeRouterPolicy policy) {
             return List.of(
-                    new Rule(policy.identityRoles(), List.of(), policy.semantic(), "", policy.edgeRouterRoles()));
+                    new Rule(policy.identityRoles(), List.of(), policy.semantic(), null, policy.edgeRouterRoles()));
         }
         return entity instanceof ServiceEdgeRouterPolicy policy
-                ? List.of(new Rule(List.of(), policy.serviceRoles(), policy.semantic(), "", policy.edgeRouterRoles()))
+                ? List.of(new Rule(List.of(), policy.serviceRoles(), policy.semantic(), null, policy.edgeRouterRoles()))
                 : List.of();
     }
 
@@ -163,11 +166,11 @@ final class Effects {
                     .ifPresent(device -> people.add(device.personId().value()));
         }
         if (was == Rule.NONE || is == Rule.NONE) {
-            say("lets", is);
-            say("no longer lets", was);
+            say(true, is);
+            say(false, was);
         } else if (onlyWho && is.semantic() == Semantic.ANY_OF) {
-            say("lets", is.with(Changes.without(is.who(), was.who()), is.what()));
-            say("no longer lets", was.with(Changes.without(was.who(), is.who()), was.what()));
+            say(true, is.with(Changes.without(is.who(), was.who()), is.what()));
+            say(false, was.with(Changes.without(was.who(), is.who()), was.what()));
         } else {
             isSaid = false;
         }
@@ -211,20 +214,22 @@ final class Effects {
         return entity instanceof Identity identity ? identity.roleAttributes() : Set.of();
     }
 
-    private void say(String lets, Rule rule) {
-        if (!rule.verb().isEmpty() && !rule.who().isEmpty() && !rule.what().isEmpty()) {
-            Entity policy = Changes.entity(change);
-            sentences.add("policy "
-                    + Changes.quoted(Changes.field(policy, Set.of("name")).orElse("")) + " " + lets
-                    + " " + roles("identityRoles", rule.who(), rule) + " " + rule.verb() + " "
-                    + roles("serviceRoles", rule.what(), rule)
-                    + (policy instanceof ServicePolicy && !rule.terms().isEmpty() ? " with posture checks" : ""));
+    private void say(boolean lets, Rule rule) {
+        if (rule.right() != null && !rule.who().isEmpty() && !rule.what().isEmpty()) {
+            statements.add(new AccessChange.Rule(
+                    lets,
+                    roles("identityRoles", rule.who(), rule),
+                    rule.right(),
+                    roles("serviceRoles", rule.what(), rule),
+                    Changes.entity(change) instanceof ServicePolicy
+                            && !rule.terms().isEmpty()));
         }
     }
 
-    private String roles(String field, List<String> roles, Rule rule) {
-        return (rule.semantic() == Semantic.ALL_OF && byAttribute(roles).size() > 1 ? "all of " : "")
-                + Changes.list(values.roles(field, roles), ROOM);
+    private Roles roles(String field, List<String> roles, Rule rule) {
+        return new Roles(
+                Values.within(ROOM, values.roles(field, roles)),
+                rule.semantic() == Semantic.ALL_OF && byAttribute(roles).size() > 1);
     }
 
     /** Uses the same policies for both states, because a changed policy has its own record. */
@@ -234,16 +239,16 @@ final class Effects {
         if (had.equals(has)) {
             return;
         }
-        Map<String, Function<Set<String>, List<String>>> rights = new LinkedHashMap<>();
-        rights.put("dial ", attributes -> reached(id, attributes, PolicyType.DIAL));
-        rights.put("host ", attributes -> reached(id, attributes, PolicyType.BIND));
-        rights.put("ask for ", attributes -> requestable(id, attributes, RequestPolicy::requesterRoles));
-        rights.put("approve ", attributes -> requestable(id, attributes, RequestPolicy::approverRoles));
-        rights.forEach((verb, reach) -> {
+        Map<Right, Function<Set<String>, List<String>>> rights = new EnumMap<>(Right.class);
+        rights.put(Right.DIAL, attributes -> reached(id, attributes, PolicyType.DIAL));
+        rights.put(Right.HOST, attributes -> reached(id, attributes, PolicyType.BIND));
+        rights.put(Right.ASK_FOR, attributes -> requestable(id, attributes, RequestPolicy::requesterRoles));
+        rights.put(Right.APPROVE, attributes -> requestable(id, attributes, RequestPolicy::approverRoles));
+        rights.forEach((right, reach) -> {
             List<String> then = had.map(reach).orElse(List.of());
             List<String> now = has.map(reach).orElse(List.of());
-            gain("; may now " + verb, Changes.without(now, then));
-            gain("; may no longer " + verb, Changes.without(then, now));
+            gain(true, right, Changes.without(now, then));
+            gain(false, right, Changes.without(then, now));
         });
     }
 
@@ -279,28 +284,62 @@ final class Effects {
                 .toList();
     }
 
-    private void gain(String words, List<String> ids) {
+    private void gain(boolean gained, Right right, List<String> ids) {
         ids.stream().limit(MOST + 1L).forEach(services::add);
         if (ids.size() > MOST) {
             // Their names would cost a file with thousands of identities and services a minute.
-            gains.append(words).append(ids.size()).append(" services");
+            gains.add(new Gain(gained, right, new Values(List.of(), ids.size())));
         } else if (!ids.isEmpty()) {
-            List<String> names = ids.stream()
-                    .map(id -> Changes.quoted(named(Services.TYPE, id).name()))
-                    .sorted()
+            List<Value> names = ids.stream()
+                    .map(id -> Changes.name(named(Services.TYPE, id).name()))
+                    .sorted(Comparator.comparing(Value::toString))
                     .toList();
-            gains.append(words).append(Changes.list(names, ROOM));
+            gains.add(new Gain(gained, right, Values.within(ROOM, names)));
         }
     }
 
-    /** What new attributes, groups or a person's new state give and take. Each part begins with a semicolon. */
-    String gains() {
-        return gains.toString();
+    AccessChange access() {
+        return new AccessChange(isSaid ? statements : List.of(), gains, administration);
     }
 
-    /** Whom a policy lets in and no longer does. Empty unless that is the whole change. */
+    /** The end of the record's detail. Each part begins with a semicolon. */
+    String gains() {
+        StringBuilder text = new StringBuilder(
+                switch (administration) {
+                    case UNCHANGED -> "";
+                    case GAINED -> "; is now an administrator";
+                    case LOST -> "; is no longer an administrator";
+                });
+        if (change.before() instanceof RevokedAccount
+                && change.after() == null
+                && change.author().type().equals("scim")) {
+            text.append("; their new person stays revoked");
+        }
+        for (Gain gain : gains) {
+            text.append(gain.gained() ? "; may now " : "; may no longer ")
+                    .append(Changes.words(gain.right()))
+                    .append(' ')
+                    .append(
+                            gain.services().listed().isEmpty()
+                                    ? gain.services().count() + " services"
+                                    : gain.services());
+        }
+        return text.toString();
+    }
+
+    /** The summary of a change of a policy. Empty unless its rules are the whole change. */
     String sentences() {
-        return isSaid ? String.join("; ", sentences) : "";
+        String policy = Changes.quoted(
+                Changes.field(Changes.entity(change), Set.of("name")).orElse(""));
+        return access().rules().stream()
+                .map(rule -> "policy " + policy + (rule.lets() ? " lets " : " no longer lets ") + text(rule.who()) + " "
+                        + Changes.words(rule.right()) + " " + text(rule.what())
+                        + (rule.withPostureChecks() ? " with posture checks" : ""))
+                .collect(Collectors.joining("; "));
+    }
+
+    private static String text(Roles roles) {
+        return (roles.allAtOnce() ? "all of " : "") + roles.roles();
     }
 
     List<Named> services() {

@@ -114,7 +114,7 @@ public final class HistoryFile implements AutoCloseable {
             if (version < VERSION) {
                 sql.script(TO_FORMAT_2 + "PRAGMA user_version = " + VERSION);
             }
-            sql.script(COPIED + Actions.TABLES + StoredConnections.DIRECT);
+            sql.script(COPIED + Actions.TABLES + Facts.TABLE + StoredConnections.DIRECT);
             Uses.create(sql);
             return new HistoryFile(sql);
         } catch (SQLException | IOException e) {
@@ -164,6 +164,7 @@ public final class HistoryFile implements AutoCloseable {
         if (!record.action().id().isEmpty()) {
             Actions.add(this, position, record.action());
         }
+        Facts.add(sql, position, record);
         if (record.direct() > 0) {
             // It comes from another controller, and gets no more reports, so only the sum matters.
             new StoredConnections(sql).setDirect(position, new DirectBytes(record.direct(), 0, 0, 0));

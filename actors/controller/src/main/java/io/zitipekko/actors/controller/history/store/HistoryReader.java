@@ -10,6 +10,7 @@ import io.zitipekko.actors.controller.history.HistoryRecord.Kind;
 import io.zitipekko.actors.controller.history.HistoryRecord.Permit;
 import io.zitipekko.actors.controller.history.HistoryRecord.Result;
 import io.zitipekko.actors.controller.history.Named;
+import io.zitipekko.actors.controller.history.fact.StoredFact;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.ResultSet;
@@ -270,7 +271,8 @@ final class HistoryReader {
                 row.getBoolean(17),
                 row.getInt(18),
                 row.getString(19),
-                isAudit ? Actions.read(sql, row.getLong(1)) : Action.NONE);
+                isAudit ? Actions.read(sql, row.getLong(1)) : Action.NONE,
+                row.getString(19).isEmpty() ? StoredFact.NONE : Facts.read(sql, row.getLong(1)));
     }
 
     static Gap gap(ResultSet row) throws SQLException {

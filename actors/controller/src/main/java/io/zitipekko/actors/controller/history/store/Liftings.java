@@ -1,5 +1,7 @@
 package io.zitipekko.actors.controller.history.store;
 
+import io.zitipekko.actors.controller.history.fact.Fact;
+import io.zitipekko.actors.controller.history.fact.Values;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.Model;
@@ -57,8 +59,13 @@ final class Liftings {
     /**
      * @param service null if it is about several
      * @param lifter the first identity that it names; null if verification is required again
+     * @param what its text without the lifters
      */
-    record Lifting(@Nullable Service service, @Nullable Identity lifter, String text) {}
+    record Lifting(@Nullable Service service, @Nullable Identity lifter, String what, Fact.Verification fact) {
+        String text() {
+            return fact.lifters().count() == 0 ? what : what + " by " + fact.lifters();
+        }
+    }
 
     /** The clients or the hosts of a service. */
     private record Side(ServiceId service, PolicyType type) {}
@@ -168,40 +175,39 @@ final class Liftings {
                     .isPresent();
             if (added.isEmpty() || !AutoVerification.isOn(after, service)) {
                 if (wasLifted && is.demandsProof(service, side.type(), "")) {
-                    liftings.add(new Lifting(service, null, of(side.type()) + " is required again"));
+                    liftings.add(lifted(service, side.type(), " is required again", List.of()));
                 }
             } else if (wasLifted) {
                 further.computeIfAbsent(new Lifters(side.type(), added), first -> new ArrayList<>())
                         .add(service);
             } else {
-                liftings.add(lifted(service, of(side.type()) + " is lifted", added));
+                liftings.add(lifted(service, side.type(), " is lifted", added));
             }
         }));
         further.forEach((lifters, all) -> {
             String which = all.size() == 1
                     ? ""
-                    : " of " + quoted(all.stream().map(Service::name).sorted());
+                    : " of " + names(all.stream().map(Service::name).sorted());
             liftings.add(lifted(
-                    all.size() == 1 ? all.get(0) : null,
-                    of(lifters.type()) + which + " is also lifted",
-                    lifters.names()));
+                    all.size() == 1 ? all.get(0) : null, lifters.type(), which + " is also lifted", lifters.names()));
         });
         return liftings;
     }
 
-    private Lifting lifted(@Nullable Service service, String what, List<String> names) {
+    private Lifting lifted(@Nullable Service service, PolicyType side, String how, List<String> lifters) {
+        boolean ofHosts = side == PolicyType.BIND;
         return new Lifting(
                 service,
-                after.find(Identities.TYPE, Identities.BY_NAME, names.get(0)).orElse(null),
-                what + " by " + quoted(names.stream()));
+                lifters.stream()
+                        .findFirst()
+                        .flatMap(name -> after.find(Identities.TYPE, Identities.BY_NAME, name))
+                        .orElse(null),
+                "verification of " + (ofHosts ? "hosts" : "clients") + how,
+                new Fact.Verification(ofHosts, names(lifters.stream())));
     }
 
-    private static String quoted(Stream<String> names) {
-        return Changes.list(names.map(Changes::quoted).toList());
-    }
-
-    private static String of(PolicyType type) {
-        return "verification of " + (type == PolicyType.BIND ? "hosts" : "clients");
+    private static Values names(Stream<String> names) {
+        return Changes.list(names.map(Changes::name));
     }
 
     private static Optional<Service> automatic(ModelView view, Side side) {

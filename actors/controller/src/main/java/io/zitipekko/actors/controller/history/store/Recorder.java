@@ -12,6 +12,7 @@ import io.zitipekko.actors.controller.history.HistoryRecord;
 import io.zitipekko.actors.controller.history.HistoryRecord.Kind;
 import io.zitipekko.actors.controller.history.HistoryRecordBuilder;
 import io.zitipekko.actors.controller.history.Named;
+import io.zitipekko.actors.controller.history.fact.StoredFact;
 import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.transport.retry.LogOnce;
 import java.sql.SQLException;
@@ -190,6 +191,7 @@ final class Recorder {
             long position = file.add(
                     record.connectionId(first)
                             .detail(Records.joined(record.detail(), "resumed"))
+                            .fact(Records.factOfConnection(record))
                             .build(),
                     entry.account(),
                     "");
@@ -250,6 +252,7 @@ final class Recorder {
                 .allowedBy(List.of())
                 .duration(age)
                 .detail(Records.joined(end.detail(), "only its end was recorded"))
+                .fact(Records.factOfConnection(end))
                 .build();
         if (isSingle(entry)) {
             file.add(record, entry.account(), "");
@@ -348,6 +351,7 @@ final class Recorder {
         return HistoryRecordBuilder.builder(record)
                 .position(0)
                 .detail(Columns.clipped(detail))
+                .fact(StoredFact.NONE)
                 .build();
     }
 

@@ -20,6 +20,9 @@ import io.zitipekko.actors.controller.history.HistoryRecord.Permit;
 import io.zitipekko.actors.controller.history.HistoryRecord.Result;
 import io.zitipekko.actors.controller.history.HistoryRecordBuilder;
 import io.zitipekko.actors.controller.history.Named;
+import io.zitipekko.actors.controller.history.fact.Fact;
+import io.zitipekko.actors.controller.history.fact.FieldChange;
+import io.zitipekko.actors.controller.history.fact.StoredFact;
 import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.Model;
@@ -65,6 +68,7 @@ import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.ssh.SshService;
 import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.address.IpLiteral;
+import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.ssh.SshNames;
 import io.zitipekko.transport.text.DayDuration;
 import java.time.Duration;
@@ -78,12 +82,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Turns an entry into a record, with the names of its time. */
 final class Records {
     private static final int MAX_PERMITS = 8;
+    private static final StoredFact PLAIN_CONNECTION = StoredFact.of(new Fact.Connected(""));
     /** The refusals that a router decides alone. Its other alerts repeat a controller's answer. */
     private static final Pattern ROUTERS_OWN =
             Pattern.compile("dial refused: (no policies provide access|posture checks failed)");
@@ -151,7 +157,7 @@ final class Records {
             String what =
                     "deleted API session " + Changes.quoted(ended.session().id()) + " of "
                             + Changes.quoted(record.otherDevice().name());
-            return said(record.detail(what), what);
+            return said(told(record, new Fact.LoginsEnded(false), what), what);
         }
         return of((AlertEvent) event);
     }
@@ -159,31 +165,57 @@ final class Records {
     private HistoryRecordBuilder of(AuthenticationEvent login) {
         String identity = Objects.toString(login.identityId(), "");
         Named person = login.personId() == null ? owner(identity) : person(login.personId());
-        String credential =
+        Fact.Credential credential =
                 switch (login.method()) {
-                    case CERTIFICATE -> certificate(login.authenticatorId());
-                    case PASSWORD -> "password";
-                    case EXTERNAL_TOKEN -> person.equals(Named.NONE) ? "token" : "SSO";
-                    case ONE_TIME_PASSWORD -> "TOTP code";
+                    case CERTIFICATE -> Fact.Credential.CERTIFICATE;
+                    case PASSWORD -> Fact.Credential.PASSWORD;
+                    case EXTERNAL_TOKEN -> person.equals(Named.NONE) ? Fact.Credential.TOKEN : Fact.Credential.SSO;
+                    case ONE_TIME_PASSWORD -> Fact.Credential.TOTP_CODE;
                 };
-        TokenSubject subject = login.subject();
-        return begin(Kind.LOGIN, login.success() ? Result.OK : Result.REFUSED, identity)
-                .person(person)
-                .detail(credential
-                        + (subject == null || !person.equals(Named.NONE)
-                                ? ""
-                                : " of " + Changes.quoted(subject.claim()))
+        TokenSubject subject = person.equals(Named.NONE) ? login.subject() : null;
+        Fact.Login fact = new Fact.Login(
+                credential,
+                subject == null ? "" : Columns.clipped(subject.claim()),
+                withoutPort(login.remoteAddress()),
+                login.success() ? "" : Columns.clipped(login.reason()),
+                login.success() && needsTotp(login));
+        String shown =
+                switch (credential) {
+                    case CERTIFICATE -> certificate(login.authenticatorId());
+                    case SSO -> "SSO";
+                    case TOTP_CODE -> "TOTP code";
+                    case PASSWORD, TOKEN, ENROLLMENT -> Changes.words(credential);
+                };
+        return told(
+                begin(Kind.LOGIN, login.success() ? Result.OK : Result.REFUSED, identity)
+                        .person(person),
+                fact,
+                shown
+                        + (subject == null ? "" : " of " + Changes.quoted(subject.claim()))
                         + from(login.remoteAddress())
-                        + (login.success() ? stillNeeded(login) : ": " + login.reason()));
+                        + (login.success() ? "" : ": " + login.reason())
+                        + (fact.needsTotp() ? "; a session also needs a TOTP code" : ""));
     }
 
     /** The event of a success is about the first factor alone. */
-    private String stillNeeded(AuthenticationEvent login) {
+    private boolean needsTotp(AuthenticationEvent login) {
         return Optional.ofNullable(login.identityId())
                 .flatMap(id -> view.get(Identities.TYPE, id))
                 .filter(identity -> ProviderPolicies.demandsTotp(view, identity))
-                .map(any -> "; a session also needs a TOTP code")
-                .orElse("");
+                .isPresent();
+    }
+
+    private static HistoryRecordBuilder told(HistoryRecordBuilder record, Fact fact, String detail) {
+        return record.fact(StoredFact.of(fact)).detail(detail);
+    }
+
+    private static Fact notConnected(Fact.Attempt attempt, String reason) {
+        return new Fact.NotConnected(attempt, Columns.clipped(reason));
+    }
+
+    /** Most connections have no detail, and need a fact only if they get one. */
+    static StoredFact factOfConnection(HistoryRecordBuilder record) {
+        return Objects.requireNonNullElse(record.fact(), PLAIN_CONNECTION);
     }
 
     /** With its fingerprint, so that two keys of one identity share no record. */
@@ -210,22 +242,26 @@ final class Records {
                 .service(service(service).orElse(new Named(service, "")))
                 .host(party(host).orElse(new Named(host, "")))
                 .verified(circuit.tags().containsKey(CircuitStatus.VERIFIED))
-                .detail(joined(
-                        login(service, circuit.tags().getOrDefault("hostId", "")),
-                        cause == null ? "" : failure(cause, circuit.failureText())));
+                .detail("");
+        Optional<SshService> ssh = service(service).flatMap(known -> SshService.named(view, known.name()));
+        String login = ssh.map(found -> login(found, circuit.tags().getOrDefault("hostId", "")))
+                .orElse("");
+        if (cause != null) {
+            String failure = failure(cause, circuit.failureText());
+            told(record, notConnected(Fact.Attempt.DIAL, failure), joined(login, failure));
+        } else if (ssh.isPresent()) {
+            told(record, new Fact.Connected(ssh.get().user()), login);
+        }
         return circuit.tags().containsKey("clientId") ? record.allowedBy(permits(dialer, service)) : record;
     }
 
-    /** Empty unless it is an SSH service, whose user can change later. */
-    private String login(String service, String host) {
-        return service(service)
-                .flatMap(known -> SshService.named(view, known.name()))
-                .map(ssh -> "Unix user " + ssh.user()
-                        + party(host)
-                                .filter(any -> ssh.perMachine())
-                                .map(machine -> " on " + SshNames.ofMachine(machine.name()))
-                                .orElse(""))
-                .orElse("");
+    /** The user of an SSH service can change later. */
+    private String login(SshService ssh, String host) {
+        return "Unix user " + ssh.user()
+                + party(host)
+                        .filter(any -> ssh.perMachine())
+                        .map(machine -> " on " + SshNames.ofMachine(machine.name()))
+                        .orElse("");
     }
 
     static String joined(String first, String second) {
@@ -263,25 +299,36 @@ final class Records {
 
     private HistoryRecordBuilder of(AccessRefused refused) {
         if (refused.kind() == AccessRefused.RequestKind.ENROLLMENT) {
-            return begin(Kind.LOGIN, Result.REFUSED, "")
-                    .detail("enrollment" + from(refused.from()) + ": " + refused.reason());
+            return told(
+                    begin(Kind.LOGIN, Result.REFUSED, ""),
+                    new Fact.Login(
+                            Fact.Credential.ENROLLMENT,
+                            "",
+                            withoutPort(refused.from()),
+                            Columns.clipped(refused.reason()),
+                            false),
+                    "enrollment" + from(refused.from()) + ": " + refused.reason());
         }
         Optional<Named> service = service(refused.serviceId());
-        return begin(Kind.CONNECTION, Result.REFUSED, refused.identityId())
-                .service(service.orElse(Named.NONE))
-                .detail((refused.object().startsWith(PolicyType.BIND.toString()) ? "hosting: " : "")
+        boolean hosting = refused.object().startsWith(PolicyType.BIND.toString());
+        return told(
+                begin(Kind.CONNECTION, Result.REFUSED, refused.identityId()).service(service.orElse(Named.NONE)),
+                notConnected(hosting ? Fact.Attempt.HOSTING : Fact.Attempt.DIAL, refused.reason()),
+                (hosting ? "hosting: " : "")
                         + (service.isEmpty() && !refused.serviceId().isEmpty() ? "unknown service: " : "")
                         + refused.reason());
     }
 
     /** It is only the router's word, so the record names the router, and has this controller's time. */
     private HistoryRecordBuilder of(AlertEvent alert) {
-        Matcher reason = ROUTERS_OWN.matcher(alert.message());
+        Matcher own = ROUTERS_OWN.matcher(alert.message());
+        String reason = own.lookingAt() ? own.group(1) : "";
         String service = alert.relatedEntities().getOrDefault("service", "");
-        return begin(Kind.CONNECTION, Result.REFUSED, alert.relatedEntities().getOrDefault("identity", ""))
-                .service(service(service).orElse(Named.NONE))
-                .detail((reason.lookingAt() ? reason.group(1) : "") + " (reported by router "
-                        + router(alert).name() + ")");
+        return told(
+                begin(Kind.CONNECTION, Result.REFUSED, alert.relatedEntities().getOrDefault("identity", ""))
+                        .service(service(service).orElse(Named.NONE)),
+                notConnected(Fact.Attempt.DIAL, reason),
+                reason + " (reported by router " + router(alert).name() + ")");
     }
 
     Named router(AlertEvent alert) {
@@ -294,20 +341,27 @@ final class Records {
         HistoryRecordBuilder record = grant.personId() == null
                 ? begin(Kind.GRANT, Result.OK, holder.id()).device(holder)
                 : begin(Kind.GRANT, Result.OK, "").person(holder);
-        String until = ", until " + grant.expiresAt().truncatedTo(ChronoUnit.SECONDS);
-        return other(record, event.author().id())
+        other(record, event.author().id())
                 .service(new Named(grant.serviceId().value(), event.serviceName()))
-                .allowedBy(List.of(permit(grant)))
-                .detail(
-                        switch (event.eventType()) {
-                            case "created" -> "granted by " + grant.grantedBy() + until;
-                            case "extended", "shortened" -> event.eventType() + " by " + nameOf(event.author()) + until;
-                            case "ended" ->
-                                RequestedGrants.ends(grant, view)
-                                        ? "ended, because its holder may no longer ask"
-                                        : "ended by " + nameOf(event.author());
-                            default -> event.eventType();
-                        });
+                .allowedBy(List.of(permit(grant)));
+        String until = grant.expiresAt().truncatedTo(ChronoUnit.SECONDS).toString();
+        String step = event.eventType();
+        if (step.equals("ended") && RequestedGrants.ends(grant, view)) {
+            return told(record, new Fact.GrantLapsed(), "ended, because its holder may no longer ask");
+        }
+        Fact.Grant fact =
+                switch (step) {
+                    case "created" -> new Fact.Grant(step, grant.grantedBy(), until);
+                    case "extended", "shortened" -> new Fact.Grant(step, nameOf(event.author()), until);
+                    case "ended" -> new Fact.Grant(step, nameOf(event.author()), "");
+                    default -> new Fact.Grant(step, "", "");
+                };
+        return told(
+                record,
+                fact,
+                (step.equals("created") ? "granted" : step)
+                        + (fact.author().isEmpty() ? "" : " by " + fact.author())
+                        + (fact.until().isEmpty() ? "" : ", until " + until));
     }
 
     private HistoryRecordBuilder of(AccessRequestEvent event) {
@@ -328,18 +382,30 @@ final class Records {
         return record.person(person == null ? Named.NONE : new Named(person.value(), event.personName()))
                 .device(new Named(Objects.toString(request.identityId(), ""), event.identityName()))
                 .service(new Named(request.serviceId().value(), event.serviceName()))
+                .fact(StoredFact.of(new Fact.Request(
+                        event.eventType(),
+                        decision == null ? "" : decision.deciderName(),
+                        request.durationSeconds(),
+                        Columns.clipped(why))))
                 .detail(why.isEmpty() ? what : what + ": " + why);
     }
 
     private HistoryRecordBuilder of(BrowserEvent event) {
         String id = Objects.toString(event.session(), "");
         String session = "browser session " + id.substring(Math.max(0, id.length() - 8));
-        String what = id.isEmpty()
-                ? "logout of the portal"
-                : event.eventType().equals("used") ? session + " used" : "logout of " + session;
+        Fact.BrowserStep step = id.isEmpty()
+                ? Fact.BrowserStep.LEFT_PORTAL
+                : event.eventType().equals("used") ? Fact.BrowserStep.OPENED_APP : Fact.BrowserStep.LEFT_APPS;
+        String what =
+                switch (step) {
+                    case LEFT_PORTAL -> "logout of the portal";
+                    case OPENED_APP -> session + " used";
+                    case LEFT_APPS -> "logout of " + session;
+                };
         return begin(Kind.LOGIN, Result.OK, Objects.toString(event.device(), ""))
                 .person(person(event.person()))
                 .service(service(Objects.toString(event.app(), "")).orElse(Named.NONE))
+                .fact(StoredFact.of(new Fact.Browser(step)))
                 .detail(what + from(event.remoteAddress()));
     }
 
@@ -350,6 +416,7 @@ final class Records {
                         failed.cause() == WebRequest.Cause.ORIGIN ? Result.REFUSED : Result.FAILED,
                         Objects.requireNonNull(failed.caller()).device().value())
                 .service(named(Objects.requireNonNull(failed.service())))
+                .fact(StoredFact.of(notConnected(Fact.Attempt.WEB_REQUEST, failed.reason())))
                 .detail("web request" + from(failed.remoteAddress()) + ": " + failed.reason());
     }
 
@@ -364,10 +431,10 @@ final class Records {
         if (author != null && (isInvited || Changes.isAdministrator(author))) {
             String what = (isInvited ? "invited" : "added") + " a device of "
                     + Changes.quoted(event.person().name());
-            return said(other(record, device.id()).detail(what), what);
+            return said(told(other(record, device.id()), new Fact.DeviceAdded(isInvited), what), what);
         }
         String what = "new device" + from(event.remoteAddress());
-        return said(record.person(named(event.person())).device(device).detail(what), what);
+        return said(told(record.person(named(event.person())).device(device), new Fact.NewDevice(), what), what);
     }
 
     private HistoryRecordBuilder of(EntityChangeEvent change) {
@@ -378,17 +445,25 @@ final class Records {
         Named subject = record.otherDevice().equals(Named.NONE) ? record.otherPerson() : record.otherDevice();
         AccessValues values = new AccessValues(before, view);
         Effects effects = new Effects(values, change);
-        String headline = Changes.describe(change, subject.name());
-        String changed = headline.startsWith("new certificate") ? "" : values.of(change);
-        String detail = headline + changed + effects.gains();
+        List<FieldChange> changed = Changes.newCredential(change)
+                        .filter(Fingerprint.class::isInstance)
+                        .isPresent()
+                ? List.of()
+                : values.of(change);
+        Headline headline = Headline.of(change, subject.name(), changed, effects.access());
+        String detail = headline.text()
+                + changed.stream().map(field -> "; " + field).collect(Collectors.joining())
+                + effects.gains();
         Optional<Service> exposed = exposedBy(change);
-        boolean isRenamedPart = exposed.isPresent() && !(entity instanceof Service) && changed.matches("; name: [^;]*");
+        boolean isRenamedPart = exposed.isPresent()
+                && !(entity instanceof Service)
+                && changed.stream().map(FieldChange::path).toList().equals(List.of("name"));
         String summary = effects.sentences();
         if (summary.isEmpty() && !isImplied(change, exposed) && !isRenamedPart) {
             summary = entity instanceof Service
                             && exposed.isPresent()
                             && !change.eventType().equals("updated")
-                    ? headline
+                    ? headline.text()
                     : detail;
         }
         List<Named> services = new ArrayList<>(effects.services());
@@ -399,7 +474,8 @@ final class Records {
             services.remove(own);
             record.service(own);
         }
-        return record.detail(detail).action(action(summary, services, effects.people(), effects.devices()));
+        return told(record, headline.fact(), detail)
+                .action(action(summary, services, effects.people(), effects.devices()));
     }
 
     /** Whether another record of its commit says it: this is a part of a new or deleted whole, or follows its person. */
@@ -483,8 +559,8 @@ final class Records {
                                     lifter == null ? "" : lifter.id().value())
                             .service(service == null ? Named.NONE : named(service))
                             // Without the lifters, whose order may differ between controllers.
-                            .eventId(entry.eventId((service == null ? "" : service.id())
-                                    + lifting.text().split(" by '", 2)[0]))
+                            .eventId(entry.eventId((service == null ? "" : service.id()) + lifting.what()))
+                            .fact(StoredFact.of(lifting.fact()))
                             .detail(lifting.text())
                             .build();
                 })

@@ -1,0 +1,186 @@
+package io.zitipekko.api.history.sentence;
+
+import io.zitipekko.actors.controller.history.HistoryRecord;
+import io.zitipekko.actors.controller.history.HistoryRecord.Result;
+import io.zitipekko.actors.controller.history.Named;
+import io.zitipekko.actors.controller.history.fact.Fact;
+import io.zitipekko.api.history.sentence.Sentences.Clause;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+
+/** The clause of each fact that needs no other record of its action. */
+final class FactWords {
+    private FactWords() {}
+
+    static Clause of(Parties parties, Fact fact) {
+        if (fact instanceof Fact.Connected connected) {
+            return new Clause(parties.caller(), connected(parties, connected.unixUser()));
+        } else if (fact instanceof Fact.NotConnected failure) {
+            return new Clause(
+                    parties.caller(),
+                    notConnected(parties, failure.attempt()).with(": {}", Reasons.of(failure.reason())));
+        } else if (fact instanceof Fact.Login login) {
+            return login(parties, login);
+        } else if (fact instanceof Fact.Request request) {
+            return request(parties, request);
+        } else if (fact instanceof Fact.Grant grant) {
+            return grant(parties, grant);
+        } else if (fact instanceof Fact.GrantLapsed) {
+            return new Clause(access(parties), Words.of("ended, because they may no longer ask"));
+        } else if (fact instanceof Fact.Verification verification) {
+            return verification(parties, verification);
+        } else if (fact instanceof Fact.NewCredential created) {
+            String credential = word(created.credential());
+            return parties.isOwn()
+                    ? new Clause(parties.subject(), Words.of("got a new " + credential))
+                    : new Clause(parties.actor(), Words.of("set a new " + credential + " for {}", parties.subject()));
+        }
+        return new Clause(parties.actor(), deed(parties, fact));
+    }
+
+    /** What the record's actor has done. */
+    private static Words deed(Parties parties, Fact fact) {
+        HistoryRecord record = parties.record();
+        Words whose = parties.isOwn() ? Words.NONE : parties.subject();
+        if (fact instanceof Fact.Browser browser) {
+            return switch (browser.step()) {
+                case OPENED_APP -> Words.of("opened {} in a browser", parties.service());
+                case LEFT_APPS -> Words.of("logged out of web apps");
+                case LEFT_PORTAL -> Words.of("logged out of the portal");
+            };
+        } else if (fact instanceof Fact.NewDevice) {
+            return Words.of("got the new {}", parties.called(record.person(), record.device()));
+        } else if (fact instanceof Fact.DeviceAdded added) {
+            return Words.of(added.invited() ? "invited {}" : "added {}", parties.deviceOfSubject());
+        } else if (fact instanceof Fact.DeviceNamed named) {
+            return named.name().isEmpty()
+                    ? Words.of("removed the name of a device")
+                    : Words.of("named a device {}", Words.name(named.name()));
+        } else if (fact instanceof Fact.LoginsEnded ended) {
+            return Words.of(ended.all() ? "ended all logins" : "ended a login").with(" of {}", parties.subject());
+        } else if (fact instanceof Fact.ModeSet mode) {
+            return Words.of("turned " + (mode.mode() == Fact.Mode.STRICT ? "strict mode" : "direct paths")
+                    + (mode.on() ? " on" : " off"));
+        } else if (fact instanceof Fact.SshKeyChanged key) {
+            return Words.of(
+                            (key.added() ? "added" : "removed")
+                                    + (key.name().isEmpty() ? " an SSH key" : " the SSH key {}"),
+                            Words.name(key.name()))
+                    .with(" of {}", whose);
+        } else if (fact instanceof Fact.SshHostChanged host) {
+            String what =
+                    switch (host.verb()) {
+                        case CREATED -> "set up SSH";
+                        case UPDATED -> "changed the SSH settings";
+                        case DELETED -> "turned off SSH";
+                    };
+            return Words.of(what).with(" on {}", whose);
+        } else if (fact instanceof Fact.MemberChanged member) {
+            return Words.of(word(member.step()) + " controller {}", Words.name(member.controller()));
+        }
+        return Words.of("{}", record.detail());
+    }
+
+    static Words connected(Parties parties, String unixUser) {
+        HistoryRecord record = parties.record();
+        Duration lasted = record.duration();
+        String open = lasted == null && !record.endUnknown() ? "is " : "";
+        Words reached = unixUser.isEmpty()
+                ? Words.of(open + "connected to {}", parties.service())
+                : Words.of(
+                        open + "logged in to {} as {}",
+                        parties.device(Named.NONE, record.host()),
+                        Words.name(unixUser));
+        return reached.with(" for {}", lasted == null || record.count() > 1 ? "" : Sentences.duration(lasted));
+    }
+
+    static Words notConnected(Parties parties, Fact.Attempt attempt) {
+        boolean refused = parties.record().result() == Result.REFUSED;
+        String what =
+                switch (attempt) {
+                    case HOSTING -> "was refused as a host of {}";
+                    case DIAL -> refused ? "was refused {}" : "could not reach {}";
+                    case WEB_REQUEST -> refused ? "was refused {}" : "could not open {}";
+                };
+        return Words.of(what, parties.service());
+    }
+
+    private static Clause login(Parties parties, Fact.Login login) {
+        Words who = parties.caller().equals(Words.NONE)
+                ? Words.of("Somebody").with(" called {}", login.claim()).with(" at {}", login.address())
+                : parties.caller();
+        String how =
+                switch (login.credential()) {
+                    case SSO -> " by SSO";
+                    case TOTP_CODE -> " with a TOTP code";
+                    case CERTIFICATE, PASSWORD, TOKEN, ENROLLMENT -> " with a " + word(login.credential());
+                };
+        String refused = login.credential() == Fact.Credential.ENROLLMENT ? "could not join" : "could not log in" + how;
+        return new Clause(
+                who,
+                Words.of(parties.record().result() == Result.OK ? "logged in" + how : refused)
+                        .with(": {}", login.reason().isEmpty() ? "" : Reasons.of(login.reason()))
+                        .with("; {}", login.needsTotp() ? "a session also needs a TOTP code" : ""));
+    }
+
+    private static Clause request(Parties parties, Fact.Request request) {
+        Words who = parties.actor();
+        Words service = parties.service();
+        String time = Sentences.duration(Duration.ofSeconds(request.seconds()));
+        Words decider = author(parties, request.decider());
+        Clause clause =
+                switch (request.step()) {
+                    case "requested" -> new Clause(who, Words.of("asked for {} for {}", service, time));
+                    case "approved" ->
+                        new Clause(decider, Words.of("approved the request of {} for {} for {}", who, service, time));
+                    case "denied" -> new Clause(decider, Words.of("denied the request of {} for {}", who, service));
+                    case "withdrawn" -> new Clause(who, Words.of("withdrew the request for {}", service));
+                    default ->
+                        new Clause(Words.of("the request of {} for {}", who, service), Words.of("{}", request.step()));
+                };
+        return new Clause(clause.subject(), clause.predicate().with(": “{}”", request.comment()));
+    }
+
+    private static Clause grant(Parties parties, Fact.Grant grant) {
+        if (grant.author().isEmpty()) {
+            return new Clause(access(parties), Words.of("{}", grant.step()));
+        }
+        List<HistoryRecord.Permit> permits = parties.record().allowedBy();
+        boolean isNew = grant.step().equals("created");
+        Words what = isNew
+                ? Words.of("granted {} access to {}", parties.actor(), parties.service())
+                : Words.of("{} {}", Words.part(grant.step(), "", ""), access(parties));
+        return new Clause(
+                author(parties, grant.author()),
+                what.with(" until {}", grant.until().isEmpty() ? "" : Words.part(grant.until(), "time", ""))
+                        .with(
+                                ": “{}”",
+                                isNew && !permits.isEmpty() ? permits.get(0).reason() : ""));
+    }
+
+    private static Words access(Parties parties) {
+        return Words.of("the access of {} to {}", parties.actor(), parties.service());
+    }
+
+    private static Words author(Parties parties, String named) {
+        Words known =
+                parties.owner(parties.record().otherPerson(), parties.record().otherDevice());
+        return known.equals(Words.NONE) && !named.isEmpty() ? Words.name(named) : known;
+    }
+
+    private static Clause verification(Parties parties, Fact.Verification verification) {
+        String side = verification.ofHosts() ? "hosts" : "clients";
+        return new Clause(
+                parties.record().service().equals(Named.NONE) ? Words.of("more than one service") : parties.service(),
+                verification.lifters().count() == 0
+                        ? Words.of("verifies its " + side + " again")
+                        : Words.of(
+                                "accepts unverified " + side + " because of {}",
+                                Words.list(verification.lifters(), parties::identity)));
+    }
+
+    private static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+}
