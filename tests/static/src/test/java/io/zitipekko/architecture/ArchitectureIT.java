@@ -86,6 +86,7 @@ final class ArchitectureIT {
             "PersonResource",
             "EntityStates",
             "Changes",
+            "Headline",
             "Effects",
             "ModelAudit",
             "LoginSteps",

@@ -30,7 +30,7 @@ final class MissionRules {
 
     /** The messages that make up each actor's job. */
     private static final Map<String, List<String>> JOBS = Map.of(
-            "IdentityActor", List.of("CheckPassword", "CheckTotp", "CloseSessions", "EndLockout", "Presence"),
+            "IdentityActor", List.of("Compared", "CheckTotp", "CloseSessions", "EndLockout", "Presence"),
             "ApiSessionActor", List.of("Used", "Refreshed", "Review"),
             "LinkActor", List.of("Reported", "Faulted", "Measured"),
             "CircuitActor", List.of("Routed", "LinkLost", "Remove"));
@@ -78,11 +78,11 @@ final class MissionRules {
             .dependOnClassesThat()
             .areAssignableTo(SecretStream.Decryptor.class);
 
-    /** {@code OpenConnection} writes what the stage gives it for a connection without data. */
+    /** {@code OpenConnection} writes what the stage gives it for a connection without data, and {@code Steps} only the handshake. */
     @ArchTest
     static final ArchRule theSdkWritesPayloadsInOnePlace = noClasses()
             .that()
-            .haveNameNotMatching(".*\\.(EdgeConnectionFlow|OpenConnection)(\\$.*)?")
+            .haveNameNotMatching(".*\\.(EdgeConnectionFlow|OpenConnection|EdgeConnection\\$Steps)(\\$.*)?")
             .and()
             .areNotAssignableTo(EdgeConnection.class)
             .should()
