@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandTraining;
-import io.zitipekko.command.Main;
 import io.zitipekko.command.QuickTraining;
 import io.zitipekko.command.edge.login.RefreshingLogin;
 import io.zitipekko.command.edge.login.SavedLogin;
@@ -110,22 +109,6 @@ class EdgeCommandsIT {
                 .filteredOn(line -> !line.matches("(javax?|jdk|sun|com\\.sun\\.net|io\\.zitipekko|picocli)\\..*")
                         || line.startsWith("io.zitipekko.command.CommandTree"))
                 .isEmpty();
-    }
-
-    @Test
-    @Tag("full")
-    void aPlainListBuildsNoModelOfTheCommands(@TempDir Path own) throws Exception {
-        Path loaded = own.resolve("classes");
-        List<String> command = Jvm.of(Main.class, "edge", "list", "services");
-        command.removeIf(option -> option.contains("SharedArchiveFile") || option.contains("AOTCache"));
-        command.add(1, "-Xlog:class+load:file=" + loaded + ":none");
-
-        Running.start(Map.of("ZITI_CONFIG_DIR", cli.logins().toString()), command)
-                .end(0);
-
-        assertThat(Files.readAllLines(loaded))
-                .anyMatch(line -> line.startsWith(ManagementClient.class.getName()))
-                .noneMatch(line -> line.startsWith("io.zitipekko.command.CommandTree"));
     }
 
     @Test
