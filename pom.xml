@@ -535,6 +535,14 @@
       </plugins></build>
     </profile>
     <profile>
+      <!-- Each step adds two lines to the output, even if it has nothing to do. -->
+      <id>no-test-resources</id>
+      <activation><file><missing>${basedir}/src/test/resources</missing></file></activation>
+      <build><plugins>
+        <plugin><artifactId>maven-resources-plugin</artifactId><executions><execution><id>default-testResources</id><phase>none</phase></execution></executions></plugin>
+      </plugins></build>
+    </profile>
+    <profile>
       <!-- A test that -Dtest names runs alone, without -Pfull too, and shows its output. -->
       <id>named-test</id>
       <activation><property><name>test</name></property></activation>

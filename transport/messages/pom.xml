@@ -5,7 +5,7 @@
   <artifactId>ziti-pekko-messages</artifactId>
   <name>ziti-pekko messages: the Protobuf messages of nodes</name>
   <!-- All its code is generated. It is apart from the transport, because an application needs none of it. -->
-  <properties><module.name>io.zitipekko.messages</module.name></properties>
+  <properties><analysis.phase>none</analysis.phase><module.name>io.zitipekko.messages</module.name></properties>
   <dependencies>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
   </dependencies>
@@ -16,6 +16,8 @@
         <groupId>org.xolstice.maven.plugins</groupId><artifactId>protobuf-maven-plugin</artifactId>
         <executions><execution><goals><goal>compile</goal></goals></execution></executions>
       </plugin>
+      <plugin><artifactId>maven-compiler-plugin</artifactId><executions><execution><id>default-testCompile</id><phase>none</phase></execution></executions></plugin>
+      <plugin><artifactId>maven-surefire-plugin</artifactId><executions><execution><id>default-test</id><phase>none</phase></execution></executions></plugin>
     </plugins>
   </build>
 </project>
