@@ -84,6 +84,23 @@ replaced 1
 cmp first.key net1/home/ctrl1-data/acme/account.key
 [ "$(account first.key)" = valid ]
 
+say "the certificate of a removed app, which another account has ordered"
+remember 1
+on net1 'ziti-pekko expose wiki --no-web'
+end 1 TERM
+on net1 'cp -a home saved; rm -r home/ctrl1-data/acme/{account.key,accounts}'
+server 1
+validations() { grep -c 'set VALID by completed challenge' pebble.log; }
+before=$(validations)
+# Let's Encrypt revokes it after the validation. Pebble lacks that part of RFC 8555, and refuses again.
+if on net1 "ziti-pekko pki revoke-public $work/${names[1]}.old" 2>out; then fail "Pebble now revokes it: expect that here"; fi
+grep 'not associated with account' out
+[ "$(validations)" -gt "$before" ] || fail "the name was not validated"
+end 1 TERM
+on net1 'rm -r home; mv saved home'
+server 1
+on net1 'ziti-pekko expose wiki --web'
+
 say "it is stolen with certificates that the backup lacks, and restored"
 remember 1
 end 1 KILL

@@ -84,12 +84,7 @@ final class AcmeIssuer implements Issuer {
     public List<X509Certificate> issue(KeyPair keys, Optional<X509Certificate> replaced)
             throws IOException, InterruptedException {
         try {
-            Order order = order(logIn(), replaced);
-            for (Authorization authorization : order.getAuthorizations()) {
-                if (authorization.getStatus() != Status.VALID) {
-                    prove(authorization);
-                }
-            }
+            Order order = provedOrder(replaced);
             require(Status.READY, order.waitUntilReady(PATIENCE), order.getError());
             order.execute(keys);
             require(Status.VALID, order.waitForCompletion(PATIENCE), order.getError());
@@ -97,6 +92,26 @@ final class AcmeIssuer implements Issuer {
         } catch (AcmeException | RuntimeException e) {
             throw failure(e);
         }
+    }
+
+    /** Proves the name and gets no certificate. The account may then revoke those of other accounts (RFC 8555 section 7.6). */
+    void validate() throws IOException, InterruptedException {
+        try {
+            provedOrder(Optional.empty());
+        } catch (AcmeException | RuntimeException e) {
+            throw failure(e);
+        }
+    }
+
+    private Order provedOrder(Optional<X509Certificate> replaced)
+            throws IOException, AcmeException, InterruptedException {
+        Order order = order(logIn(), replaced);
+        for (Authorization authorization : order.getAuthorizations()) {
+            if (authorization.getStatus() != Status.VALID) {
+                prove(authorization);
+            }
+        }
+        return order;
     }
 
     static Session session(PublicName.Acme settings) throws IOException {
@@ -135,7 +150,7 @@ final class AcmeIssuer implements Issuer {
     private Login logIn() throws IOException, AcmeException {
         Session session = session(settings);
         LOG.info(
-                "ordering a certificate for {} at {}{}",
+                "starting an order for {} at {}{}",
                 host,
                 settings.directory(),
                 session.getMetadata()

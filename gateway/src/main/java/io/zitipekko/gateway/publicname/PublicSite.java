@@ -7,6 +7,8 @@ import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.web.KeyReplacements;
 import io.zitipekko.actors.model.type.web.KeyReplacements.Keys;
+import io.zitipekko.transport.identity.CertificateNames;
+import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.listener.ClientAuth;
@@ -26,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.stream.javadsl.Flow;
@@ -75,10 +78,7 @@ public final class PublicSite implements AutoCloseable {
         this.clock = clock;
         String host = name.address().host();
         this.folder = dataDir.resolve("acme");
-        this.challenges = new Challenges(
-                other ->
-                        other.equals(host) || name.gateway().domain().app(other).isPresent(),
-                cluster);
+        this.challenges = new Challenges(this::isOwn, cluster);
         this.inbox = new SharedCertificate.Inbox(cluster);
         if (name.source() instanceof PublicName.Acme acme) {
             KeyStock keys = new KeyStock(folder, acme, new AcmeRevoker(acme), clock);
@@ -115,12 +115,29 @@ public final class PublicSite implements AutoCloseable {
 
             @Override
             public void revoke(X509Certificate other) throws IOException, InterruptedException {
-                keys.revoke(other);
+                try {
+                    keys.revoke(other);
+                } catch (IOException refused) {
+                    List<String> hosts = List.copyOf(CertificateNames.hosts(other));
+                    if (hosts.isEmpty() || !hosts.stream().allMatch(PublicSite.this::isOwn)) {
+                        throw refused;
+                    }
+                    // The CA wants proof of each name if another account has ordered it.
+                    for (String host : hosts) {
+                        issuer(host, (PublicName.Acme) name.source()).validate();
+                    }
+                    keys.revoke(other);
+                }
             }
         });
     }
 
-    private Issuer issuer(String host, PublicName.Acme acme) {
+    private boolean isOwn(String host) {
+        return host.equals(name.address().host())
+                || name.gateway().domain().app(host).isPresent();
+    }
+
+    private AcmeIssuer issuer(String host, PublicName.Acme acme) {
         return new AcmeIssuer(host, acme, folder, pem -> challenges.publish(host, pem));
     }
 
@@ -143,16 +160,26 @@ public final class PublicSite implements AutoCloseable {
                 web.versions(),
                 host));
         if (name.source() instanceof PublicName.Acme) {
-            protocols.add(new TlsServerProtocol(
-                    Set.of(VALIDATION),
-                    () -> challenges.current(served).orElseGet(web.identity()),
-                    ClientAuth.NONE,
-                    TlsServerProtocol::admitEveryone,
-                    peer -> Flow.fromSinkAndSource(Sink.cancelled(), Source.empty()),
-                    TlsVersions.BOTH,
-                    host));
+            protocols.add(validation(served, () -> challenges.current(served).orElseGet(web.identity())));
         }
         return protocols;
+    }
+
+    /** For a name that has no app. Empty unless the CA is validating it, for a revocation. */
+    public List<TlsServerProtocol> validation(String host) {
+        return challenges.current(host).map(challenge -> validation(host, () -> challenge)).stream()
+                .toList();
+    }
+
+    private static TlsServerProtocol validation(String host, Supplier<Identity> challenge) {
+        return new TlsServerProtocol(
+                Set.of(VALIDATION),
+                challenge,
+                ClientAuth.NONE,
+                TlsServerProtocol::admitEveryone,
+                peer -> Flow.fromSinkAndSource(Sink.cancelled(), Source.empty()),
+                TlsVersions.BOTH,
+                Optional.of(host));
     }
 
     private Optional<PublicCertificate> certificateOf(String host) {

@@ -162,7 +162,7 @@ final class GatewayNode {
     /** With a wildcard certificate, a name without an app behaves like one with an app. */
     private List<TlsServerProtocol> protocols(Gateway gateway, String host, Gateway.Handlers handlers) {
         if (!gateway.serves(host) && !(gateway.couldServe(host) && site.covers(host))) {
-            return List.of();
+            return site.validation(host);
         }
         List<TlsServerProtocol> protocols = new ArrayList<>(
                 site.protocols(host, TlsServerProtocol.https(web.identity(), web.tlsVersions(), handlers::http1)));
