@@ -22,11 +22,12 @@ async function handOver(token, expiresAt, sshUsers) {
   const up = `up ${token}${sshUsers ? ` --service --allow-ssh ${sshUsers.includes('\\') ? `'${sshUsers}'` : sshUsers}` : ''}`;
   const file = el('a', { class: 'action', download: 'invitation.jwt', href: `data:application/octet-stream,${token}` }, 'Save it for OpenZiti’s apps');
   // The token is shown only now, so a failure here must not hide it.
-  const installs = await installLines().then(({ linux, macos, windows }) => (sshUsers ? [[linux, 'Linux']] : [
+  const installs = await installLines().then(({ linux, macos, windows, powershell }) => (sshUsers ? [[linux, 'Linux']] : [
     [linux ?? macos, [linux && 'Linux', macos && 'macOS'].filter(Boolean).join(' or ')],
-    [windows, 'Windows'],
+    [powershell, 'Windows with PowerShell'],
+    [windows, 'Windows with the Command Prompt'],
   ]).flatMap(([line, system]) => (line ? [
-    p(`On ${system}, this line installs the client first.${line === windows ? ' Run it in the Command Prompt.' : ''}`),
+    p(`On ${system}, this line installs the client first.`),
     ...copyable(`${line} ${up}`, `Copy the line for ${system}`),
   ] : [])), (error) => [p(`The line that installs the client is missing. ${describe(error)}`)]);
   return [

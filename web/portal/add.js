@@ -36,15 +36,17 @@ const card = (title, ...children) => el('section', { class: 'card body' }, el('h
 /** @type {(...all: Child[][]) => HTMLElement} */
 const steps = (...all) => el('ol', {}, ...all.map((step) => el('li', {}, ...step)));
 
-/** @type {(me: Me, key: string, install: string | undefined) => HTMLElement} */
-function stepsOfUp(me, key, install) {
+/** @type {(me: Me, key: string, lines: Record<string, string | undefined>) => HTMLElement} */
+function stepsOfUp(me, key, lines) {
+  const install = lines[key === 'mac' ? 'macos' : key];
   const [linux, windows] = [key === 'linux', key === 'windows'];
   /** @type {(text: string) => string} */
   const quoted = (text) => (/^[\w:/.-]+$/.test(text) ? text : windows ? `"${text.replaceAll('"', '""')}"` : `'${text.replaceAll('\'', '\'\\\'\'')}'`);
   const up = `up ${quoted(me.url)}${me.signer && ` --signer ${quoted(me.signer)}`}${linux ? ' --service' : ''}`;
   const run = [`Run this in ${windows ? 'the Command Prompt' : 'a terminal'}, and log in when your browser opens.`,
     install ? ' It installs ziti-pekko from this server, or upgrades it.' : '',
-    ...copyable(`${install ?? `${linux ? 'sudo ' : ''}ziti-pekko`} ${up}`, 'Copy the line')];
+    ...copyable(`${install ?? `${linux ? 'sudo ' : ''}ziti-pekko`} ${up}`, 'Copy the line'),
+    ...(windows && lines.powershell ? ['Or in PowerShell:', ...copyable(`${lines.powershell} ${up}`, 'Copy the line for PowerShell')] : [])];
   return steps(...(install ? [] : [['Install ziti-pekko. This server has no download for that system, so ask your administrator for it.']]), run,
     [linux ? `Your services now have their addresses on that machine. Without root, leave out ${install ? '' : 'sudo and '}--service: you then reach them through a proxy.`
       : 'Leave it running. It prints how to reach each service, through its proxy or a local port.']);
@@ -54,7 +56,7 @@ function stepsOfUp(me, key, install) {
 function withUp(me, key) {
   const shown = el('div', {});
   async function refresh() {
-    if (!shown.hasChildNodes()) shown.replaceChildren(stepsOfUp(me, key, (await installLines())[key === 'mac' ? 'macos' : key]));
+    if (!shown.hasChildNodes()) shown.replaceChildren(stepsOfUp(me, key, await installLines()));
   }
   return { element: card(key === 'linux' ? 'With ziti-pekko' : 'With ziti-pekko (preview)', shown), refresh };
 }

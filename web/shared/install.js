@@ -3,7 +3,7 @@ import { button, el } from './dom.js';
 import { management } from './http.js';
 
 /**
- * By system: linux, macos or windows. Each takes the place of the word ziti-pekko in a command.
+ * By system: linux, macos, windows for its Command Prompt, or powershell. Each takes the place of the word ziti-pekko in a command.
  * @type {() => Promise<Record<string, string | undefined>>}
  */
 export const installLines = async () => (await management('GET', 'downloads')).install;

@@ -8,5 +8,6 @@ public record DownloadsBody(
         @Doc("Of the controller.") String version,
         String buildDate,
         @Doc("The name of each archive, by platform, such as linux-x64.") Map<String, String> files,
-        @Doc("By system: linux, macos or windows. The line takes the place of the word ziti-pekko in a command.")
+        @Doc(
+                        "By system: linux, macos, windows for its Command Prompt, or powershell. The line takes the place of the word ziti-pekko in a command.")
                 Map<String, String> install) {}

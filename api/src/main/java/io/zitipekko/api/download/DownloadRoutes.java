@@ -86,6 +86,9 @@ public final class DownloadRoutes {
         offered.forEach((platform, archive) -> {
             files.put(platform, archive.name());
             install.put(platform.split("-", -1)[0], platform.equals(WINDOWS) ? line.cmd() : line.sh());
+            if (platform.equals(WINDOWS)) {
+                install.put("powershell", line.powerShell());
+            }
         });
         return ApiResponse.ok(new DownloadsBody(version, buildDate, files, install));
     }

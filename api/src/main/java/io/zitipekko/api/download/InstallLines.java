@@ -31,6 +31,13 @@ public record InstallLines(String address, List<PublicKey> keys, Optional<String
         return "curl -fsS" + (publicUrl.isEmpty() ? "k " : " ") + source("install.cmd") + " -o " + file + " && " + file;
     }
 
+    /** For PowerShell. In version 5, {@code curl} is an alias of another command, and {@code &&} does not exist. */
+    String powerShell() {
+        String file = "\"$env:TEMP\\install-ziti-pekko.cmd\"";
+        return "curl.exe -fsS" + (publicUrl.isEmpty() ? "k " : " ") + source("install.cmd") + " -o " + file
+                + "; if (!$?) { throw 'the download has failed' }; & " + file;
+    }
+
     /** Paths outside all APIs belong to the client API. */
     private String source(String script) {
         return publicUrl

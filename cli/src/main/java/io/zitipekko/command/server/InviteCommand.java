@@ -169,6 +169,10 @@ public final class InviteCommand implements Runnable {
             note("To install the client and join in one step, in Windows' Command Prompt:");
             note("  " + lines.get("windows") + " up " + token);
         }
+        if (lines.containsKey("powershell")) {
+            note("Or in PowerShell:");
+            note("  " + lines.get("powershell") + " up " + token);
+        }
     }
 
     private void check() {
