@@ -9,6 +9,9 @@ import { actions, change, command, field, input, p } from './form.js';
 
 /** @typedef {Api.Webhook} Webhook */
 
+/** @type {Record<Webhook['format'], string>} */
+const FORMATS = { slack: 'Slack', teams: 'Microsoft Teams', json: 'Signed JSON' };
+
 /** @type {Record<string, string>} the usual ones */
 const EVENTS = {
   'accessRequest': 'Requests and decisions', 'grant': 'Grants', 'device': 'Changes of devices', 'device.expiring': 'Logins that end soon',
@@ -36,14 +39,14 @@ export function webhooks() {
   function row({ name, format, events, stored, delivered, problem }) {
     const controls = stored ? actions(['Remove', 'remove-webhook', { name }, `Remove: ${name}`]) : actions();
     if (session()?.admin) controls.prepend(button('Send a test', () => void test(name), `Send a test: ${name}`));
-    return el('li', {}, lines(named(name), `${format === 'slack' ? 'Slack' : 'JSON'} · ${worded(events)}`, stored ? '' : 'From the config file'),
+    return el('li', {}, lines(named(name), `${FORMATS[format]} · ${worded(events)}`, stored ? '' : 'From the config file'),
       lines(problem ? state('bad', label(problem)) : state(delivered > 0 ? 'good' : 'idle', delivered > 0 ? `${count(delivered)} delivered` : 'No event yet')), controls);
   }
 
   async function refresh() {
     /** @type {Webhook[]} */
     const all = await manage('GET', 'webhooks');
-    update(rows, all.length > 0 ? el('ul', { class: 'entries' }, ...all.map(row)) : inside(el('p', { class: 'muted' }, 'Tell approvers of a request in Slack, or send events to your audit system.')));
+    update(rows, all.length > 0 ? el('ul', { class: 'entries' }, ...all.map(row)) : inside(el('p', { class: 'muted' }, 'Tell approvers of a request in Slack or Teams, or send events to your audit system.')));
   }
 
   return { element: card('Webhooks', actions(['Add a webhook', 'add-webhook']), rows, outcome), refresh };
@@ -52,7 +55,7 @@ export function webhooks() {
 /** @returns {import('./form.js').Page} */
 export function addWebhook() {
   const [name, url] = [input('name', { required: '' }), input('url', { required: '', type: 'url' })];
-  const format = el('select', { name: 'format' }, el('option', { value: 'slack' }, 'Slack'), el('option', { value: 'json' }, 'Signed JSON'));
+  const format = el('select', { name: 'format' }, ...Object.entries(FORMATS).map(([value, text]) => el('option', { value }, text)));
   const boxes = Object.keys(EVENTS).map((value, i) => input('events', { type: 'checkbox', value, ...(i === 0 && { checked: '' }) }));
 
   async function prepare() {

@@ -8,7 +8,7 @@ import java.util.Optional;
 /** A webhook, with its state at one controller. */
 public record WebhookBody(
         String name,
-        @OneOf({"json", "slack"}) String format,
+        @OneOf({"json", "slack", "teams"}) String format,
         List<String> events,
         @Doc("False for one of the config file.") boolean stored,
         long delivered,
@@ -18,7 +18,7 @@ public record WebhookBody(
         @Doc("Empty if it is healthy.") String problem) {
     public record Create(
             String name,
-            @OneOf({"json", "slack"}) String format,
+            @OneOf({"json", "slack", "teams"}) String format,
             @Doc("Types of events, such as accessRequest or grant, or device.expiring.") List<String> events,
             @Doc("An https URL with a public address. No response has it.") String url,
             @Doc("Only check it. The response then has the status 200 and no secret.") Optional<Boolean> dryRun) {
@@ -28,7 +28,8 @@ public record WebhookBody(
         }
     }
 
-    public record Created(@Doc("Signs the requests, and is not shown again. Empty for Slack.") String secret) {
+    public record Created(
+            @Doc("Signs the requests, and is not shown again. Empty for Slack and Teams.") String secret) {
         @Override
         public String toString() {
             return "Webhook.Created";

@@ -110,7 +110,7 @@ final class WebhookSectionTest {
             {type: webhook, format: slack, url: $URL, urlFile: x}             | are both set
             {type: webhook, format: slack, url: 'http://10.1.2.3/hidden'}     | add it to events.a.handler.allowedIPs
             {type: webhook, format: slack, url: $URL, timeout: 0s}            | 1s to 1m
-            {type: webhook, format: xml, url: $URL}                           | json or slack
+            {type: webhook, format: xml, url: $URL}                           | json, slack or teams
             {type: webhook, format: json, url: $URL}                          | secret is missing or invalid
             {type: webhook, format: json, url: $URL, secret: whsec_hidden}    | 24 to 64 bytes
             [{type: webhook, url: $URL}]                                      | expected: a section

@@ -25,7 +25,7 @@ final class WebhookSection {
 
     static EventOutputSettings.Target read(Section handler) {
         WebhookFormat format = handler.parsed(
-                        "format", "json or slack", text -> WebhookFormat.valueOf(text.toUpperCase(Locale.ROOT)))
+                        "format", "json, slack or teams", text -> WebhookFormat.valueOf(text.toUpperCase(Locale.ROOT)))
                 .orElseThrow(() -> handler.missing("format"));
         Duration timeout = handler.duration("timeout").orElse(DEFAULT_TIMEOUT);
         if (timeout.toSeconds() < 1 || timeout.compareTo(LONGEST_TIMEOUT) > 0) {
@@ -63,7 +63,7 @@ final class WebhookSection {
         List<WebhookSecret> secrets = words.stream()
                 .flatMap(word -> WebhookSecret.parse(word).stream())
                 .toList();
-        // Slack checks no signature.
+        // Slack and Teams check no signature.
         if (secrets.size() != words.size()
                 || secrets.size() > 2
                 || (secrets.isEmpty() && format == WebhookFormat.JSON)) {

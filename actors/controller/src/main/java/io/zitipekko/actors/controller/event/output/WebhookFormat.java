@@ -10,7 +10,9 @@ public enum WebhookFormat {
     /** The envelope of Standard Webhooks. */
     JSON,
     /** A message for Slack's incoming webhooks. */
-    SLACK;
+    SLACK,
+    /** A card for the workflows of Microsoft Teams. */
+    TEAMS;
 
     /**
      * @param event as a file would have it
@@ -27,7 +29,8 @@ public enum WebhookFormat {
                         .put("type", type)
                         .put("timestamp", event.path("timestamp").asText())
                         .set("data", event);
-            case SLACK -> SlackMessage.of(type, event, approvals);
+            case SLACK -> SlackMessage.of(ChatMessage.of(type, event, approvals));
+            case TEAMS -> TeamsCard.of(ChatMessage.of(type, event, approvals));
         };
     }
 }

@@ -1,0 +1,52 @@
+package io.zitipekko.actors.controller.event.output;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
+
+/** An Adaptive Card for the workflows of Microsoft Teams. All text stands in {@code TextRun}s, the only elements without Markdown. */
+final class TeamsCard {
+    /** Teams refuses a message of more than about 28 KB, and counts its own markup too. */
+    private static final int MAX_TEXT_BYTES = 8000;
+
+    private TeamsCard() {}
+
+    static ObjectNode of(ChatMessage chat) {
+        ObjectNode message = JsonNodeFactory.instance.objectNode().put("type", "message");
+        ObjectNode card = message.putArray("attachments")
+                .addObject()
+                .put("contentType", "application/vnd.microsoft.card.adaptive")
+                .putObject("content")
+                .put("type", "AdaptiveCard")
+                .put("version", "1.2");
+        ArrayNode body = card.putArray("body");
+        add(body, chat.title()).put("weight", "bolder");
+        int bytes = 0;
+        for (String line : chat.lines()) {
+            bytes += line.getBytes(StandardCharsets.UTF_8).length;
+            if (bytes > MAX_TEXT_BYTES) {
+                add(body, "…");
+                break;
+            }
+            add(body, line);
+        }
+        chat.commands().forEach(command -> add(body, command).put("fontType", "monospace"));
+        chat.link().ifPresent(link -> card.putArray("actions")
+                .addObject()
+                .put("type", "Action.OpenUrl")
+                .put("title", link.text())
+                .put("url", link.url()));
+        return message;
+    }
+
+    private static ObjectNode add(ArrayNode body, String text) {
+        return body.addObject()
+                .put("type", "RichTextBlock")
+                .put("spacing", "small")
+                .putArray("inlines")
+                .addObject()
+                .put("type", "TextRun")
+                .put("text", text);
+    }
+}
