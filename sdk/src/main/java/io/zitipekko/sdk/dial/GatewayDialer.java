@@ -40,7 +40,7 @@ public final class GatewayDialer {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** A frozen server accepts connections, so the next one is asked after this time. */
-    private static final Duration HEAD_START = Duration.ofSeconds(1);
+    private static final Duration HEAD_START = Duration.ofMillis(500);
 
     private static final int LONGEST_REPLY = 500;
 

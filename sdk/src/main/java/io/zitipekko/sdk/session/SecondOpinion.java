@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SecondOpinion {
     /** For an answer, and then for each controller's version. A slow query is not repeated while its controller tells that. */
-    static final Duration PATIENCE = Duration.ofMillis(500);
+    static final Duration PATIENCE = Duration.ofMillis(250);
 
     private static final Executor AFTER_PATIENCE =
             CompletableFuture.delayedExecutor(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);

@@ -125,6 +125,8 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
 
     private record ReportSessions() implements Command {}
 
+    private record Pulse() implements Command {}
+
     private record CheckStartup() implements Command {}
 
     private record ReportSelf() implements Command {}
@@ -474,6 +476,10 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
                 .onMessage(ReportMetrics.class, m -> onReportMetrics())
                 .onMessage(ReportEnded.class, m -> onReportEnded())
                 .onMessage(ReportSessions.class, m -> onReportSessions())
+                .onMessage(Pulse.class, m -> {
+                    connections.pulse();
+                    return this;
+                })
                 .onMessage(ReportSelf.class, m -> onReportSelf())
                 .onMessage(CheckStartup.class, m -> onCheckStartup())
                 .onMessage(Drain.class, this::onDrain)
@@ -505,6 +511,7 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
         timers.startTimerWithFixedDelay(new ReportMetrics(), settings.metricsInterval());
         timers.startTimerWithFixedDelay(new ReportEnded(), MetricsReports.ENDED_EVERY);
         settings.edge().ifPresent(e -> timers.startTimerWithFixedDelay(new ReportSessions(), e.apiSessionHeartbeat()));
+        settings.edge().ifPresent(e -> timers.startTimerWithFixedDelay(new Pulse(), ControllerConnections.PULSE));
         if (!settings.controllers().startupTimeout().isZero()) {
             timers.startSingleTimer(new CheckStartup(), settings.controllers().startupTimeout());
         }

@@ -30,6 +30,7 @@ final class Heartbeats {
     private volatile long lastSend;
     private final AtomicReference<@Nullable Long> unanswered = new AtomicReference<>();
     private volatile long lastResponse;
+    private volatile long lastPromptAnswer;
     private final AtomicInteger silentChecks = new AtomicInteger(NO_DOUBT);
 
     /**
@@ -45,6 +46,7 @@ final class Heartbeats {
         long now = System.nanoTime();
         this.nextSend = new AtomicLong(now);
         this.lastSend = now - sendIntervalNanos;
+        this.lastPromptAnswer = now - SHORTEST_INTERVAL.toNanos();
         this.lastResponse = now + grace.toNanos();
     }
 
@@ -97,6 +99,15 @@ final class Heartbeats {
     /** Counts one check. Returns whether a peer in doubt has used them up. */
     boolean confirmsDoubt() {
         return silentChecks.updateAndGet(checks -> checks == NO_DOUBT ? NO_DOUBT : checks + 1) >= CHECKS_IN_DOUBT;
+    }
+
+    /** Whether a heartbeat waits for its answer. True at most a few times a second, so that a flood gets few answers. */
+    boolean claimsPromptAnswer() {
+        if (unanswered.get() == null || System.nanoTime() - lastPromptAnswer < SHORTEST_INTERVAL.toNanos() / 2) {
+            return false;
+        }
+        lastPromptAnswer = System.nanoTime();
+        return true;
     }
 
     /** Whether {@link #takeDue} would return something. */

@@ -199,6 +199,9 @@ public final class UnderlayGroup implements Channel {
             watcher.saw(true, message, message.sequence());
         }
         guarded(() -> inbound.receive(owner, message));
+        if (heartbeats != null && spec.kind().equals(ChannelKind.CONTROL) && heartbeats.claimsPromptAnswer()) {
+            sendHeartbeat();
+        }
     }
 
     private void guarded(Runnable call) {
@@ -228,11 +231,15 @@ public final class UnderlayGroup implements Channel {
         } else if (beats.isUnresponsive()) {
             close("no heartbeat response within " + spec.options().closeUnresponsive());
         } else if (beats.isDue()) {
-            UnderlaySet now = underlays;
-            // Most messages go by the first type. Its underlay may be lost while the others still answer.
-            if (!now.wake(Lane.DEFAULT)) {
-                now.wakeAny();
-            }
+            sendHeartbeat();
+        }
+    }
+
+    private void sendHeartbeat() {
+        UnderlaySet now = underlays;
+        // Most messages go by the first type. Its underlay may be lost while the others still answer.
+        if (!now.wake(Lane.DEFAULT)) {
+            now.wakeAny();
         }
     }
 
@@ -342,6 +349,9 @@ public final class UnderlayGroup implements Channel {
     public void hurryHeartbeat() {
         if (heartbeats != null) {
             heartbeats.hurry();
+            if (closeReason == null && heartbeats.isDue()) {
+                sendHeartbeat();
+            }
         }
     }
 

@@ -59,7 +59,7 @@ public enum CapabilityLevel {
     LOGOUTS(14),
     /** A controller records destinations, refuses the targets that are cut out of a service, and knows outages and a stored period of the history. */
     DESTINATIONS(15),
-    /** Release 0.6.0. A controller sends cards to Microsoft Teams. */
+    /** Release 0.6.0. A controller sends cards to Microsoft Teams. Both ends of a control channel answer a heartbeat at once. */
     CARDS(16);
 
     /** The level of this build. */

@@ -16,7 +16,9 @@ final class CircuitPath {
     /** A circuit that the end has left, until its fabric is told. */
     record Left(CircuitEnd.Fabric fabric, CircuitClosed how) {}
 
-    private static final long FIRST_PATIENCE = 3_000_000_000L;
+    /** A frozen router may cost a user 3 s in all, and the new dial may meet it too. */
+    private static final long FIRST_PATIENCE = 1_500_000_000L;
+
     private static final long LONGEST_PATIENCE = 48_000_000_000L;
     /** A controller that has restarted no longer knows the circuit, and never unroutes it. */
     private static final long UNROUTE_WITHIN = 10_000_000_000L;

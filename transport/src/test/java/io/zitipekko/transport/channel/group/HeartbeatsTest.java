@@ -83,4 +83,14 @@ class HeartbeatsTest {
                         .build()))
                 .isBetween(Duration.ZERO, Duration.ofNanos(System.nanoTime() - before));
     }
+
+    @Test
+    void aHeartbeatClaimsOnePromptAnswer() {
+        Heartbeats beats = new Heartbeats(Duration.ofSeconds(30), Duration.ZERO);
+        assertThat(beats.claimsPromptAnswer()).isFalse();
+        beats.received(Headers.builder().uint64(ChannelHeaders.HEARTBEAT, 1).build());
+        assertThat(beats.claimsPromptAnswer()).isTrue();
+        assertThat(beats.takeDue()).isNotNull();
+        assertThat(beats.claimsPromptAnswer()).isFalse();
+    }
 }

@@ -51,6 +51,9 @@ public final class ControllerConnections implements ControllerClient {
     /** A controller that lives answers a heartbeat with its next message, and sends one at least each second then. */
     public static final Duration SILENT_AFTER = Duration.ofMillis(1500);
 
+    /** The interval of {@link #pulse}. */
+    public static final Duration PULSE = Duration.ofMillis(750);
+
     private static final Comparator<Connection> BEST_FIRST = Comparator.<Connection, Boolean>comparing(c -> c.silent)
             .thenComparingLong(c -> c.latencyNanos)
             .thenComparing(c -> c.id.value());
@@ -75,8 +78,12 @@ public final class ControllerConnections implements ControllerClient {
         volatile long latencyNanos = UNKNOWN;
         /** Counts the answers to heartbeats. */
         final AtomicLong answers = new AtomicLong();
-        /** Whether a dial found that it does not answer heartbeats. */
+        /** Whether a dial or a pulse found that it does not answer heartbeats. */
         volatile boolean silent;
+        /** The count of answers at the last pulse. */
+        volatile long answersAtPulse = -1;
+        /** What the dials that wait for this controller do when it falls silent. */
+        final Set<Runnable> onSilence = ConcurrentHashMap.newKeySet();
         /** {@link System#nanoTime} of the last sign of life. */
         volatile long heardAt = System.nanoTime();
 
@@ -176,6 +183,25 @@ public final class ControllerConnections implements ControllerClient {
             known.heardAt = System.nanoTime();
             known.answers.incrementAndGet();
             known.silent = false;
+        }
+    }
+
+    /**
+     * Finds a frozen controller of a cluster before a dial meets it. The dial's client may already have waited for the frozen router of
+     * the same server, and the two waits would add up. Older controllers answer too late for this.
+     */
+    public void pulse() {
+        if (connections.size() < 2 || !allHave(CapabilityLevel.CARDS)) {
+            return;
+        }
+        for (Connection each : connections.values()) {
+            long answers = each.answers.get();
+            if (answers == each.answersAtPulse) {
+                each.silent = true;
+                each.onSilence.forEach(Runnable::run);
+            }
+            each.answersAtPulse = answers;
+            each.channel.hurryHeartbeat();
         }
     }
 

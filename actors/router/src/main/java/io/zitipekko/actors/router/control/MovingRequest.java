@@ -71,8 +71,13 @@ final class MovingRequest {
         }
         long answers = controller.answers.get();
         controller.channel.hurryHeartbeat();
-        Cancellable look = whenSilent.apply(() -> look(controller, answers));
-        var unused = answer.whenComplete((reply, failure) -> look.cancel());
+        Cancellable timer = whenSilent.apply(() -> look(controller, answers));
+        Runnable early = () -> moveFromSilent(controller);
+        controller.onSilence.add(early);
+        var unused = answer.whenComplete((reply, failure) -> {
+            timer.cancel();
+            controller.onSilence.remove(early);
+        });
         sending.apply(controller).whenComplete((reply, failure) -> {
             if (failure != null) {
                 failed(controller, failure);
@@ -125,6 +130,17 @@ final class MovingRequest {
     private void look(Connection controller, long answersBefore) {
         if (!answer.isDone() && !controller.channel.isClosed() && controller.answers.get() == answersBefore) {
             controller.silent = true;
+            moveFromSilent(controller);
+        }
+    }
+
+    /** Leaves each controller once. */
+    private void moveFromSilent(Connection controller) {
+        boolean waitsForIt;
+        synchronized (this) {
+            waitsForIt = controller == newest;
+        }
+        if (waitsForIt && !answer.isDone() && !controller.channel.isClosed()) {
             move();
         }
     }

@@ -12,6 +12,7 @@ import io.zitipekko.transport.channel.Channel;
 import io.zitipekko.transport.channel.ChannelClosedException;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.channel.message.ChannelHeaders;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.control.ControlHeader;
@@ -35,6 +36,7 @@ final class ControllerConnectionsTest {
             "no terminators");
 
     private final ControllerConnections connections = new ControllerConnections(this::whenSilent);
+    private String revision = "rev";
     private final List<String> asked = new ArrayList<>();
     private final List<Runnable> waiting = new ArrayList<>();
     /** The controllers whose channels are closed. */
@@ -72,7 +74,9 @@ final class ControllerConnectionsTest {
                         Message.of(
                                 2,
                                 Headers.builder()
-                                        .string(ChannelHeaders.HELLO_VERSION, "v2.1.0|rev|date|linux|amd64")
+                                        .string(
+                                                ChannelHeaders.HELLO_VERSION,
+                                                "v2.1.0|" + revision + "|date|linux|amd64")
                                         .bool(ControlHeader.BINDS_WITHOUT_SESSION, !id.equals("older"))
                                         .build(),
                                 new byte[0]);
@@ -219,6 +223,37 @@ final class ControllerConnectionsTest {
         List<Runnable> due = List.copyOf(waiting);
         waiting.clear();
         due.forEach(Runnable::run);
+    }
+
+    @Test
+    void aPulseWithoutAnAnswerMovesTheWaitingDialAndTheNextOnes() {
+        revision = CapabilityLevel.CURRENT.appendTo("ziti-pekko-0.6.0");
+        connections.measured(connect("frozen", new CompletableFuture<>()), Duration.ofMillis(1));
+        ControllerId second = connect("second", new CompletableFuture<>());
+        ControllerId third = connect("third", new CompletableFuture<>());
+        connections.pulse();
+        connections.measured(second, Duration.ofMillis(2));
+        connections.measured(third, Duration.ofMillis(3));
+        CompletableFuture<Message> waits = dial();
+
+        connections.pulse();
+        assertThat(asked).containsExactly("frozen", "second");
+
+        connections.measured(second, Duration.ofMillis(2));
+        threeSecondsLater();
+        assertThat(List.of(waits, dial())).noneMatch(CompletableFuture::isDone);
+        assertThat(asked).containsExactly("frozen", "second", "second");
+    }
+
+    @Test
+    void aPulseDoesNotJudgeOlderControllers() {
+        connections.measured(connect("first", new CompletableFuture<>()), Duration.ofMillis(1));
+        connect("second", new CompletableFuture<>());
+
+        connections.pulse();
+        connections.pulse();
+
+        assertThat(connections.status()).allMatch(ControllerConnections.Status::responsive);
     }
 
     @Test

@@ -135,13 +135,10 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
     record TimedOut(int attempt) implements Command {}
 
     /** An attempt takes long, so its routers may be frozen. */
-    record Slow(int attempt) implements Command {}
+    record Slow(int attempt, Duration after) implements Command {}
 
     /** Retries the admission, or the search for a terminator and a path. */
     private record Retry() implements Command {}
-
-    /** A router that lives answers a heartbeat with its next message, and sends one at least each second then. */
-    private static final Duration SLOW_AFTER = Duration.ofMillis(1500);
 
     private static final String TIMER = "attempt";
 
@@ -318,9 +315,14 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
                 dial.logFields(id, attempt));
         awaited.addAll(routes.keySet());
         RouterId egress = plan.path().egress();
-        if (!egress.equals(entry.ingress()) && timeout.compareTo(SLOW_AFTER) > 0) {
-            state.routers().get(egress).ifPresent(ConnectedRouter::askForSignOfLife);
-            timers.startSingleTimer(TIMER, new Slow(attempt), SLOW_AFTER);
+        Duration slowAfter = egress.equals(entry.ingress())
+                ? timeout
+                : state.routers()
+                        .get(egress)
+                        .map(ConnectedRouter::askForSignOfLife)
+                        .orElse(timeout);
+        if (timeout.compareTo(slowAfter) > 0) {
+            timers.startSingleTimer(TIMER, new Slow(attempt, slowAfter), slowAfter);
         } else {
             timers.startSingleTimer(TIMER, new TimedOut(attempt), timeout);
         }
@@ -396,7 +398,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         if (attempt + 1 < state.settings().network().createCircuitRetries()
                 && state.routers()
                         .get(egress)
-                        .filter(router -> router.isQuietFor(SLOW_AFTER))
+                        .filter(router -> router.isQuietFor(slow.after()))
                         .isPresent()
                 && TerminatorSelection.select(state, entry.ingress(), dial, avoided, unable)
                         instanceof TerminatorSelection.Chosen other
@@ -406,7 +408,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         timers.startSingleTimer(
                 TIMER,
                 new TimedOut(attempt),
-                state.settings().network().routeTimeout().minus(SLOW_AFTER));
+                state.settings().network().routeTimeout().minus(slow.after()));
         return this;
     }
 

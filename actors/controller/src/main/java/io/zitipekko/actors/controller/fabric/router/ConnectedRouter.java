@@ -205,9 +205,11 @@ public final class ConnectedRouter {
                 : PeerContact.of(channel).filter(PeerContact::lost).map(PeerContact::quiet);
     }
 
-    /** A router that lives then sends something within a second. */
-    public void askForSignOfLife() {
+    /** Returns the time within which a router that lives then sends something. An older one answers at its next tick. */
+    public Duration askForSignOfLife() {
         channel.hurryHeartbeat();
+        return Duration.ofMillis(
+                CapabilityLevel.CARDS.isReachedBy(status.version().revision()) ? 750 : 1500);
     }
 
     /** Notes that it is frozen, if nothing has arrived for this time. */
