@@ -2,6 +2,7 @@
 # Three servers, of which one is half alive: tests/system/sick.sh FOLDER-OF-PACKAGE FOLDER-OF-PROVIDER PATH-OF-PEBBLE [OPTION...].
 # Needs root and systemd-nspawn. This script grows the README's server to three by the lines that it prints. sick/faults.py then injects
 # the faults and judges the results; it takes the options. The provider is an installed copy of tests/system/support/provider.
+# If OLD names the program of an older release, the servers start with that, and are upgraded one by one under the workload.
 #
 #   net1, net2, net3, laptop, login (the provider), acme (Pebble), member (a router), db1 (with systemd) --- firewall
 set -euo pipefail
@@ -11,7 +12,7 @@ provider=$(readlink -f "${2:?expected: the folder of the provider}")
 pebble=$(readlink -f "${3:?expected: the path of the program pebble}")
 if [ -z "${CI_IN_NAMESPACE:-}" ]; then
   exec unshare --net --mount --pid --fork --kill-child --mount-proc env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin CI_IN_NAMESPACE=1 \
-    "NODE=$(command -v node)" "$root/tests/system/sick.sh" "$package" "$provider" "$pebble" "${@:4}"
+    "NODE=$(command -v node)" "OLD=${OLD:-}" ZITI_PEKKO_NO_BUILD=1 "$root/tests/system/sick.sh" "$package" "$provider" "$pebble" "${@:4}"
 fi
 cd "$root"
 . tests/system/support/steps.sh
@@ -42,8 +43,9 @@ for name in net1 net2 net3; do on $name "mount --bind $work/roots.pem /etc/ssl/c
 on laptop "mount -t tmpfs -o mode=700 home /root; mkdir -p /run/etc/{upper,work}
   mount -t overlay etc -o lowerdir=/etc,upperdir=/run/etc/upper,workdir=/run/etc/work /etc; cp $work/roots.pem /etc/ssl/certs/ca-certificates.crt"
 
+first=${OLD:-ziti-pekko}
 server() { # NUMBER COMMAND
-  serve "net$1" '^The server is running' on "net$1" "echo \$\$ >pid; exec $2"
+  serve "net$1" '^The server is running' on "net$1" "echo \$\$ >pid; exec $first ${2#ziti-pekko }"
 }
 at() { on laptop "curl -fsS -o /dev/null --resolve $2:443:10.0.$1.2 https://$2$3"; } # NUMBER NAME PATH
 
@@ -88,13 +90,15 @@ events:
     subscriptions: [{type: grant}]
     handler: {type: webhook, format: json, url: "http://10.0.4.2:8080/", allowedIPs: [10.0.4.2], secret: whsec_c2ljay1zZXJ2ZXJzLXNoYXJlLXRoaXMtc2VjcmV0}
 END
-on net1 'ziti-pekko server grow --home disk/net' | tee grow.out
+on net1 "$first server grow --home disk/net" | tee grow.out
 kill "$(<net1/pid)"
 await "the end of net1" have_exited "$(<net1/pid)"
 server 1 'ziti-pekko server --home disk/net'
 for n in 2 3; do
   cp net1/join.json "net$n"
   line=$(grep -o 'ziti-pekko server --join .*' grow.out)
+  # The line of 0.5.0 lacks the ports.
+  [ -z "$OLD" ] || line='ziti-pekko server --join join.json --address HOST:443 --router-port 443 --fleet-port 6263 --home disk/net'
   server $n "${line/HOST/net$n.example.com}"
   await "the app's certificate at net$n" at $n who.net.example.com /.ziti/jwks.json
 done
@@ -107,6 +111,6 @@ await "a healthy network" on net1 'ziti-pekko status'
 say "the faults"
 on net1 "cp disk/net/admin-password $work"
 namespaces=$(for name in net1 net2 net3 firewall member; do printf '%s=%s,' $name "${machines[$name]}"; done)db1=${init[$machine]}
-on laptop "exec python3 -u $work/bin/faults.py --work $work --machines $namespaces ${*:4}"
+on laptop "exec python3 -u $work/bin/faults.py --work $work --machines $namespaces ${OLD:+--upgrade} ${*:4}"
 kill -0 "${pid[stream]}" || fail "the stream has broken"
 say "three servers are better than one"

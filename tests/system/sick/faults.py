@@ -1,14 +1,17 @@
 """Makes the server that the clients use sick, by a seed, and judges what the users and the administrator then see. It runs on the laptop."""
 
 import argparse
+import itertools
 import json
 import random
+import re
 import socket
 import sys
 import time
 from collections.abc import Callable
 from datetime import datetime
 from pathlib import Path
+from statistics import mean
 from typing import Any
 
 from network import SERVERS, Network, within
@@ -33,12 +36,18 @@ FAULTS: dict[str, Callable[[Network, int], None]] = {
 # Firewalls of the router in the actor cluster, and its new address.
 MEMBER_FAULTS = ("input", "output", "move")
 MEMBERS = 7
+RESTARTS = ("kill", "restart", "wait")
+# By how much a server's memory may rise from the third quarter of a long run to the fourth.
+GROWTH_MIB = 10
 
 
 class Trial:
-    def __init__(self, network: Network, chance: random.Random) -> None:
+    def __init__(self, network: Network, spared: int | None) -> None:
+        """The spared server is never restarted, so that its memory shows a leak."""
         self.network = network
-        self.chance = chance
+        self.chance = random.Random(0)
+        self.spared = spared
+        self.memory: list[int] = []
         self.workload = Workload()
         self.findings: list[str] = []
         self.fault = "start"
@@ -133,7 +142,7 @@ class Trial:
 
     def one_fault(self, fault: str) -> None:
         network = self.network
-        victim = network.busiest()
+        victim = network.busiest([server for server in SERVERS if server != self.spared or fault not in RESTARTS])
         others = [server for server in SERVERS if server != victim]
         self.fault = f"{fault} of net{victim}"
         print(time.strftime("%X"), self.fault)
@@ -157,7 +166,8 @@ class Trial:
         fault = self.chance.choice(("cut", "kill"))
         self.fault = f"no quorum, by {fault}"
         print(time.strftime("%X"), self.fault)
-        *victims, survivor = self.chance.sample(SERVERS, 3)
+        survivor = self.spared if fault == "kill" and self.spared else self.chance.choice(SERVERS)
+        victims = [server for server in SERVERS if server != survivor]
         since = time.time()
 
         def lose_two() -> None:
@@ -182,14 +192,15 @@ class Trial:
         print(time.strftime("%X"), self.fault)
         self.in_time("a whole actor cluster", 120, lambda: len(self.members()) == MEMBERS)
 
-        def joins() -> int:
-            return sum((network.work / f"net{server}.log").read_text().count("is a member of the actor cluster") for server in SERVERS)
+        def removed_servers() -> int:
+            logs = "".join((network.work / f"net{server}.log").read_text() for server in SERVERS)
+            return len(re.findall(r"@net\d\S+ was unreachable for too long", logs))
 
         def names_the_port() -> bool:
             problems = network.call(2, "diagnosis/status")["routers"]["problems"]
             return len(problems) == 1 and "cannot reach net2.example.com:6263" in problems[0]["text"]
 
-        before, since = joins(), time.time()
+        before, since = removed_servers(), time.time()
         if fault == "move":
             network.move_member()
             self.in_time("its removal", 20, lambda: len(self.members()) < MEMBERS)
@@ -199,7 +210,7 @@ class Trial:
             network.on("member", "nft delete table inet sick")
             self.judge_uses(since)
         self.in_time("its return", 120, lambda: len(self.members()) == MEMBERS)
-        self.require(joins() == before, "a healthy member was removed")
+        self.require(removed_servers() == before, "a healthy member was removed")
         self.heal([])
 
     def heal(self, victims: list[int]) -> None:
@@ -212,6 +223,28 @@ class Trial:
 
         self.in_time("the recovery", 120, lambda: all(self.network.is_ready(server) and is_healthy(server) for server in SERVERS))
         print("  MiB:", *(self.network.memory_mib(server) for server in SERVERS))
+        if self.spared:
+            self.memory.append(self.network.memory_mib(self.spared))
+
+    def upgrade(self) -> None:
+        """Restarts each server with the new release. Those of the old one keep serving meanwhile."""
+        for server in SERVERS:
+            self.fault = f"upgrade of net{server}"
+            print(time.strftime("%X"), self.fault)
+            others = [other for other in SERVERS if other != server]
+            self.network.stop(server)
+            self.in_time("the election", 10, lambda: self.has_leader(others))  # noqa: B023
+            since = time.time()
+            self.grant_and_end(others[0])
+            self.heal([server])
+            self.judge_uses(since)
+
+    def judge_memory(self) -> None:
+        self.fault = "memory"
+        quarter = len(self.memory) // 4
+        third, fourth = mean(self.memory[-2 * quarter : -quarter]), mean(self.memory[-quarter:])
+        print(f"  net{self.spared} has {third:.0f} MiB in the third quarter, and {fourth:.0f} MiB in the fourth")
+        self.require(fourth <= third + GROWTH_MIB, "it has not leveled off")
 
     def history(self, query: str) -> tuple[list[dict[str, Any]], list[dict[str, Any]]]:
         records, gaps, cursor = [], [], ""
@@ -250,19 +283,23 @@ class Trial:
 
 
 def main() -> None:
-    known = [*FAULTS, *MEMBER_FAULTS]
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--work", type=Path, required=True)
     parser.add_argument("--machines", required=True, help="NAME=PID,...")
     parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument("--faults", help=f"those to inject, in place of all in the seed's order: {','.join(known)}")
-    parser.add_argument("--minutes", type=int, default=0, help="repeats the faults for so long")
+    parser.add_argument("--faults", help=f"those to inject, in place of the seed's: {','.join([*FAULTS, *MEMBER_FAULTS])}")
+    parser.add_argument("--minutes", type=int, default=0, help="goes on with the next seeds for so long, and never restarts the first server")
+    parser.add_argument("--upgrade", action="store_true", help="the servers run an older release, and are upgraded first")
     options = parser.parse_args()
-    chance = random.Random(options.seed)
-    trial = Trial(Network(options.work, dict(each.split("=") for each in options.machines.split(","))), chance)
+    trial = Trial(Network(options.work, dict(each.split("=") for each in options.machines.split(","))), 1 if options.minutes else None)
+    if options.upgrade:
+        trial.upgrade()
     end = time.monotonic() + 60 * options.minutes
-    while True:
-        for fault in options.faults.split(",") if options.faults else chance.sample(known, len(known)):
+    for seed in itertools.count(options.seed):
+        print(time.strftime("%X"), "seed", seed)
+        trial.chance.seed(seed)
+        faults = [*FAULTS, trial.chance.choice(MEMBER_FAULTS)]
+        for fault in options.faults.split(",") if options.faults else trial.chance.sample(faults, len(faults)):
             (trial.one_fault if fault in FAULTS else trial.trouble_member)(fault)
         trial.lose_quorum()
         if time.monotonic() >= end:
@@ -270,8 +307,10 @@ def main() -> None:
     trial.workload.end()
     trial.judge_history()
     trial.judge_webhooks()
+    if options.minutes >= 60:
+        trial.judge_memory()
     if trial.findings:
-        sys.exit(f"seed {options.seed} has {len(trial.findings)} faults")
+        sys.exit(f"the run from seed {options.seed} has {len(trial.findings)} faults")
 
 
 main()

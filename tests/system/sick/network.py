@@ -73,14 +73,14 @@ class Network:
     def memory_mib(self, server: int) -> int:
         return int(Path(f"/proc/{self.pid(server)}/statm").read_text().split()[1]) * os.sysconf("SC_PAGESIZE") >> 20
 
-    def busiest(self) -> int:
+    def busiest(self, among: list[int]) -> int:
         """The server that the clients use."""
         rules = "; ".join(f"ip saddr {CLIENTS} ip daddr 10.0.{n}.2 counter" for n in SERVERS)
         self.on("firewall", f"nft 'table inet use {{ chain pass {{ type filter hook forward priority 0; {rules}; }}; }}'")
         time.sleep(3)
         listed = json.loads(self.on("firewall", "nft -j list table inet use; nft delete table inet use").stdout)["nftables"]
         counts = [each["rule"]["expr"][-1]["counter"]["bytes"] for each in listed if "rule" in each]
-        return SERVERS[counts.index(max(counts))]
+        return max(among, key=lambda server: counts[SERVERS.index(server)])
 
     def drop(self, server: int, rules: str) -> None:
         self.on(f"net{server}", f"nft 'table inet sick {{ chain in {{ type filter hook input priority 0; {rules}; }}; }}'")
