@@ -160,8 +160,15 @@ public final class EdgeChannels {
                 .orElse(PathWatch.Pace.NEVER);
         // A frozen router still accepts TCP connections, so its path would keep the dials waiting for long.
         paths.forEach((key, path) -> path.silent()
-                .filter(channel -> key.use() == Use.DIALING && dialsElsewhere(key.session()))
-                .ifPresent(channel -> channel.succession().abandonRequests()));
+                .filter(channel -> key.use() == Use.DIALING)
+                .ifPresent(channel -> {
+                    if (dialsElsewhere(key.session())) {
+                        channel.succession().abandonRequests();
+                    } else if (channel.succession().isSearchDue(now)) {
+                        // The list of routers may be older than the other routers.
+                        listeners.forEach(PathListener::onRouterWanted);
+                    }
+                }));
         return pace;
     }
 

@@ -11,6 +11,6 @@ public interface PathListener {
     /** A channel for hosting at this router has taken the place of a lost one. */
     default void onHostingAgain(String router) {}
 
-    /** A router drains, and no other one is connected for dialing. */
+    /** A router drains or is silent, and no other one is connected for dialing. */
     default void onRouterWanted() {}
 }

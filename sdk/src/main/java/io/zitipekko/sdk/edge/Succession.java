@@ -35,7 +35,7 @@ final class Succession {
     // Guarded by this.
     private final Set<MessageSink> told = Collections.newSetFromMap(new WeakHashMap<>());
     private long drainsSince;
-    private long nextSearch;
+    private long nextSearch = System.nanoTime();
     private int listeners;
 
     /** @param sinks a live view */

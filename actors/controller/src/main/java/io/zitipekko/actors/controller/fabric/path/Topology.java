@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /**
  * The connected routers and the usable links between them at one moment. Immutable. Computes the cheapest paths once
@@ -91,6 +92,14 @@ public final class Topology {
         return source == null || target == null
                 ? Optional.empty()
                 : trees.computeIfAbsent(source, s -> PathFinder.from(this, s)).pathTo(target);
+    }
+
+    /** The cheapest path that passes through none of these routers. It is computed for each call. */
+    public Optional<Path> shortestPathAround(RouterId from, RouterId to, Predicate<RouterId> avoided) {
+        List<Node> restricted = nodes.stream()
+                .map(node -> new Node(node.id(), node.cost(), node.noTraversal() || avoided.test(node.id())))
+                .toList();
+        return new Topology(restricted, numbers, edges).shortestPath(from, to);
     }
 
     /** The present cost of a given path. Empty if one of its links or routers is not usable. */

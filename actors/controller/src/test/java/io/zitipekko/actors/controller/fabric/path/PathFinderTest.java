@@ -45,6 +45,16 @@ class PathFinderTest {
     }
 
     @Test
+    void aFrozenRouterIsBypassedWhereAnotherWayExists() {
+        Topology topology = topology(
+                List.of(node(A), node(B), node(C)), link("ac", A, C, 1000), link("ab", A, B, 5), link("bc", B, C, 5));
+
+        assertThat(topology.shortestPathAround(A, C, B::equals).orElseThrow().nodes())
+                .containsExactly(A, C);
+        assertThat(topology.shortestPath(A, C).orElseThrow().nodes()).containsExactly(A, B, C);
+    }
+
+    @Test
     void cheapestOfSeveralLinksIsTaken() {
         Topology topology = topology(List.of(node(A), node(B)), link("dear", A, B, 50), link("cheap", B, A, 5));
 

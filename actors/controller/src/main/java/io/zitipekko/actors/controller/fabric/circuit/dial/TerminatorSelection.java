@@ -77,6 +77,8 @@ public final class TerminatorSelection {
                             + (known.isEmpty() ? "" : " allowed by policy"));
         }
         Topology topology = state.topology();
+        Predicate<RouterId> frozen = router ->
+                state.routers().get(router).filter(ConnectedRouter::seemsFrozen).isPresent();
         boolean someOnline = false;
         Map<RouterId, Optional<Path>> paths = new HashMap<>();
         List<TerminatorStrategy.Candidate> candidates = new ArrayList<>();
@@ -85,7 +87,10 @@ public final class TerminatorSelection {
                 continue;
             }
             someOnline = true;
-            Optional<Path> path = paths.computeIfAbsent(t.routerId(), r -> topology.shortestPath(ingress, r));
+            Optional<Path> path = paths.computeIfAbsent(t.routerId(), r -> topology.shortestPath(ingress, r)
+                    .map(cheapest -> cheapest.nodes().stream().anyMatch(node -> !node.equals(r) && frozen.test(node))
+                            ? topology.shortestPathAround(ingress, r, frozen).orElse(cheapest)
+                            : cheapest));
             path.ifPresent(p -> candidates.add(candidate(state, strategy.get(), t, p)));
         }
         if (candidates.isEmpty()) {
@@ -97,10 +102,7 @@ public final class TerminatorSelection {
         }
         leaveOut(candidates, terminator -> avoided.contains(terminator.id()));
         leaveOut(candidates, terminator -> unable.contains(terminator.routerId()));
-        leaveOut(candidates, terminator -> state.routers()
-                .get(terminator.routerId())
-                .filter(ConnectedRouter::seemsFrozen)
-                .isPresent());
+        leaveOut(candidates, terminator -> frozen.test(terminator.routerId()));
         leaveOut(candidates, terminator -> state.silentSince(terminator).isPresent());
         // At other routers a silence is only presumed, so the host may still be reachable there.
         leaveOut(
