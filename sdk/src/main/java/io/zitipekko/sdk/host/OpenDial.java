@@ -13,6 +13,7 @@ import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.edge.EdgeContentType;
 import io.zitipekko.transport.edge.EdgeHeader;
+import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.resume.HostedResumes;
 import io.zitipekko.transport.resume.Parties;
 import io.zitipekko.transport.resume.ResumeRequest;
@@ -141,6 +142,17 @@ final class OpenDial {
 
     private void tellRefusal(String reason) {
         span.end(reason);
+        if (early != null) {
+            // The controller takes the dial for a success. This comes first, because the dialer closes the circuit when
+            // it reads the refusal.
+            dial.channel()
+                    .sendInOrder(Message.of(
+                            EdgeContentType.HOST_REFUSED,
+                            Headers.builder()
+                                    .string(EdgeHeader.CIRCUIT_ID, dial.circuitId())
+                                    .build(),
+                            PlainText.of(reason)));
+        }
         if (admission instanceof Admission.Proved proved) {
             proved.refuse(reason);
         }

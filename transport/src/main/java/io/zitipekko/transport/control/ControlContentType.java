@@ -113,5 +113,8 @@ public final class ControlContentType {
     /** Our own message: the ends of the circuit whose id is the body may no longer take a direct path. */
     public static final int KEEP_ROUTED = 50_190;
 
+    /** Our own message: the host of an open circuit has refused its dial inside the handshake. The body has the reason. */
+    public static final int HOST_REFUSED = 50_191;
+
     private ControlContentType() {}
 }

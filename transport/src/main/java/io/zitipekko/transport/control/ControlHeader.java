@@ -95,6 +95,8 @@ public final class ControlHeader {
     public static final int CIRCUIT_LIFETIME = 50_011;
     /** 50107: string. */
     public static final int OUTSIDE_ACTOR_CLUSTER = 50_012;
+    /** 50191: string, the circuit's id. */
+    public static final int REFUSED_CIRCUIT = 50_091;
     /** 50107: bool. */
     public static final int RESTART_DUE = 50_013;
     /** 50180: string. */

@@ -62,5 +62,8 @@ public final class EdgeContentType {
      */
     public static final int DIRECT_BYTES = 10998;
 
+    /** From a host: it has refused the dial of {@link EdgeHeader#CIRCUIT_ID} inside the handshake, for this reason. Our own. */
+    public static final int HOST_REFUSED = 10999;
+
     private EdgeContentType() {}
 }

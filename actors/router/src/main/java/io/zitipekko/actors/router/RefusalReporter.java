@@ -6,6 +6,7 @@ import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.control.ControlContentType;
+import io.zitipekko.transport.control.ControlHeader;
 import io.zitipekko.transport.control.proto.Alert;
 import io.zitipekko.transport.control.proto.Alerts;
 import io.zitipekko.transport.logging.LogLine;
@@ -152,6 +153,18 @@ public final class RefusalReporter {
                         .addDetails("service: " + PlainText.of(service))
                         .addDetails("circuit: " + PlainText.of(circuit))
                         .build()));
+    }
+
+    /** A host has accepted a dial for its handshake, and has then refused it. Only the circuit's owner acts on this. */
+    public static void refusedByHost(ControllerClient controllers, String circuit, String reason) {
+        controllers.broadcast(
+                Lane.DEFAULT,
+                Message.of(
+                        ControlContentType.HOST_REFUSED,
+                        Headers.builder()
+                                .string(ControlHeader.REFUSED_CIRCUIT, circuit)
+                                .build(),
+                        PlainText.of(reason)));
     }
 
     private void send(Alert alert) {

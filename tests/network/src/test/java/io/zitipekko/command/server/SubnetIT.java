@@ -10,6 +10,7 @@ import io.zitipekko.overlay.Commands;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiOptions;
 import io.zitipekko.sdk.dial.DialOptions;
+import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.address.HostPort;
 import java.io.IOException;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterAll;
@@ -37,6 +39,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A team begins with a subnet, and narrows it. Its machines are ports of loopback. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -187,6 +191,31 @@ final class SubnetIT {
         assertThat(run("list grants")).doesNotContain("incident");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"router1", "db1"})
+    @Order(4)
+    void aFirstDialThatTheHostRefusesInsideItsHandshakeIsNoConnection(String host) throws IOException {
+        String service = "closed-" + host;
+        if (host.equals("db1")) {
+            enroll(host, "invite db1");
+        }
+        run("expose " + service + " --on " + host + " --to 1 --allow person:ann");
+        if (host.equals("db1")) {
+            PEOPLE.get(host)
+                    .bind(service, BindOptions.DEFAULTS.withKeepsTrying(true).withDecidesItself(true))
+                    .to(Sink.foreach(client -> client.refuse("connection refused")))
+                    .run(system);
+        }
+
+        await().atMost(PATIENCE).untilAsserted(() -> assertThatThrownBy(() -> dial("ann", service, "127.0.0.1:1"))
+                .hasMessageContaining("connection refused"));
+
+        await().atMost(PATIENCE).pollInSameThread().untilAsserted(() -> assertThat(
+                        run("history --kind connection --service " + service))
+                .containsPattern("failed.*connection refused")
+                .doesNotContain(" ok "));
+    }
+
     private static String pending() {
         return await().atMost(PATIENCE)
                 .pollInSameThread()
@@ -239,9 +268,11 @@ final class SubnetIT {
     }
 
     private static void join(String person, String groups) throws IOException {
-        String token = run("invite laptop --person " + person + " --group " + groups)
-                .strip()
-                .replaceFirst("(?s).* ", "");
+        enroll(person, "invite laptop --person " + person + " --group " + groups);
+    }
+
+    private static void enroll(String person, String invite) throws IOException {
+        String token = run(invite).strip().replaceFirst("(?s).* ", "");
         run("up " + token + " --enroll-only --home " + folder.resolve(person));
         try (Stream<Path> files = Files.list(folder.resolve(person).resolve("identities"))) {
             Path file = files.filter(each -> each.toString().endsWith(".json"))

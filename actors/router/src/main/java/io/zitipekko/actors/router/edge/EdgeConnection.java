@@ -287,6 +287,14 @@ public final class EdgeConnection implements ChannelHandler, HostChannel, LogSub
             case EdgeContentType.CIRCUIT_STRANDED -> new ResumeHandler(this, services).stranded(owner, message);
             case EdgeContentType.DIALER_ACCESS -> new ResumeHandler(this, services).dialerAccess(owner, message);
             case EdgeContentType.CONNECTION_LOST -> new ResumeHandler(this, services).lost(owner, message);
+            case EdgeContentType.HOST_REFUSED ->
+                message.headers()
+                        .string(EdgeHeader.CIRCUIT_ID)
+                        .filter(circuit -> hostedRelay(circuit).isPresent())
+                        .ifPresent(circuit -> RefusalReporter.refusedByHost(
+                                services.parts().controllers(),
+                                circuit,
+                                message.body().take(1024).utf8String()));
             case EdgeContentType.DIRECT_BYTES ->
                 message.headers().int32(EdgeHeader.CONN_ID).ifPresent(id -> countDirect(id, message));
             case EdgeContentType.UPDATE_TOKEN -> tokens.update(owner, message);

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.router.tunnel;
 
+import io.zitipekko.actors.router.RefusalReporter;
 import io.zitipekko.actors.router.circuit.TcpEnd;
 import io.zitipekko.actors.router.dial.EgressDial;
 import io.zitipekko.actors.router.dial.EgressDialer;
@@ -168,6 +169,10 @@ final class TunnelDialer implements EgressDialer {
         private void fail(Throwable failure) {
             Throwable cause = Cause.of(failure);
             String reason = Cause.text(cause);
+            if (early) {
+                RefusalReporter.refusedByHost(
+                        parts.controllers(), dial.circuit().value(), reason);
+            }
             if (admission instanceof Admission.Proved proved) {
                 proved.refuse(reason);
             }

@@ -41,13 +41,17 @@ import io.zitipekko.transport.xgress.CircuitId;
 import io.zitipekko.transport.xgress.PathNotice;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -88,6 +92,9 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
      * @param lifetime how long the router had the circuit until then; zero if it does not tell
      */
     public record EndClosed(RouterId from, Duration lifetime) implements Command {}
+
+    /** A router reports that the host has refused the dial inside the handshake of a verified connection. */
+    public record HostRefused(RouterId from, String reason) implements Command {}
 
     /** An inspection shows that a router has lost the circuit or one of its ends. It does not show when. */
     record FoundClosed(String reason, boolean now) implements Command {}
@@ -269,6 +276,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
                 // A circuit that is not open yet carries no data, so there is nothing to reroute.
                 .onMessage(ForwardFault.class, early -> this)
                 .onMessage(Idle.class, early -> this)
+                .onMessage(HostRefused.class, early -> this)
                 .onMessage(Move.class, early -> this)
                 .onMessage(Forget.class, early -> this)
                 .build();
@@ -314,13 +322,10 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
                 dial.routeTags(terminator, state.model().view()),
                 dial.logFields(id, attempt));
         awaited.addAll(routes.keySet());
-        RouterId egress = plan.path().egress();
-        Duration slowAfter = egress.equals(entry.ingress())
-                ? timeout
-                : state.routers()
-                        .get(egress)
-                        .map(ConnectedRouter::askForSignOfLife)
-                        .orElse(timeout);
+        Duration slowAfter = beyondIngress()
+                .map(ConnectedRouter::askForSignOfLife)
+                .max(Comparator.naturalOrder())
+                .orElse(timeout);
         if (timeout.compareTo(slowAfter) > 0) {
             timers.startSingleTimer(TIMER, new Slow(attempt, slowAfter), slowAfter);
         } else {
@@ -389,20 +394,24 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         }
     }
 
-    /** Gives up a frozen router early, if the host can be reached at another one. */
+    private Stream<ConnectedRouter> beyondIngress() {
+        return plan().path().nodes().stream().skip(1).flatMap(router -> state.routers().get(router).stream());
+    }
+
+    /** Gives up a frozen router early, if the host can be reached without it. */
     private Behavior<Command> slow(Slow slow) {
         if (slow.attempt() != attempt || plan == null) {
             return this;
         }
-        RouterId egress = plan.path().egress();
+        List<RouterId> frozen = beyondIngress()
+                .filter(router -> router.isQuietFor(slow.after()))
+                .map(ConnectedRouter::id)
+                .toList();
         if (attempt + 1 < state.settings().network().createCircuitRetries()
-                && state.routers()
-                        .get(egress)
-                        .filter(router -> router.isQuietFor(slow.after()))
-                        .isPresent()
+                && !frozen.isEmpty()
                 && TerminatorSelection.select(state, entry.ingress(), dial, avoided, unable)
                         instanceof TerminatorSelection.Chosen other
-                && !other.path().nodes().contains(egress)) {
+                && Collections.disjoint(other.path().nodes(), frozen)) {
             return timedOut(new TimedOut(attempt));
         }
         timers.startSingleTimer(

@@ -1,6 +1,7 @@
 package io.zitipekko.actors.controller.fabric.circuit;
 
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitDial;
+import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitFailure;
 import io.zitipekko.actors.controller.fabric.circuit.dial.RoutePlan;
 import io.zitipekko.actors.controller.fabric.path.Path;
 import io.zitipekko.actors.controller.fabric.path.PathFinder;
@@ -45,6 +46,9 @@ final class OpenCircuit extends AbstractBehavior<CircuitActor.Command> {
     /** Time for which a circuit does not move to a way that has failed while its own one worked. */
     private static final Duration AVOID_FOR = Duration.ofMinutes(10);
 
+    /** A handshake has 15 s, and the host's own connection some more. Later, no host can take a connection out of the history. */
+    private static final Duration REFUSED_WITHIN = Duration.ofSeconds(20);
+
     private static final String TIMER = "reroute";
 
     private final CircuitContext state;
@@ -60,6 +64,7 @@ final class OpenCircuit extends AbstractBehavior<CircuitActor.Command> {
     private boolean mixed;
 
     private @Nullable Instant rerouteUntil;
+    private boolean refused;
     private int failures;
     /** A cheaper way to which the circuit could not move; null if there is none. */
     private @Nullable Path avoided;
@@ -93,6 +98,7 @@ final class OpenCircuit extends AbstractBehavior<CircuitActor.Command> {
                 .onMessage(CircuitActor.EndClosed.class, this::endClosed)
                 .onMessage(CircuitActor.FoundClosed.class, found -> end(found.now(), found.reason(), null))
                 .onMessage(CircuitActor.Idle.class, this::idle)
+                .onMessage(CircuitActor.HostRefused.class, this::hostRefused)
                 .onMessage(CircuitActor.Move.class, this::move)
                 .onMessage(CircuitActor.RetryReroute.class, retry -> retryReroute())
                 .onMessage(CircuitActor.Remove.class, this::remove)
@@ -278,6 +284,20 @@ final class OpenCircuit extends AbstractBehavior<CircuitActor.Command> {
         return closed.lifetime().isZero()
                 ? end(false, "closed by one end")
                 : end(false, "closed by one end", late.isNegative() ? Duration.ZERO : late);
+    }
+
+    /** The circuit stays until an end closes it, because it still carries the refusal. */
+    private Behavior<CircuitActor.Command> hostRefused(CircuitActor.HostRefused report) {
+        Duration age = Duration.between(status.createdAt(), state.now());
+        if (!refused && report.from().equals(plan.path().egress()) && age.compareTo(REFUSED_WITHIN) < 0) {
+            refused = true;
+            CircuitFailure failure =
+                    new CircuitFailure(CircuitFailure.Cause.ROUTER_ERR_REJECTED_BY_APPLICATION, report.reason());
+            state.events()
+                    .publish(CircuitEvents.failed(
+                            state.now(), status.id(), dial, plan, failure, status.tags(), 0, age, false));
+        }
+        return this;
     }
 
     private Behavior<CircuitActor.Command> idle(CircuitActor.Idle idle) {

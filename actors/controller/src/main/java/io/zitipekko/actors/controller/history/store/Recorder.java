@@ -57,6 +57,9 @@ final class Recorder {
     private final Map<String, Folded> closed = new Latest<>(FOLDED_CIRCUITS);
     private final Set<Fold> changed = new HashSet<>();
     private final LogOnce faults = new LogOnce();
+    /** The circuits whose end needs no record. */
+    private final Map<String, Boolean> withdrawn = new Latest<>(4096);
+
     private long minute;
     private long limited;
 
@@ -170,6 +173,9 @@ final class Recorder {
                 new Copies(file).addOwn(lifting, entry.account());
             }
         } else {
+            if (entry.event() instanceof CircuitEvent failed) {
+                withdraw(failed);
+            }
             HistoryRecord record = new Records(entry).record().build();
             if (record.kind() == Kind.CONNECTION || record.kind() == Kind.LOGIN) {
                 foldWithinLimit(entry, record);
@@ -178,6 +184,15 @@ final class Recorder {
             } else {
                 new Copies(file).addOwn(record, entry.account());
             }
+        }
+    }
+
+    /** A dial can fail after its circuit has opened, if the host refuses it inside the handshake. Then it was no connection. */
+    private void withdraw(CircuitEvent failed) throws SQLException {
+        OptionalLong position = connections.find(failed.circuitId(), Entry.dialer(failed), Records.serviceId(failed));
+        if (position.isPresent()) {
+            file.sql.change("DELETE FROM records WHERE position = ?", position.getAsLong());
+            withdrawn.put(failed.circuitId(), true);
         }
     }
 
@@ -251,7 +266,8 @@ final class Recorder {
             folded.fold().end = end.at().isAfter(folded.fold().end) ? end.at() : folded.fold().end;
             folded.fold().seen &= end.seen();
             changed.add(folded.fold());
-        } else if (!connections.ended(id, Entry.dialer(circuit), Records.serviceId(circuit), end)) {
+        } else if (withdrawn.remove(id) == null
+                && !connections.ended(id, Entry.dialer(circuit), Records.serviceId(circuit), end)) {
             endedWithoutStart(entry, circuit, end);
         }
     }

@@ -17,6 +17,7 @@ import io.zitipekko.transport.control.RouteResult;
 import io.zitipekko.transport.control.proto.CircuitConfirmation;
 import io.zitipekko.transport.control.proto.Fault;
 import io.zitipekko.transport.control.proto.FaultSubject;
+import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Duration;
 import java.util.Optional;
@@ -44,6 +45,7 @@ public record CircuitReports(
                 .onQuick(ControlContentType.CREATE_TUNNEL_CIRCUIT_V2_REQUEST, this::dial)
                 .onQuick(ControlContentType.ROUTE_RESULT, this::routed)
                 .onQuick(ControlContentType.FAULT, this::fault)
+                .onQuick(ControlContentType.HOST_REFUSED, this::hostRefused)
                 .on(ControlContentType.CIRCUIT_CONFIRMATION, this::confirmation);
     }
 
@@ -60,6 +62,15 @@ public record CircuitReports(
         } else if (result.attempt() != RoutePlan.REROUTE_ATTEMPT) {
             router.unroute(id, true);
         }
+    }
+
+    private void hostRefused(ConnectedRouter router, Message message) {
+        message.headers()
+                .string(ControlHeader.REFUSED_CIRCUIT)
+                .map(CircuitId::new)
+                .flatMap(relay::owner)
+                .ifPresent(owner ->
+                        owner.tell(new CircuitActor.HostRefused(router.id(), PlainText.of(message.bodyText()))));
     }
 
     private void fault(ConnectedRouter router, Message message) throws InvalidProtocolBufferException {
