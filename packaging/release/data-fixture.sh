@@ -135,7 +135,7 @@ jq -n --arg at "$issuer" '{issuer: $at, jwks_uri: "\($at)/keys", authorization_e
   >.well-known/openid-configuration
 await "the provider answers" curl -sSf "$issuer/.well-known/openid-configuration"
 # Stores: sso-providers scim-tokens groups
-company=$(create sso-providers '{"name":"company","issuer":"'"$issuer"'","clientId":"ziti","domains":["example.net"]}')
+company=$(create sso-providers '{"name":"company","issuer":"'"$issuer"'","clientId":"ziti","boundOnly":false,"allowsApps":true,"domains":["example.net"]}')
 manage PUT "sso-providers/$company/scim" '{}' >scim.json
 curl -sS --fail -o /dev/null --cacert public.pem --connect-to ::127.0.0.1 "$(jq -er .data.url scim.json)/Groups" \
   -H "Authorization: Bearer $(jq -er .data.token scim.json)" -H 'Content-Type: application/scim+json' \

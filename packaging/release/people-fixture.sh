@@ -78,8 +78,8 @@ done
 python3 -m http.server --directory www --bind 127.0.0.1 $((base + 2)) >providers.log 2>&1 &
 pids+=($!)
 await curl -sSf "$providers/keys"
-manage POST sso-providers '{"name":"company","issuer":"'"$providers"'/company","clientId":"ziti","domains":["example.com"]}' >/dev/null
-manage POST sso-providers '{"name":"partner","issuer":"'"$providers"'/partner","clientId":"ziti","anyone":true}' >/dev/null
+manage POST sso-providers '{"name":"company","issuer":"'"$providers"'/company","clientId":"ziti","boundOnly":false,"allowsApps":true,"domains":["example.com"]}' >/dev/null
+manage POST sso-providers '{"name":"partner","issuer":"'"$providers"'/partner","clientId":"ziti","boundOnly":false,"allowsApps":true,"anyone":true}' >/dev/null
 
 join partner p1 '{"email":"pat@example.org","groups":["eng"]}'
 # Takes the name of the company's Erin.

@@ -153,7 +153,7 @@ export function editProvider(existing) {
       [anyone.checked, apps.checked, boundOnly.checked] = [stored.anyone, stored.allowsApps, stored.boundOnly];
     } else {
       name.value = (await data('providers', {})).length === 0 ? 'company' : '';
-      apps.checked = !(await manage('GET', 'direct-paths')).strict;
+      boundOnly.checked = true;
       choose();
       update(uris, await redirectUris());
     }

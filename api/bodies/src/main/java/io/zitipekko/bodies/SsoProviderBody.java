@@ -57,8 +57,9 @@ public record SsoProviderBody(
             @Doc("Its members may log in as administrators.") Optional<String> adminGroup,
             @Doc("After this time a device needs a new login.") Optional<Long> loginPeriodSeconds,
             @Doc("Allows logins with a device code.") Optional<Boolean> deviceCodes,
-            @Doc("Allows only logins that are bound to the device's key.") Optional<Boolean> boundOnly,
-            @Doc("Lets OpenZiti's apps log in.") Optional<Boolean> allowsApps,
+            @Doc("Allows only logins that are bound to the device's key. Default: true, unless deviceCodes is.")
+                    Optional<Boolean> boundOnly,
+            @Doc("Lets OpenZiti's apps log in. Default: false.") Optional<Boolean> allowsApps,
             @Doc("Lets a grant work on those apps, by lifting automatic verification while it lasts.")
                     Optional<Boolean> appGrants,
             Optional<String> authPolicyId,

@@ -16,7 +16,6 @@ import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.RequestPolicies;
-import io.zitipekko.actors.model.type.StrictModes;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.api.oidc.LoginClient.Answer;
@@ -131,19 +130,19 @@ final class AppsTest {
     }
 
     @Test
-    void onlyANewProviderOfAStrictNetworkForbidsThemByItself() {
-        Provider earlier = company("ann");
-        net.world.change(StrictModes.on(Instant.now()));
-        try {
-            Provider later = company("ann");
-            Provider chosen = net.add(net.settings().put("anyone", true).put("allowsApps", true));
-            net.manage("PATCH", "/" + earlier.id, Json.object().put("loginPeriodSeconds", 90));
+    void aNewProviderForbidsThemAndUnboundLoginsUnlessTheAdministratorDecidesOtherwise() {
+        Provider chosen = company("ann");
+        Provider usual = net.add(net.settings().put("anyone", true).without(List.of("allowsApps", "boundOnly")));
+        net.manage("PATCH", "/" + chosen.id, Json.object().put("loginPeriodSeconds", 90));
 
-            assertThat(List.of(earlier, later, chosen)).map(this::allowsApps).containsExactly(true, false, true);
-            assertThat(List.of(earlier, later)).map(this::offersCertificates).containsExactly(true, false);
-        } finally {
-            net.world.change(StrictModes.off());
-        }
+        assertThat(List.of(chosen, usual)).map(this::allowsApps).containsExactly(true, false);
+        assertThat(List.of(chosen, usual)).map(this::offersCertificates).containsExactly(true, false);
+        assertThat(List.of(chosen, usual))
+                .map(each -> net.manage("GET", "/" + each.id, Json.object())
+                        .json()
+                        .at("/data/boundOnly")
+                        .asBoolean())
+                .containsExactly(false, true);
     }
 
     @Test

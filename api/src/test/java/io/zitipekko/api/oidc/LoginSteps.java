@@ -67,7 +67,8 @@ final class LoginSteps {
 
     private void register(Provider provider, String name) {
         String settings = "{'name':'%s','issuer':'" + network.issuer(provider)
-                + "','clientId':'ziti','anyone':true,'adminGroup':'" + provider.admins.inTokens() + "'}";
+                + "','clientId':'ziti','boundOnly':false,'allowsApps':true,'anyone':true,'adminGroup':'"
+                + provider.admins.inTokens() + "'}";
         Answer added = network.manage("POST", "sso-providers", settings.formatted(name));
         if (added.status() == 400 && issuers > 2) {
             added = network.manage("POST", "sso-providers", settings.formatted(provider.issuer));

@@ -69,6 +69,8 @@ final class PortalApiTest {
                 .put("name", "company")
                 .put("issuer", provider.issuer("company"))
                 .put("clientId", "ziti")
+                .put("boundOnly", false)
+                .put("allowsApps", true)
                 .set("joinGroups", Json.array().add("staff"))
                 .toString();
         providerId = root.call(

@@ -76,6 +76,8 @@ final class RefusedTokenEventsTest {
                 .put("name", "company")
                 .put("issuer", provider.issuer("company"))
                 .put("clientId", "ziti")
+                .put("boundOnly", false)
+                .put("allowsApps", true)
                 .put("adminGroup", "admins");
         settings.putArray("domains").add("example.com");
         return root.call(

@@ -103,7 +103,8 @@ final class SsoApiTest {
     }
 
     private String settings(String name, String more) {
-        return "{'name':'" + name + "','issuer':'" + provider.issuer(name) + "','clientId':'ziti'," + more + "}";
+        return "{'name':'" + name + "','issuer':'" + provider.issuer(name)
+                + "','clientId':'ziti','boundOnly':false,'allowsApps':true," + more + "}";
     }
 
     private String add(String name, String more) {
@@ -602,7 +603,8 @@ final class SsoApiTest {
         String id = manage(
                         "POST",
                         "",
-                        "{'name':'authentik','issuer':'" + issuer + "','clientId':'ziti','domains':['example.com']}")
+                        "{'name':'authentik','issuer':'" + issuer
+                                + "','clientId':'ziti','boundOnly':false,'allowsApps':true,'domains':['example.com']}")
                 .json()
                 .at("/data/id")
                 .asText();
@@ -661,7 +663,8 @@ final class SsoApiTest {
         String id = manage(
                         "POST",
                         "",
-                        "{'name':'down','issuer':'" + other.issuer("down") + "','clientId':'ziti','anyone':true}")
+                        "{'name':'down','issuer':'" + other.issuer("down")
+                                + "','clientId':'ziti','boundOnly':false,'allowsApps':true,'anyone':true}")
                 .json()
                 .at("/data/id")
                 .asText();

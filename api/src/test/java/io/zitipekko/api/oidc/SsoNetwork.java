@@ -53,10 +53,15 @@ final class SsoNetwork implements AutoCloseable {
                 .asText();
     }
 
-    /** Those of a new provider, which lack only the rule on who may join. */
+    /** Those of a new provider that admits OpenZiti's apps. They lack only the rule on who may join. */
     ObjectNode settings() {
         String name = "provider" + providers++;
-        return Json.object().put("name", name).put("issuer", idp.issuer(name)).put("clientId", FakeProvider.AUDIENCE);
+        return Json.object()
+                .put("name", name)
+                .put("issuer", idp.issuer(name))
+                .put("clientId", FakeProvider.AUDIENCE)
+                .put("boundOnly", false)
+                .put("allowsApps", true);
     }
 
     Answer manage(String method, String path, JsonNode body) {

@@ -64,7 +64,7 @@ final class StolenLaptopTest {
                 "POST",
                 "sso-providers",
                 "{'name':'company','issuer':'" + provider.issuer("company")
-                        + "','clientId':'ziti','anyone':true,'adminGroup':'admins'}");
+                        + "','clientId':'ziti','boundOnly':false,'allowsApps':true,'anyone':true,'adminGroup':'admins'}");
     }
 
     @AfterEach

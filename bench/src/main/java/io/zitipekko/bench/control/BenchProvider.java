@@ -56,7 +56,8 @@ public final class BenchProvider implements AutoCloseable {
     String addTo(ApiConnection admin) {
         String providers = ApiConnection.MANAGEMENT + "sso-providers";
         String settings =
-                "{\"name\": \"bench\", \"clientId\": \"ziti\", \"anyone\": true, \"issuer\": \"" + issuer + "\"}";
+                "{\"name\": \"bench\", \"clientId\": \"ziti\", \"anyone\": true, \"boundOnly\": false, \"allowsApps\": true, \"issuer\": \""
+                        + issuer + "\"}";
         String id = admin.post(providers, settings).path("id").asText();
         return admin.answer("PUT", providers + "/" + id + "/scim", "")
                 .at("/data/token")

@@ -69,7 +69,7 @@ final class SsoOptions {
             negatable = true,
             description =
                     "Refuse logins that are not bound to this network: device codes, OpenZiti's apps that join by URL, and"
-                            + " 'up' before 0.4.0 (default: no).")
+                            + " 'up' before 0.4.0 (default: yes, unless you add --device-codes).")
     @Nullable
     Boolean boundOnly;
 
@@ -77,8 +77,7 @@ final class SsoOptions {
             names = "--apps",
             negatable = true,
             description =
-                    "Allow OpenZiti's apps, which lift 'verified: auto'. --no-apps also locks out those that have joined"
-                            + " (default: yes, but no in a strict network).")
+                    "Allow OpenZiti's apps, which phones need. Each disables 'verified: auto' for its owner's services. --no-apps also locks out those that have joined (default: no).")
     @Nullable
     Boolean apps;
 

@@ -129,6 +129,8 @@ final class Victim implements AutoCloseable {
         ObjectNode settings = object().put("name", name)
                 .put("issuer", net.provider.issuer(name))
                 .put("clientId", "ziti")
+                .put("boundOnly", false)
+                .put("allowsApps", true)
                 .put("anyone", true);
         provider = overlay.management()
                 .create("sso-providers", settings.put("authPolicyId", name).put("allowApps", true))

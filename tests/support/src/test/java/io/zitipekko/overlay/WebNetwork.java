@@ -64,6 +64,8 @@ final class WebNetwork implements AutoCloseable {
                                 .put("name", "company")
                                 .put("issuer", provider.issuer("company"))
                                 .put("clientId", "ziti")
+                                .put("boundOnly", false)
+                                .put("allowsApps", true)
                                 .put("anyone", true));
         overlay.network().enrollIdentity("host1");
         host = cli.start("tunnel", "host", "-i", home.identityFile("host1").toString());

@@ -16,7 +16,6 @@ import io.zitipekko.actors.model.id.SsoProviderId;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
-import io.zitipekko.actors.model.type.StrictModes;
 import io.zitipekko.actors.model.type.people.Apps;
 import io.zitipekko.actors.model.type.people.GroupNames;
 import io.zitipekko.actors.model.type.people.GroupPrefixes;
@@ -139,7 +138,9 @@ public final class SsoProviderResource extends EntityResource<SsoProvider> {
         Preset preset = Fields.oneOf("preset", product, SsoPresets.BY_NAME).orElse(SsoPresets.of(issuer));
         String groupsClaim = fields.kept(body.groupsClaim(), old -> Objects.toString(old.groupsClaim(), ""))
                 .orElse(SsoPresets.groupsClaim(preset));
-        boolean apps = body.allowsApps().orElse(allowsAppsByDefault(before));
+        boolean apps = body.allowsApps().orElse(before != null && before.allowsApps());
+        boolean deviceCodes =
+                fields.kept(body.deviceCodes(), SsoProvider::deviceCodes).orElse(false);
         boolean upgraded = Controllers.allHave(context.model().view(), CapabilityLevel.DECISIONS);
         boolean hadAppGrants = before != null && before.appGrants();
         String authPolicy = fields.kept(
@@ -173,9 +174,8 @@ public final class SsoProviderResource extends EntityResource<SsoProvider> {
                 .adminGroup(unlessBlank(fields.kept(body.adminGroup(), SsoProvider::adminGroup)))
                 .loginPeriodSeconds(fields.kept(body.loginPeriodSeconds(), SsoProvider::loginPeriodSeconds)
                         .orElse(SsoProviders.USUAL_PERIOD.toSeconds()))
-                .deviceCodes(fields.kept(body.deviceCodes(), SsoProvider::deviceCodes)
-                        .orElse(false))
-                .boundOnly(fields.kept(body.boundOnly(), SsoProvider::boundOnly).orElse(false))
+                .deviceCodes(deviceCodes)
+                .boundOnly(fields.kept(body.boundOnly(), SsoProvider::boundOnly).orElse(before == null && !deviceCodes))
                 .appsForbidden(!apps)
                 .appGrants(body.appGrants().orElse(before == null ? apps && upgraded : hadAppGrants))
                 .authPolicyId(Fields.id("authPolicyId", authPolicy, AuthPolicyId::new))
@@ -183,11 +183,15 @@ public final class SsoProviderResource extends EntityResource<SsoProvider> {
         SsoProviders.check(provider);
         if (provider.boundOnly() && provider.deviceCodes()) {
             throw ApiErrors.couldNotValidate(
-                    "boundOnly", "a login by device code cannot be bound: turn one of them off", true);
+                    "boundOnly",
+                    "a login by device code cannot be bound: turn one of them off, as with --no-bound-only",
+                    true);
         }
         if (provider.boundOnly() && !Controllers.allHave(context.model().view(), CapabilityLevel.NAMES)) {
             throw ApiErrors.couldNotValidate(
-                    "boundOnly", "a controller would ignore it: upgrade all controllers first", true);
+                    "boundOnly",
+                    "a controller would ignore it: upgrade all controllers first, or add --no-bound-only",
+                    true);
         }
         if (provider.appGrants() && !hadAppGrants && !upgraded) {
             throw ApiErrors.couldNotValidate(
@@ -212,12 +216,6 @@ public final class SsoProviderResource extends EntityResource<SsoProvider> {
 
     private static @Nullable String unlessBlank(Optional<String> text) {
         return text.filter(given -> !given.isBlank()).orElse(null);
-    }
-
-    private boolean allowsAppsByDefault(@Nullable SsoProvider before) {
-        return before != null
-                ? before.allowsApps()
-                : !StrictModes.isOn(context.model().view());
     }
 
     /** The provider that this request would add, after the checks of the writer. */

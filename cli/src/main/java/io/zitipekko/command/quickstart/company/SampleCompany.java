@@ -143,7 +143,7 @@ public final class SampleCompany {
 
     private void addPeople(ExampleProvider login) {
         commands.run(
-                "sso add example --issuer %s --client-id %s --domain %s --admin-group admins --login-period 12h --bound-only --no-trial",
+                "sso add example --issuer %s --client-id %s --domain %s --admin-group admins --login-period 12h --no-trial",
                 login.issuer(), ExampleProvider.CLIENT, Account.DOMAIN);
         Account.ALL.forEach(account ->
                 commands.run("sso prepare %s --group %s", account.address(), String.join(",", account.groups())));

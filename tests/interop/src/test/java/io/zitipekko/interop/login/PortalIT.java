@@ -135,6 +135,8 @@ final class PortalIT {
                 .put("name", "company")
                 .put("issuer", provider.issuer())
                 .put("clientId", "ziti")
+                .put("boundOnly", false)
+                .put("allowsApps", true)
                 .put("clientSecret", provider.logins.clientSecret)
                 .put("anyone", true)
                 .put("adminGroup", "admins");

@@ -76,14 +76,16 @@ final class SsoIT {
             String url = LineCommands.run(
                             shell,
                             "sso add company --issuer " + issuer + " --client-id ziti --domain example.com"
-                                    + " --admin-group engineering --bound-only")
+                                    + " --admin-group engineering")
                     .replaceFirst("(?s).* up '?(https://[^'\\s]+).*", "$1");
             assertThat(LineCommands.run(shell, "sso update company --no-bound-only"))
                     .contains("could use their token", "sso update company --bound-only");
             assertThat(LineCommands.run(shell, "sso update company --bound-only"))
                     .doesNotContain("could use their token");
             assertThat(LineCommands.run(
-                            shell, "sso add other --no-trial --anyone --client-id ziti --issuer " + issuer + "2"))
+                            shell,
+                            "sso add other --no-bound-only --no-trial --anyone --client-id ziti --issuer " + issuer
+                                    + "2"))
                     .contains("could use their token", "sso update other --bound-only");
             LineCommands.run(shell, "sso remove other");
             LineCommands.run(shell, "sso prepare eve@example.com");
