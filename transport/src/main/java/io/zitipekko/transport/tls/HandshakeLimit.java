@@ -1,4 +1,4 @@
-package io.zitipekko.actors.controller.raft.artery;
+package io.zitipekko.transport.tls;
 
 import io.zitipekko.transport.retry.LogOnce;
 import java.time.Duration;
@@ -15,22 +15,22 @@ import org.slf4j.LoggerFactory;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * Ends a connection to another controller whose TLS handshake gets no answer. A machine may accept a connection for a
+ * Ends a connection of a cluster port or fleet port whose TLS handshake does not finish. A stranger could otherwise hold all places of {@link UnprovedPeers}. A machine may accept a connection for a
  * process that hangs, and then lose its power. This side waits and sends nothing, so TCP never notices. Pekko would keep
  * that connection for ever, and open no other one.
  *
  * <p>Pekko has neither a time limit nor a public way to such a connection. But its actor for TLS makes the engine in its
  * constructor, and can be found at that moment.
  */
-final class HandshakeLimit {
-    static final Duration DEFAULT = Duration.ofSeconds(20);
+public final class HandshakeLimit {
+    public static final Duration DEFAULT = Duration.ofSeconds(20);
 
     private static final Logger LOG = LoggerFactory.getLogger(HandshakeLimit.class);
 
     private final Duration limit;
     private final LogOnce missing = new LogOnce();
 
-    HandshakeLimit(Duration limit) {
+    public HandshakeLimit(Duration limit) {
         this.limit = limit;
     }
 
@@ -39,7 +39,7 @@ final class HandshakeLimit {
      *
      * @param unfinished whether the handshake is still under way; any thread calls it
      */
-    void start(BooleanSupplier unfinished) {
+    public void start(BooleanSupplier unfinished) {
         CollectionConverters.asJava(ActorCell$.MODULE$.contextStack().get()).stream()
                 .filter(Objects::nonNull)
                 .filter(actor -> actor.props().actorClass() == TLSActor.class)
@@ -48,7 +48,7 @@ final class HandshakeLimit {
                         actor -> start(actor, unfinished),
                         () -> missing.log(
                                 LOG::warn,
-                                "Pekko's TLS actor not found: handshakes with other controllers have no"
+                                "Pekko's TLS actor not found: handshakes with other members have no"
                                         + " timeout, so a hung one can block a connection until restart."
                                         + " Please report this bug"));
     }

@@ -46,6 +46,11 @@ public final class UnprovedPeers {
         return waiting.size() < most && waiting.add(new WeakReference<>(engine));
     }
 
+    /** Whether the connection is open, and its peer has not proved a certificate. */
+    public static boolean waits(SSLEngine engine) {
+        return !isOver(engine);
+    }
+
     private static boolean isOver(@Nullable SSLEngine engine) {
         if (engine == null || engine.isInboundDone() || engine.isOutboundDone()) {
             return true;

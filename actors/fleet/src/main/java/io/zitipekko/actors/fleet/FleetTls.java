@@ -7,6 +7,7 @@ import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import io.zitipekko.transport.identity.trust.UntrustedPeerException;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.retry.LogOnce;
+import io.zitipekko.transport.tls.HandshakeLimit;
 import io.zitipekko.transport.tls.PeerTrust;
 import io.zitipekko.transport.tls.RetiringEngine;
 import io.zitipekko.transport.tls.SslEngines;
@@ -48,6 +49,7 @@ public final class FleetTls implements SSLEngineProvider {
     private final Supplier<Identity> identity;
     private final Members members;
     private final UnprovedPeers unproved = new UnprovedPeers();
+    private final HandshakeLimit handshakeLimit = new HandshakeLimit(HandshakeLimit.DEFAULT);
     private final Map<String, AtomicBoolean> hungUp = new ConcurrentHashMap<>();
 
     /**
@@ -68,7 +70,9 @@ public final class FleetTls implements SSLEngineProvider {
 
     @Override
     public SSLEngine createServerSSLEngine(String hostname, int port) {
-        return unproved.admit(engine(false, hostname, port));
+        SSLEngine engine = engine(false, hostname, port);
+        handshakeLimit.start(() -> UnprovedPeers.waits(engine));
+        return unproved.admit(engine);
     }
 
     @Override

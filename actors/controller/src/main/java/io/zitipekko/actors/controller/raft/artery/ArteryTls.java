@@ -2,6 +2,7 @@ package io.zitipekko.actors.controller.raft.artery;
 
 import io.zitipekko.actors.controller.cluster.RemovedMembers;
 import io.zitipekko.transport.identity.Identity;
+import io.zitipekko.transport.tls.HandshakeLimit;
 import io.zitipekko.transport.tls.RetiringEngine;
 import io.zitipekko.transport.tls.SslEngines;
 import io.zitipekko.transport.tls.UnprovedPeers;
@@ -77,7 +78,9 @@ public final class ArteryTls implements SSLEngineProvider {
 
     @Override
     public SSLEngine createServerSSLEngine(String hostname, int port) {
-        return unproved.admit(engine(false, hostname, port));
+        WatchedEngine engine = engine(false, hostname, port);
+        handshakeLimit.start(() -> UnprovedPeers.waits(engine));
+        return unproved.admit(engine);
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.zitipekko.actors.controller.cluster.RemovedMembers;
 import io.zitipekko.actors.fleet.MemberIdentities;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.SpiffeId;
+import io.zitipekko.transport.tls.HandshakeLimit;
 import io.zitipekko.transport.tls.UnprovedPeers;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -86,6 +87,18 @@ class ArteryHooksTest {
                 connection.setSoTimeout((int) PATIENCE.toMillis());
                 assertThatCode(() -> readUntilClosed(connection)).doesNotThrowAnyException();
             }
+        }
+    }
+
+    @Test
+    void aStrangerWhoSendsNothingIsClosed() throws IOException {
+        int port = start("n1", new SilentControllers(), Duration.ofMillis(300))
+                .address()
+                .getPort()
+                .orElseThrow();
+        try (Socket stranger = new Socket("127.0.0.1", port)) {
+            stranger.setSoTimeout((int) PATIENCE.toMillis());
+            assertThatCode(() -> readUntilClosed(stranger)).doesNotThrowAnyException();
         }
     }
 

@@ -8,6 +8,7 @@ import io.zitipekko.actors.controller.cluster.RemovedMembers;
 import io.zitipekko.actors.fleet.MemberIdentities;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.SpiffeId;
+import io.zitipekko.transport.tls.HandshakeLimit;
 import io.zitipekko.transport.tls.UnprovedPeers;
 import java.io.IOException;
 import java.net.InetAddress;
