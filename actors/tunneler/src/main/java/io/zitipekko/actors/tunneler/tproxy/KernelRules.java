@@ -14,6 +14,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -75,6 +77,19 @@ final class KernelRules implements Kernel {
         }
     }
 
+    /** Any user can take the socket's name, but only a tunneler can create the table. One that has just started gets some time for that. */
+    private static boolean anotherHasRules() throws IOException {
+        NftTable table = new NftTable(Program.nft());
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(5);
+        while (!table.has(Ruleset.TABLE)) {
+            if (System.nanoTime() - end > 0) {
+                return false;
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
+        }
+        return true;
+    }
+
     /** An abstract socket's name belongs to the network namespace, and is free again when its process ends. */
     private static int lock() throws IOException {
         byte[] name = LibC.unixAddress("\0ziti-pekko-tproxy".getBytes(US_ASCII));
@@ -83,6 +98,10 @@ final class KernelRules implements Kernel {
             LibC.bind(socket, name, name.length);
             return socket;
         } catch (LastErrorException e) {
+            if (!anotherHasRules()) {
+                LOG.warn("a program that is no tunneler holds the socket ziti-pekko-tproxy: 'ss -xap' shows it");
+                return socket;
+            }
             LibC.close(socket);
             throw new InterceptionUnavailableException(
                     Missing.EXCLUSIVE_USE,

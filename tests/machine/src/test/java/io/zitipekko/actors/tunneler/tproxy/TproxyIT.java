@@ -214,6 +214,20 @@ final class TproxyIT {
     }
 
     @Test
+    void aProgramThatHoldsTheSocketOfTheLockKeepsNoTunnelerFromStarting() {
+        Host host = lab.host();
+        try (Running squatter = host.start(
+                "exec python3 -uc 'import socket, time; s = socket.socket(socket.AF_UNIX); s.bind(\"\\0ziti-pekko-tproxy\"); print(\"held\"); time.sleep(600)'")) {
+            squatter.awaitLine("held");
+            try (Running first = host.start(Jvm.of(TinyTunneler.class))) {
+                first.awaitLine("started");
+                assertThat(host.start(Jvm.of(TinyTunneler.class)).finish().output())
+                        .contains("EXCLUSIVE_USE: another tunneler");
+            }
+        }
+    }
+
+    @Test
     void twoCapabilitiesAreEnoughWithoutIpv6AndSigkillLeavesNothing() {
         Host host = lab.host();
         host.run("echo 1 >/proc/sys/net/ipv6/conf/all/disable_ipv6");
