@@ -1,5 +1,8 @@
 package io.zitipekko.command.tunnel;
 
+import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.transport.identity.InvalidIdentityException;
+import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
@@ -7,10 +10,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.security.cert.X509Certificate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -18,18 +23,19 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import javax.security.auth.x500.X500Principal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Serves the identity files in a directory while they are there. It looks every second, which also works for mounted
- * secrets and network file systems. A file that fails is tried again when it changes. Other changes are ignored, because
- * the SDK itself rewrites a file when it renews its certificate.
+ * secrets and network file systems. A file that fails is tried again when it changes. A working one counts as replaced only if it names another identity, because the SDK itself rewrites a file when it renews its certificate.
  */
 final class IdentityDirectory implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(IdentityDirectory.class);
 
-    private record Attempt(FileTime written, CompletableFuture<?> login) {}
+    /** @param subject of the file's certificate; empty if that is not in the file, or is unreadable */
+    private record Attempt(FileTime written, Optional<X500Principal> subject, CompletableFuture<?> login) {}
 
     private final Path directory;
     private final Logins logins;
@@ -80,16 +86,42 @@ final class IdentityDirectory implements AutoCloseable {
 
     private void serve(Path file, FileTime written) {
         Attempt last = known.get(file);
-        if (last != null
-                && !(last.login().isCompletedExceptionally() && !last.written().equals(written))) {
+        if (last != null && last.written().equals(written)) {
             return;
+        }
+        Optional<X500Principal> subject = subject(file);
+        if (last != null && !last.login().isCompletedExceptionally()) {
+            if (subject.isEmpty() || last.subject().isEmpty() || subject.equals(last.subject())) {
+                // A login under way may still fail with the former content.
+                if (last.login().isDone()) {
+                    known.put(file, new Attempt(written, last.subject(), last.login()));
+                }
+                return;
+            }
+            LOG.info("{} has another identity, logging the former one out", file);
+            logins.remove(file);
         }
         CompletionStage<?> login = logins.add(file).whenComplete((ziti, failure) -> {
             if (failure != null && Files.exists(file)) {
-                LOG.warn("skipping {} until it changes: {}", file, logins.explained(failure, file));
+                LOG.warn(
+                        logins.willRetry(failure) ? "{} cannot log in yet: {}" : "skipping {} until it changes: {}",
+                        file,
+                        logins.explained(failure, file));
             }
         });
-        known.put(file, new Attempt(written, login.toCompletableFuture()));
+        known.put(file, new Attempt(written, subject, login.toCompletableFuture()));
+    }
+
+    private static Optional<X500Principal> subject(Path file) {
+        try {
+            return Optional.ofNullable(ZitiIdentityFile.read(file).cert())
+                    .filter(cert -> cert.startsWith("pem:"))
+                    .flatMap(cert -> Pem.certificates(cert.substring("pem:".length())).stream()
+                            .findFirst())
+                    .map(X509Certificate::getSubjectX500Principal);
+        } catch (IOException | IllegalArgumentException | InvalidIdentityException halfWritten) {
+            return Optional.empty();
+        }
     }
 
     @Override

@@ -148,6 +148,11 @@ final class Logins {
                 .orElseGet(() -> Explanation.of(failure));
     }
 
+    /** Whether {@code up} goes on asking, and logs in once the reason is gone. */
+    boolean willRetry(Throwable failure) {
+        return home.isPresent() && ApiAnswers.loginRefusal(failure).isPresent();
+    }
+
     /** Logs in again, if a controller has refused the first login of this file and told why. */
     void retryRefused(Path file) {
         CompletableFuture<ZitiContext> login = logins.get(key(file));

@@ -97,6 +97,16 @@ class TunnelCommandIT {
                 }
                 await().atMost(MiniOverlay.PATIENCE)
                         .until(() -> tunnel.engine().status().counters().open() == 0);
+                overlay.client("bob").write(identities.resolve("host.json"));
+                await().alias("the file's new identity")
+                        .atMost(MiniOverlay.PATIENCE)
+                        .ignoreExceptions()
+                        .until(() -> !tunnel.engine()
+                                .status()
+                                .identities()
+                                .get(1)
+                                .dialed()
+                                .isEmpty());
             } finally {
                 MiniOverlay.await(tunnel.stop());
             }
