@@ -156,7 +156,13 @@ public record HostTarget(
     }
 
     private String chosenProtocol(DialedAddress client) {
-        String wanted = client.get(DialedAddress.PROTOCOL);
+        // An SDK that dials by the service's name sends no address, and has a stream.
+        String wanted = client.values()
+                .getOrDefault(
+                        DialedAddress.PROTOCOL,
+                        allowedProtocols.size() == 1
+                                ? allowedProtocols.iterator().next()
+                                : "tcp");
         if (!allowedProtocols.contains(wanted)) {
             throw new RouteException(
                     RouteErrorCode.GENERIC,

@@ -126,12 +126,26 @@ final class HostConfigsTest {
                 .hasMessageContaining(text);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"\"tcp\", \"udp\" | tcp:db:53", "\"udp\" | udp:db:53"})
+    void aDialByNameReachesASimpleServiceOfTheConsole(String protocols, String server) {
+        String config = "{\"forwardProtocol\": true, \"allowedProtocols\": [" + protocols
+                + "], \"address\": \"db\", \"port\": 53}";
+        assertThat(read("host.v1", config)
+                        .get(0)
+                        .target()
+                        .server(AppData.read(Optional.empty()).dialed()))
+                .hasToString(server);
+    }
+
     @Test
     void aClientWithoutAnAddressIsToldWhatIsMissing() {
         HostTarget target = read("host.v1", ANY).get(0).target();
 
         assertThatThrownBy(() -> target.server(AppData.read(Optional.empty()).dialed()))
-                .hasMessageContaining("dst_protocol")
+                .hasMessageContaining("dst_ip")
                 .hasMessageContaining("intercept.v1");
         assertThatThrownBy(() -> AppData.read(Optional.of(new byte[] {1, 2}))).isInstanceOf(RouteException.class);
         assertThatThrownBy(() -> target.server(new DialedAddress(Map.of("connType", "resolver"))))
