@@ -105,6 +105,9 @@ public final class ServerCommand implements Callable<Integer> {
     CommandSpec command;
 
     @Mixin
+    AddressChange newName = new AddressChange();
+
+    @Mixin
     AcmeOptions acme = new AcmeOptions();
 
     @Mixin
@@ -169,6 +172,7 @@ public final class ServerCommand implements Callable<Integer> {
             if (!first) {
                 check(files, config);
             }
+            config = newName.apply(files, config);
             config = acme.apply(files, config);
             config = fleet.apply(files, config);
             config = loadBalancers.apply(files, config);
@@ -244,9 +248,10 @@ public final class ServerCommand implements Callable<Integer> {
                 TransportAddress.parse("tls:" + config.settings().edgeApi().hostAndPort());
         if (!address.isEmpty()
                 && !AddressOption.read(address, known.port()).hostAndPort().equalsIgnoreCase(known.hostAndPort())) {
-            throw new CommandFailure("--address " + address + ": the network in " + files.folder() + " has the address "
-                    + known.hostAndPort() + ", which its certificates and identities name. Leave out --address; or see"
-                    + " 'Change the address' in docs/guides/server.md; or choose an empty --home for a new network");
+            throw new CommandFailure(
+                    "--address " + address + ": the network in " + files.folder() + " has the address "
+                            + known.hostAndPort()
+                            + ", which its certificates and identities name. Leave out --address; or move it with --new-name; or choose an empty --home for a new network");
         }
         boolean member = config.cluster().host().isPresent();
         if (join != null && !member) {

@@ -248,13 +248,7 @@ public record ServerHome(Path folder) {
                     + (ranges.isEmpty() ? "" : line + newline);
         };
         editController(change);
-        try {
-            if (Files.exists(routerFile())) {
-                WholeFile.replace(routerFile(), change.apply(SavedText.read(routerFile(), MAX_CONFIG_BYTES)));
-            }
-        } catch (IOException e) {
-            throw new NodeException(routerFile() + " cannot be changed: " + Explanation.of(e), e);
-        }
+        editRouter(change);
     }
 
     /** Names the controllers that this one asks if its data directory is ever empty. */
@@ -307,5 +301,29 @@ public record ServerHome(Path folder) {
         byte[] random = new byte[bytes];
         new SecureRandom().nextBytes(random);
         return HexFormat.of().formatHex(random);
+    }
+
+    /** Puts another host name into both config files, and discards the router's certificates, so that it enrolls again. Safe to repeat. */
+    public void rename(String from, String to) {
+        Pattern old = Pattern.compile("(?i)(?<![\\w./-])" + Pattern.quote(from) + "(?![\\w./-])");
+        UnaryOperator<String> change = before -> old.matcher(before).replaceAll(Matcher.quoteReplacement(to));
+        try {
+            StoreCopy.delete(folder.resolve("router"));
+        } catch (IOException e) {
+            throw new NodeException("cannot remove the router's certificates: " + Explanation.of(e), e);
+        }
+        editRouter(change);
+        // This comes last, because the next start takes the address from it.
+        editController(change);
+    }
+
+    private void editRouter(UnaryOperator<String> change) {
+        try {
+            if (Files.exists(routerFile())) {
+                WholeFile.replace(routerFile(), change.apply(SavedText.read(routerFile(), MAX_CONFIG_BYTES)));
+            }
+        } catch (IOException e) {
+            throw new NodeException(routerFile() + " cannot be changed: " + Explanation.of(e), e);
+        }
     }
 }

@@ -283,9 +283,7 @@ final class DailyLifeIT {
         run(joining("offline-host", invite("offline-host")));
         run(joining("branch", invite("moving --router")));
         run("stop server");
-        run("pki renew --add-dns new.test " + folder.resolve("net/pki/intermediate-ca/certs/ctrl1.chain.pem"));
-        machine.run("cd " + folder + "/net; sed -i s/old.test/new.test/g controller.yml router.yml; rm -r router");
-        shell.send("& server" + home("net")).awaitLine("is running");
+        shell.send("& server --new-name new.test" + home("net")).awaitLine("is running");
 
         shell.send("& up" + home("online")).awaitLine("Connected as online");
         try {
