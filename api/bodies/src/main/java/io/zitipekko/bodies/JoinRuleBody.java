@@ -36,5 +36,7 @@ public record JoinRuleBody(
             @Doc("Patterns for each claim's name or JSON pointer.") Map<String, List<String>> claims,
             @Doc("Of the jobs' identities.") Optional<List<String>> roleAttributes,
             Optional<Long> lifetimeSeconds,
-            Optional<Long> maxJobs) {}
+            Optional<Long> maxJobs,
+            @Doc("Replaces the rule of this name, and deletes the identities of its jobs.")
+                    Optional<Boolean> replace) {}
 }

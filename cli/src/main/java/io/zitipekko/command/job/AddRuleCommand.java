@@ -86,6 +86,11 @@ final class AddRuleCommand implements Runnable {
     @Nullable
     String url;
 
+    @Option(
+            names = "--replace",
+            description = "Replace the rule of this name, if there is one. Its running jobs lose their identities.")
+    boolean replace;
+
     @Override
     public void run() {
         JoinRuleBodyCreateBuilder rule = terms();
@@ -96,7 +101,11 @@ final class AddRuleCommand implements Runnable {
                 : JoinUrl.of(login, client)
                         .orElseThrow(() ->
                                 new CommandFailure("this login has no root CA to pin, or more than four: add --url"));
-        client.create(CiCommand.RULES, rule.audience(network).build());
+        client.create(
+                CiCommand.RULES,
+                rule.audience(network)
+                        .replace(replace ? Optional.of(true) : Optional.empty())
+                        .build());
 
         String source = preset.equalsIgnoreCase("kubernetes") ? " --oidc-token-file FILE" : "";
         String quoted = Launcher.quoted(network);

@@ -108,12 +108,20 @@ public final class JoinRuleResource extends EntityResource<JoinRule> {
     }
 
     private CompletionStage<ApiResponse> add(RequestContext request) {
+        Fields<JoinRule> fields = Fields.create(request.jsonObject());
+        JoinRuleBody.Create body = fields.as(JoinRuleBody.Create.class);
+        // The id stays, so that the tokens that jobs have spent stay spent.
+        JoinRule old = context.model()
+                .view()
+                .find(JoinRules.TYPE, JoinRules.BY_NAME, body.name())
+                .filter(any -> body.replace().orElse(false))
+                .orElse(null);
         JoinRule wanted =
-                read(Fields.create(request.jsonObject()), context.ids().next(), request.now());
+                read(fields, old == null ? context.ids().next() : old.id().value(), request.now());
         JoinRules.checkTerms(wanted);
         return JoinRuleKeys.settle(wanted, context.externalTokens())
                 .thenCompose(rule ->
-                        context.writes().put(request.author(), List.of(new Change.Put<>(JoinRules.TYPE, rule, null))))
+                        context.writes().put(request.author(), List.of(new Change.Put<>(JoinRules.TYPE, rule, old))))
                 .thenApply(commit -> created(wanted));
     }
 }

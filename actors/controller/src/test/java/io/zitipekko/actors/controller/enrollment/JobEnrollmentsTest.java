@@ -134,6 +134,23 @@ class JobEnrollmentsTest {
     }
 
     @Test
+    void aReplacedRuleEndsItsJobsAndStillKnowsTheirTokens() {
+        add(github("replaced"));
+        String token = token();
+        EnrolledIdentity job = join(FIRST, "replaced", token).join();
+        JoinRule stored = FIRST.model
+                .view()
+                .find(JoinRules.TYPE, JoinRules.BY_NAME, "replaced")
+                .orElseThrow();
+
+        FIRST.put(Samples.replace(JoinRules.TYPE, stored, stored.withMaxJobs(3)));
+
+        assertThat(exists(job)).isFalse();
+        assertThat(join(FIRST, "replaced", token)).failsWithin(Duration.ofMinutes(1));
+        assertThat(exists(join(FIRST, "replaced", token()).join())).isTrue();
+    }
+
+    @Test
     void aJobGetsAnEphemeralIdentityWhoseCertificateEndsWithTheLifetime() {
         add(github("deploy"));
 

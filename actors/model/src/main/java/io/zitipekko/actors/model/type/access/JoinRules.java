@@ -142,6 +142,10 @@ public final class JoinRules {
 
         @Override
         public List<Change> onPut(JoinRule rule, @Nullable JoinRule before, Entities entities) {
+            if (before != null) {
+                // Its jobs have joined under other terms.
+                return onDelete(before, entities);
+            }
             if (entities.get(AuthPolicies.TYPE, AUTH_POLICY).isPresent()) {
                 return List.of();
             }
