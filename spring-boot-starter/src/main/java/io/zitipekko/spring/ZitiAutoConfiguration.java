@@ -6,6 +6,7 @@ import io.zitipekko.sdk.ZitiOptions;
 import io.zitipekko.sdk.socket.ZitiSockets;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -30,12 +31,14 @@ public class ZitiAutoConfiguration {
             @Value("${ziti.id}") Path identityFile,
             @Value("${ziti.renew:true}") boolean renew,
             @Value("${ziti.direct-paths:true}") boolean directPaths,
+            @Value("${ziti.resume-timeout:0s}") Duration resumeTimeout,
             @Value("${" + ServiceHosting.KEEP_TRYING + ":false}") boolean keepsTrying,
             ObjectProvider<OpenTelemetry> telemetry)
             throws IOException {
         ZitiOptions options = ZitiOptions.DEFAULTS
                 .withRenewal(renew)
                 .withDirectPaths(directPaths)
+                .withResumeTimeout(resumeTimeout)
                 .withKeepsTrying(keepsTrying);
         // Spring Boot does not make its instance the global one.
         OpenTelemetry instance = telemetry.getIfUnique();

@@ -1,6 +1,7 @@
 package io.zitipekko.sdk.socket;
 
 import io.zitipekko.sdk.ZitiOptions;
+import io.zitipekko.transport.text.GoDuration;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -50,7 +51,10 @@ final class SharedLogin {
 
     /** The options that the program's system properties ask for. */
     private static ZitiOptions options() {
-        return ZitiOptions.DEFAULTS.withRenewal(isOn("ziti.renew")).withDirectPaths(isOn("ziti.direct-paths"));
+        return ZitiOptions.DEFAULTS
+                .withRenewal(isOn("ziti.renew"))
+                .withDirectPaths(isOn("ziti.direct-paths"))
+                .withResumeTimeout(GoDuration.parse(System.getProperty("ziti.resume-timeout", "0s")));
     }
 
     private static boolean isOn(String property) {
