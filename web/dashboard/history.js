@@ -44,6 +44,7 @@ function notes({ id, problem, oldest, gaps }, alone) {
  */
 async function save(of, progress) {
   const text = [HEAD];
+  let whole = true;
   /** @type {string | null} */
   let cursor = '';
   while (cursor !== null && progress.isConnected) {
@@ -52,12 +53,13 @@ async function save(of, progress) {
     const page = await get('history', { ...of, limit: '500', ...(cursor && { cursor }) });
     const missing = page.controllers.find(({ problem }) => problem);
     if (missing) throw new Error(`Records of controller ${missing.id} are missing: ${missing.problem}.`);
+    whole &&= page.controllers.every(({ gaps }) => gaps.every((gap) => gap.cause === 'removed'));
     text.push(...page.records.map(line));
     if (text.length - 1 > MOST_SAVED) throw new Error(`There are more than ${count(MOST_SAVED)} records. Choose a shorter period, or use: ziti-pekko history --csv`);
     cursor = page.next;
   }
   if (cursor !== null) return;
-  download('history.csv', text);
+  download(whole ? 'history.csv' : 'history-with-gaps.csv', text);
   update(progress, `Saved ${count(text.length - 1)} records.`);
 }
 

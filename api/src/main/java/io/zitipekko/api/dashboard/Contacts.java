@@ -7,7 +7,9 @@ import io.zitipekko.actors.controller.event.access.TokenSessionEvent;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.people.People;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Map;
@@ -24,6 +26,8 @@ final class Contacts {
     private final Model model;
     private final Map<IdentityId, Instant> latest = new ConcurrentHashMap<>();
 
+    private final Map<PersonId, Instant> inPortal = new ConcurrentHashMap<>();
+
     Contacts(Model model, Instant since) {
         this.model = model;
         this.since = since;
@@ -36,6 +40,12 @@ final class Contacts {
             note(tokens.identityId(), tokens.at());
         } else if (event instanceof AuthenticationEvent login && login.success() && login.identityId() != null) {
             note(login.identityId(), login.at());
+        } else if (event instanceof AuthenticationEvent login && login.success() && login.personId() != null) {
+            inPortal.put(login.personId(), login.at());
+            ModelView view = model.view();
+            if (inPortal.size() > 2 * view.count(People.TYPE)) {
+                inPortal.keySet().removeIf(id -> view.get(People.TYPE, id).isEmpty());
+            }
         }
     }
 
@@ -50,5 +60,10 @@ final class Contacts {
 
     Optional<Instant> of(IdentityId identity) {
         return Optional.ofNullable(latest.get(identity));
+    }
+
+    /** The last login to the portal. */
+    Optional<Instant> of(PersonId person) {
+        return Optional.ofNullable(inPortal.get(person));
     }
 }

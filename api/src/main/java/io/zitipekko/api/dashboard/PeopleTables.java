@@ -158,10 +158,12 @@ record PeopleTables(Snapshot network, Contacts contacts, Instant now) {
                 Names.of(person.groups().stream(), mostNames),
                 owner.identities().size(),
                 owner.identities().stream().filter(network::isOnline).count(),
-                contact(Stream.concat(
-                                owner.identities().stream(),
-                                SsoAdministrators.identityOf(network.view, person.id()).stream())
-                        .toList()));
+                contact(
+                        Stream.concat(
+                                        owner.identities().stream(),
+                                        SsoAdministrators.identityOf(network.view, person.id()).stream())
+                                .toList(),
+                        contacts.of(person.id())));
     }
 
     IdentityRow identity(Identity identity, int mostNames) {
@@ -186,7 +188,7 @@ record PeopleTables(Snapshot network, Contacts contacts, Instant now) {
                 network.state(Owner.of(identity), now),
                 reported(identity.envInfo(), "os", "osRelease", "arch"),
                 application.isEmpty() ? reported(sdk, "type", "version") : application,
-                contact(List.of(identity)),
+                contact(List.of(identity), Optional.empty()),
                 LoginPeriods.end(network.view, identity.id()).orElse(null));
     }
 
@@ -203,14 +205,16 @@ record PeopleTables(Snapshot network, Contacts contacts, Instant now) {
                 .collect(Collectors.joining(" ")));
     }
 
-    private Contact contact(List<Identity> identities) {
+    private Contact contact(List<Identity> identities, Optional<Instant> inPortal) {
         // An SSO login from before the start need not be the last contact.
         Stream<Instant> logins = identities.stream()
                 .flatMap(identity -> network.view.get(Devices.TYPE, identity.id()).map(Device::lastLogin).stream())
                 .filter(contacts.since::isBefore);
         return new Contact(
                 identities.stream().anyMatch(network::isOnline),
-                Stream.concat(logins, identities.stream().flatMap(identity -> contacts.of(identity.id()).stream()))
+                Stream.concat(
+                                Stream.concat(logins, inPortal.stream()),
+                                identities.stream().flatMap(identity -> contacts.of(identity.id()).stream()))
                         .max(Comparator.naturalOrder())
                         .orElse(null),
                 identities.stream().allMatch(identity -> enrollment(identity).startsWith("token "))

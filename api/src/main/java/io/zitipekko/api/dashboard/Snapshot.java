@@ -8,6 +8,7 @@ import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.actors.controller.status.RouterStatus;
+import io.zitipekko.actors.controller.status.TerminatorStatus;
 import io.zitipekko.actors.fleet.FleetNode;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.destination.Overlaps;
@@ -177,6 +178,9 @@ final class Snapshot {
     final long peopleOnline;
 
     private final FabricDirectory fabric;
+    /** Whether a host is silent at all its terminators, as a frozen one is whose machine still answers. */
+    private final Map<IdentityId, Boolean> silentHosts;
+
     private final Function<Service, Optional<Instant>> workedAt;
     private final Optional<WebDomain> webDomain;
     private final Map<ServiceId, ServiceAddresses> addresses = new ConcurrentHashMap<>();
@@ -200,6 +204,13 @@ final class Snapshot {
         this.fabric = fabric;
         this.health = health;
         this.workedAt = workedAt;
+        silentHosts = fabric.terminators().stream()
+                .map(TerminatorStatus::terminator)
+                .filter(each -> each.hostId() != null)
+                .collect(Collectors.toMap(
+                        each -> Objects.requireNonNull(each.hostId()),
+                        each -> fabric.silentSince(each).isPresent(),
+                        Boolean::logicalAnd));
         Map<String, String> controllerProblems = byName(health.controllers());
         Map<String, String> routerProblems = byName(health.routers());
         serviceProblems = byName(health.services());
@@ -408,7 +419,7 @@ final class Snapshot {
                 ? fabric.router(new RouterId(identity.id().value()))
                         .filter(router -> fabric.silentSince(router.id()).isEmpty())
                         .isPresent()
-                : fabric.isOnline(identity.id());
+                : fabric.isOnline(identity.id()) && !silentHosts.getOrDefault(identity.id(), false);
     }
 
     String routerName(RouterId id) {

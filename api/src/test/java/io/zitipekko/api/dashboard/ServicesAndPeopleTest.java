@@ -3,6 +3,7 @@ package io.zitipekko.api.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.zitipekko.actors.controller.event.access.AuthenticationEvent;
 import io.zitipekko.actors.controller.event.access.SdkEvent;
 import io.zitipekko.actors.model.entity.EdgeRouterBuilder;
 import io.zitipekko.actors.model.entity.EdgeRouterPolicy;
@@ -13,6 +14,7 @@ import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.EdgeRouterPolicyId;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServicePolicyId;
 import io.zitipekko.actors.model.type.EdgeRouterPolicies;
@@ -317,5 +319,13 @@ final class ServicesAndPeopleTest {
         assertThat(tables.people(Optional.empty(), new Search("SALES", 0, 5)).rows())
                 .extracting(PeopleTables.PersonRow::name)
                 .containsExactly("bob");
+
+        PersonId bob =
+                new PersonId(tables.people(Optional.empty(), ALL).rows().get(1).id());
+        contacts.on(new AuthenticationEvent(
+                NOW, true, AuthenticationEvent.Method.EXTERNAL_TOKEN, null, null, null, "", "", false, bob, null, ""));
+        assertThat(tables.people(Optional.empty(), ALL).rows().get(1).contact().at())
+                .as("a login to the portal")
+                .isEqualTo(NOW);
     }
 }
