@@ -11,6 +11,7 @@ import io.zitipekko.actors.model.policy.PolicyIndex;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.people.DeviceNames;
+import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.people.Subject;
 import io.zitipekko.actors.model.type.web.WebApps;
 import io.zitipekko.actors.model.writer.Draft;
@@ -176,7 +177,9 @@ final class AccessChanges {
             boolean always = known.person() == null && state.at().equals(Instant.MAX);
             (always ? known.identities() : known.usable(state.view(), state.at()))
                     .forEach(identity -> devices.put(identity.name(), identity));
-            known.newDevice().ifPresent(identity -> devices.put("", identity));
+            known.newDevice()
+                    .filter(any -> known.person() == null || !SsoProviders.keepsOut(state.view(), known.person()))
+                    .ifPresent(identity -> devices.put("", identity));
         });
         return devices;
     }

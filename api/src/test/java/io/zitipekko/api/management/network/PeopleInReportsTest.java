@@ -184,7 +184,7 @@ class PeopleInReportsTest {
     }
 
     @Test
-    void aPersonWhomScimHasInNoGroupThatMayJoinFailsOnlyATestThatTheyMayDial() {
+    void aPersonWhomScimHasInNoGroupThatMayJoinGainsNothingAndFailsATestThatTheyMayDial() {
         SsoProvider company =
                 world.model.view().all(SsoProviders.TYPE).iterator().next();
         Person hal = Samples.person("hal").withScimId("s1").withScimGroups(Set.of("finance"));
@@ -198,6 +198,7 @@ class PeopleInReportsTest {
                 .asString()
                 .endsWith("fails: hal is in no group that may join this network");
         assertThat(failures("group:finance", "person:hal may not dial payroll")).hasSize(1);
+        assertThat(planned("gains", payroll("group:finance"))).containsExactly("ben");
         assertThat(failures("group:finance", "person:ben may dial payroll"))
                 .as("his next login may bring other groups")
                 .isEmpty();
