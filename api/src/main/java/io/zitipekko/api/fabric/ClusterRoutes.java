@@ -62,6 +62,9 @@ final class ClusterRoutes {
                 .put("connected", member.connected())
                 .put("readOnly", false)
                 .put("preferredLeader", member.preferredLeader());
+        if (member.index() >= 0) {
+            out.put("index", member.index()).put("checksum", member.checksum());
+        }
         if (!member.note().isEmpty()) {
             // Our own field. OpenZiti's clients ignore it.
             out.put("note", member.note());

@@ -5,7 +5,7 @@ import io.zitipekko.command.Table;
 
 /**
  * The controllers of a network, with OpenZiti's columns, the number of the newest change that each one has, the
- * checksum of all changes up to there, and its problem. The API tells neither number nor checksum.
+ * checksum of all changes up to there, and its problem.
  */
 final class MemberTable {
 
