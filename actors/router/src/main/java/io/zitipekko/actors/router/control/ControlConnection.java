@@ -235,7 +235,10 @@ final class ControlConnection extends AbstractBehavior<ControlConnection.Command
             sinceNanos = System.nanoTime();
         }
         Duration delay = backoff.next(m.rejected() ? AFTER_REJECTION : afterFailure(elapsed()));
-        if (warning.isDue(backoff.failures(), m.why())) {
+        // A standalone controller that is connected has only moved away from this address.
+        boolean isFormer =
+                connections.members().isEmpty() && !connections.connected().isEmpty();
+        if (!isFormer && warning.isDue(backoff.failures(), m.why())) {
             getContext()
                     .getLog()
                     .warn("cannot connect to controller {} (attempt {}): {}", address, backoff.failures(), m.why());
