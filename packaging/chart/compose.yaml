@@ -4,6 +4,11 @@
 # Its ports are open to this machine only. ZITI_PEKKO_HOST=ctrl.example.net, the machine's own name, opens them to others.
 name: @name@
 
+# Docker's default keeps logs until the disk is full.
+x-logging: &logging
+  driver: json-file
+  options: { max-size: 20m, max-file: "5" }
+
 services:
   controller:
     image: @image@:@version@
@@ -12,6 +17,7 @@ services:
     restart: unless-stopped
     tmpfs: [ "/tmp:exec,mode=1777" ]
     cap_drop: [ ALL ]
+    logging: *logging
     security_opt: [ "no-new-privileges:true" ]
     environment:
       ZITI_PEKKO_ADDRESS: ${ZITI_PEKKO_HOST:-localhost}:1280
@@ -32,6 +38,7 @@ services:
     restart: on-failure
     tmpfs: [ "/tmp:exec,mode=1777" ]
     cap_drop: [ ALL ]
+    logging: *logging
     security_opt: [ "no-new-privileges:true" ]
     depends_on:
       controller: { condition: service_healthy }
@@ -50,6 +57,7 @@ services:
     restart: unless-stopped
     tmpfs: [ "/tmp:exec,mode=1777" ]
     cap_drop: [ ALL ]
+    logging: *logging
     security_opt: [ "no-new-privileges:true" ]
     depends_on:
       router-token: { condition: service_completed_successfully }
