@@ -42,8 +42,12 @@ final class ChangeSignals {
     private static final Backoff.Policy REVIEWS =
             Backoff.Policy.doubling(REVIEW, REVIEW).with(Backoff.Jitter.SHORTEN);
 
-    /** The controller that we ask may be behind the router, so what a router announces is read again after these times. */
-    private static final List<Duration> LAGS = List.of(Duration.ofSeconds(3), Duration.ofSeconds(20));
+    /**
+     * The controller that we ask may be behind the router, so what a router announces is read again after these times.
+     * A controller that is cut off marks its answers as stale after 2 s, and one that lags after 3 s.
+     */
+    private static final List<Duration> LAGS =
+            List.of(Duration.ofSeconds(2), Duration.ofSeconds(3), Duration.ofSeconds(20));
 
     private final ActorSystem system;
     private final SessionRefresher keeper;
