@@ -20,7 +20,7 @@ const find = (collection, key, value) => get(collection, { filter: `${key}="${va
 /** @type {(token: string, expiresAt: string, sshUsers?: string) => Promise<HTMLElement[]>} */
 async function handOver(token, expiresAt, sshUsers) {
   const up = `up ${token}${sshUsers ? ` --service --allow-ssh ${sshUsers.includes('\\') ? `'${sshUsers}'` : sshUsers}` : ''}`;
-  const file = el('a', { class: 'action', download: 'invitation.jwt', href: `data:application/octet-stream,${token}` }, 'Save it for OpenZiti’s apps');
+  const file = el('a', { class: 'action', download: 'invitation.jwt', href: `data:application/octet-stream,${token}` }, 'Save it for OpenZiti’s tunnelers');
   // The token is shown only now, so a failure here must not hide it.
   const installs = await installLines().then(({ linux, macos, windows, powershell }) => (sshUsers ? [[linux, 'Linux']] : [
     [linux ?? macos, [linux && 'Linux', macos && 'macOS'].filter(Boolean).join(' or ')],

@@ -97,7 +97,7 @@ const GAPS = {
   leavers: ['Somebody who leaves keeps their access until their next login is due.', 'settings'],
   expired: ['Expired certificates can still log in.'],
   strict: ['Strict mode is off, so a stolen router could do more harm.'],
-  names: ['Some routers could pose as a controller to OpenZiti’s apps.'],
+  names: ['Some routers could pose as a controller to OpenZiti’s tunnelers.'],
   unconfirmed: ['A removed router has not confirmed that it has stopped.', 'network'],
   verification: ['Some devices cannot prove who they are, so their services accept unverified connections.', 'services'],
   unverified: ['Some services do not verify who connects.', 'services'],

@@ -202,7 +202,7 @@ export function editProvider(existing) {
     check('Instead, anyone who can log in at the provider may join.', anyone),
     field('Admin group', adminGroup, 'Optional. Its members administer this network.'),
     field('Hours that a login lasts', hours),
-    check('Allow OpenZiti’s apps, which phones need. They cannot prove themselves to a host.', apps),
+    check('Allow OpenZiti’s tunnelers, which phones need. They cannot prove themselves to a host.', apps),
     check('Accept only logins that were made for this network. Apps must then join from the portal.', boundOnly),
   ];
   return { title: existing || 'Add a provider', kind: existing && 'Change a provider', tab: 'settings', parts: [change(fields, prepare, load)] };

@@ -126,7 +126,7 @@ export function add(me, wanted) {
   const { app, phone } = SYSTEMS[key];
   const choice = el('nav', { 'aria-label': 'System' }, ...Object.entries(SYSTEMS)
     .map(([each, { name }]) => el('a', { href: address('add', { system: each }), ...(each === key && { 'aria-current': 'true' }) }, name)));
-  const forbidden = el('p', { class: 'warning' }, 'Your administrator does not allow OpenZiti’s apps, and a phone needs one.');
+  const forbidden = el('p', { class: 'warning' }, 'Your administrator does not allow OpenZiti’s tunnelers, and a phone needs one.');
   return {
     title: 'Add a device',
     tab: 'devices',

@@ -12,7 +12,7 @@ import { sshKeys } from './ssh.js';
 
 /** @type {(row: Device) => HTMLElement} */
 const presence = (row) => state(row.state === 'online' ? 'good' : ['expired', 'revoked', 'not allowed'].includes(row.state) ? 'bad' : 'idle',
-  row.state === 'not allowed' ? 'Not allowed: your administrator forbids OpenZiti’s apps. Use ziti-pekko.'
+  row.state === 'not allowed' ? 'Not allowed: your administrator forbids OpenZiti’s tunnelers. Use ziti-pekko.'
     : row.state === 'revoked' ? 'Revoked: only an administrator can restore or remove it.' : label(row.state));
 
 /** @type {(row: Device) => HTMLElement | string} */

@@ -34,7 +34,7 @@ export function sshKeys() {
   const key = el('textarea', { 'name': 'key', 'required': '', 'rows': '3', 'autocomplete': 'off', 'spellcheck': 'false', 'aria-describedby': adding.element.id });
   const name = el('input', { name: 'name', maxlength: '100', autocomplete: 'off' });
   const form = el('form', { class: 'card body' }, el('h2', {}, 'Add an SSH key'),
-    muted('Only OpenZiti’s apps need one. Paste the line of a file such as ~/.ssh/id_ed25519.pub, which ssh-keygen creates.'),
+    muted('Only OpenZiti’s tunnelers need one. Paste the line of a file such as ~/.ssh/id_ed25519.pub, which ssh-keygen creates.'),
     el('label', {}, 'Public key', key), adding.element, el('label', {}, 'Name (by default, the key’s comment)', name), el('div', {}, el('button', { type: 'submit' }, 'Add key')));
   form.addEventListener('submit', (event) => {
     event.preventDefault();

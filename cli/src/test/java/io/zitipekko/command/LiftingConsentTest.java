@@ -30,7 +30,7 @@ final class LiftingConsentTest {
         JsonNode preview = JsonNodeFactory.instance
                 .objectNode()
                 .put("liftsVerification", lifts)
-                .put("warning", "It lifts.");
+                .put("warning", "It disables.");
         LiftingConsent consent = new LiftingConsent();
         consent.yes = yes;
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
@@ -48,6 +48,6 @@ final class LiftingConsentTest {
         });
 
         assertThat(wentOn).isEqualTo(goesOn);
-        assertThat(printed.toString(StandardCharsets.UTF_8).strip()).isEqualTo(lifts ? "It lifts." : "");
+        assertThat(printed.toString(StandardCharsets.UTF_8).strip()).isEqualTo(lifts ? "It disables." : "");
     }
 }

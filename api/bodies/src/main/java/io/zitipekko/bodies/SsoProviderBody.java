@@ -37,7 +37,7 @@ public record SsoProviderBody(
         String groupPrefix,
         @Nullable String heldBack,
         int people,
-        @Doc("The number of its people's devices that run OpenZiti's apps.") long appDevices,
+        @Doc("The number of its people's devices that run OpenZiti's tunnelers.") long appDevices,
         @Doc("The revocations at its issuer. They outlast the provider.") long revokedAccounts) {
     /** The settings of a POST or PATCH. */
     @RecordBuilder
@@ -59,8 +59,8 @@ public record SsoProviderBody(
             @Doc("Allows logins with a device code.") Optional<Boolean> deviceCodes,
             @Doc("Allows only logins that are bound to the device's key. Default: true, unless deviceCodes is.")
                     Optional<Boolean> boundOnly,
-            @Doc("Lets OpenZiti's apps log in. Default: false.") Optional<Boolean> allowsApps,
-            @Doc("Lets a grant work on those apps, by lifting automatic verification while it lasts.")
+            @Doc("Lets OpenZiti's tunnelers log in. Default: false.") Optional<Boolean> allowsApps,
+            @Doc("Lets a grant work on those tunnelers, by disabling automatic verification while it lasts.")
                     Optional<Boolean> appGrants,
             Optional<String> authPolicyId,
             @Doc("The name of a removed provider, whose groups this one takes over.") Optional<String> replaces) {

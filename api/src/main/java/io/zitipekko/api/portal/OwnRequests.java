@@ -44,7 +44,7 @@ record OwnRequests(RequestChanges changes) {
     private static String warning(UnprovenDevices unproven, AccessRequest request, Service service, boolean own) {
         Stream<String> lifting = unproven.lifting(request.holder(), service).stream()
                 .filter(forCommands -> !own)
-                .map(forCommands -> "If the requester has or adds one of OpenZiti's apps, as on a phone, "
+                .map(forCommands -> "If the requester has or adds one of OpenZiti's tunnelers, as on a phone, "
                         + service.name() + " stops asking any client to prove who it is until the grant ends.");
         return Stream.concat(lifting, unproven.refusal(request.holder(), service).stream())
                 .collect(Collectors.joining(" "));

@@ -91,7 +91,7 @@ for /d %%d in (*) do call :prune "%%d" 2>nul
 popd
 if not defined running goto run
 echo The running ziti-pekko keeps its old version and its connections. Restart it when it suits you.
-echo So the line has stopped here. Repeat it if you also want to join or log in.
+echo So the install command has stopped here. Repeat it if you also want to join or log in.
 exit /b 0
 
 :run

@@ -145,7 +145,7 @@ processes=$(if [ -d /proc/self ]; then grep -ah '' /proc/[0-9]*/cmdline | tr '\0
 if [ -n "$before" ] && [ "$before" != "$folder" ] && is_running "$base" 'Main up( |$)'; then
   say "The running 'up' keeps its old version and its connections. Restart it when it suits you."
   say "For the service: $([ "$base" != /opt/ziti-pekko-client ] || echo 'sudo ')ziti-pekko up --service"
-  [ $# = 0 ] || say "The line has not run 'ziti-pekko $1'."
+  [ $# = 0 ] || say "The install command has not run 'ziti-pekko $1'."
   exit 0
 fi
 run "$link" "$@"

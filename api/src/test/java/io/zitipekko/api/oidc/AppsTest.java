@@ -153,10 +153,10 @@ final class AppsTest {
 
         allowApps(company, false);
 
-        assertThat(refusal(net.enroll(unbound(company), keys))).contains("does not allow OpenZiti's apps");
+        assertThat(refusal(net.enroll(unbound(company), keys))).contains("does not allow OpenZiti's tunnelers");
         assertThat(refusal(net.renew(unbound(company), enrolled, keys))).contains("does not allow");
         assertThat(beginLogin(app))
-                .isEqualTo("HTTP/1.1 401 This network does not allow OpenZiti's apps. See " + portal());
+                .isEqualTo("HTTP/1.1 401 This network does not allow OpenZiti's tunnelers. See " + portal());
         assertThat(beginLogin(device(net.enroll(company.token(Purpose.JOIN, keys), keys, "?ownEnd=true"))))
                 .contains("302");
 
@@ -272,7 +272,7 @@ final class AppsTest {
 
         assertThat(plan.at("/liftedByGrants/groups/0/identities/0").asText()).contains("iris", "mac");
         assertThat(plan.at("/lifted/pairs").asInt()).isZero();
-        assertThat(preview.path("warning").asText()).contains("lifts its verification", "on mac");
+        assertThat(preview.path("warning").asText()).contains("disables its verification", "on mac");
         assertThat(preview.path("liftsVerification").asBoolean()).isTrue();
     }
 
@@ -351,6 +351,6 @@ final class AppsTest {
                         .toString())
                 .contains("\"state\":\"expired\"", "\"hostName\":\"Freds-iPhone\"", "\"system\":\"iOS 18.1\""));
         allowApps(company, false);
-        assertThat(refusal(invite(fred.name()))).contains("does not allow OpenZiti's apps");
+        assertThat(refusal(invite(fred.name()))).contains("does not allow OpenZiti's tunnelers");
     }
 }

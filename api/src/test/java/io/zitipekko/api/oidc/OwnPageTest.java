@@ -472,7 +472,7 @@ final class OwnPageTest {
         net.world.change(new Change.Put<>(SsoProviders.TYPE, stored.withAppsForbidden(true), stored));
 
         assertThat(tab.get("me").path("apps").asBoolean(true)).isFalse();
-        assertThat(refusal(tab.send("POST", "devices", "{}"))).contains("does not allow OpenZiti's apps");
+        assertThat(refusal(tab.send("POST", "devices", "{}"))).contains("does not allow OpenZiti's tunnelers");
         assertThat(tab.get(app.path()).path("state").asText()).isEqualTo("not allowed");
         assertThat(tab.get("services").at("/rows/0/access/refused")).hasSize(1);
     }

@@ -61,7 +61,7 @@ final class PlanOutput {
                 hasChanges() ? PlanOutput::println : line -> Invocation.err().println(TerminalText.line(line));
         printGrants(out);
         if (isLifted()) {
-            out.accept("Verification is lifted by identities that 'up' has not enrolled:");
+            out.accept("Verification is disabled by identities that 'up' has not enrolled:");
             printEffect(report.lifted(), "! %s may %s %s without proof", out);
             printEffect(report.liftedByGrants(), "! %s may %s %s without proof, until a grant ends", out);
             out.accept("");

@@ -80,23 +80,23 @@ public final class SsoCommand {
         Invocation.out()
                 .println(
                         allowsApps(provider)
-                                ? "OpenZiti's apps may join. They cannot prove themselves to a host, so each one lifts 'verified: auto'"
+                                ? "OpenZiti's tunnelers may join. They cannot prove themselves to a host, so each one disables 'verified: auto'"
                                         + " for the services that its owner may use. To forbid them:\n  " + update
                                         + " --no-apps"
-                                : "OpenZiti's apps may not join, so no phone can."
+                                : "OpenZiti's tunnelers may not join, so no phone can."
                                         + (joined == 0
                                                 ? ""
                                                 : " Devices that have joined with one and are now locked out: " + joined
                                                         + ".")
-                                        + " To allow them, although each one lifts 'verified: auto' for its owner's services:\n  "
+                                        + " To allow them, although each one disables 'verified: auto' for its owner's services:\n  "
                                         + update + " --apps");
         if (allowsApps(provider) && provider.appGrants().isPresent()) {
             Invocation.out()
                     .println(
                             hasAppGrants(provider)
-                                    ? "A grant works on an app too, and lifts 'verified: auto' while it lasts. To prevent that:\n  "
+                                    ? "A grant works on them too, and disables 'verified: auto' while it lasts. To prevent that:\n  "
                                             + update + " --no-app-grants"
-                                    : "A grant does not work on an app while its service is verified. To let grants lift"
+                                    : "A grant does not work on them while its service is verified. To let grants disable"
                                             + " 'verified: auto' while they last:\n  " + update + " --app-grants");
         }
     }

@@ -68,7 +68,7 @@ final class SsoOptions {
             names = "--bound-only",
             negatable = true,
             description =
-                    "Refuse logins that are not bound to this network: device codes, OpenZiti's apps that join by URL, and"
+                    "Refuse logins that are not bound to this network: device codes, OpenZiti's tunnelers that join by URL, and"
                             + " 'up' before 0.4.0 (default: yes, unless you add --device-codes).")
     @Nullable
     Boolean boundOnly;
@@ -77,7 +77,7 @@ final class SsoOptions {
             names = "--apps",
             negatable = true,
             description =
-                    "Allow OpenZiti's apps, which phones need. Each disables 'verified: auto' for its owner's services. --no-apps also locks out those that have joined (default: no).")
+                    "Allow OpenZiti's tunnelers, which phones need. Each disables 'verified: auto' for its owner's services. --no-apps also locks out those that have joined (default: no).")
     @Nullable
     Boolean apps;
 
@@ -85,7 +85,7 @@ final class SsoOptions {
             names = "--app-grants",
             negatable = true,
             description =
-                    "Let a grant work on OpenZiti's apps. It then lifts 'verified: auto' while it lasts (default: yes for a"
+                    "Let a grant work on OpenZiti's tunnelers. It then disables 'verified: auto' while it lasts (default: yes for a"
                             + " new provider that allows apps).")
     @Nullable
     Boolean appGrants;

@@ -54,7 +54,7 @@ public final class UpCommand implements Callable<Integer> {
     private static final String LOGIN_OPTIONS = "browser|device|signer";
     private static final String CANNOT_VERIFY =
             "warning: this machine cannot verify connections, because the native TLS"
-                    + " library does not load. Services that require verification refuse it. If it enrolls in this state, it lifts"
+                    + " library does not load. Services that require verification refuse it. If it enrolls in this state, it disables"
                     + " 'verified: auto' for the services that it may use, until it enrolls again with the library.";
 
     /** Takes any number, so that picocli never prints a part of a token as an unexpected argument. */

@@ -58,7 +58,7 @@ final class WebhookSectionTest {
 
         assertThat(outputs)
                 .map(output -> ((Receiver) output.target()).format())
-                .containsExactly(WebhookFormat.JSON, WebhookFormat.SLACK, WebhookFormat.SLACK);
+                .containsExactly(WebhookFormat.JSON, WebhookFormat.SLACK, WebhookFormat.TEAMS);
         assertThat(outputs.toString()).doesNotContain("slack.com", "hidden");
     }
 

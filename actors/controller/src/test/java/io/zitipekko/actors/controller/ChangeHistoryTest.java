@@ -663,8 +663,8 @@ class ChangeHistoryTest {
         assertThat(liftings(query().service(new Named("db", ""))))
                 .containsExactly(
                         "verification of clients is required again",
-                        "verification of clients is also lifted by 'eve'",
-                        "verification of clients is lifted by 'bob'");
+                        "verification of clients is also disabled by 'eve'",
+                        "verification of clients is disabled by 'bob'");
         assertThat(liftings(query().device(new Named("eve", "")))).hasSize(1);
     }
 
@@ -681,9 +681,9 @@ class ChangeHistoryTest {
 
         assertThat(liftings(query().service(new Named("db", ""))))
                 .containsExactly(
-                        "verification of clients is lifted by 'bob'",
+                        "verification of clients is disabled by 'bob'",
                         "verification of hosts is required again",
-                        "verification of hosts is lifted by 'bob'");
+                        "verification of hosts is disabled by 'bob'");
     }
 
     @Test
@@ -699,7 +699,7 @@ class ChangeHistoryTest {
         assertThat(liftings(query().service(new Named("db", ""))))
                 .satisfiesExactly(
                         last -> assertThat(last).isEqualTo("verification of clients is required again"),
-                        first -> assertThat(first).startsWith("verification of clients is lifted by 'alice"));
+                        first -> assertThat(first).startsWith("verification of clients is disabled by 'alice"));
     }
 
     @Test
@@ -713,7 +713,7 @@ class ChangeHistoryTest {
 
         assertThat(liftings(query().device(new Named("bob", "")))).hasSize(2);
         assertThat(liftings(query().device(new Named("eve", ""))))
-                .containsExactly("verification of clients of 'db', 'web' is also lifted by 'eve'");
+                .containsExactly("verification of clients of 'db', 'web' is also disabled by 'eve'");
     }
 
     @Test
@@ -725,7 +725,7 @@ class ChangeHistoryTest {
                         ExternalJwtSigners.TYPE,
                         Samples.signer("s", "s").withUseExternalId(false).withEnabled(true)));
 
-        assertThat(liftings(query())).containsExactly("verification of clients is lifted by 'bob'");
+        assertThat(liftings(query())).containsExactly("verification of clients is disabled by 'bob'");
     }
 
     @Test
@@ -737,7 +737,7 @@ class ChangeHistoryTest {
 
         commit(CLIENT, OwnEnds.after(key, false, model.view()).get(0));
 
-        assertThat(liftings(query())).containsExactly("verification of clients is lifted by 'bob'");
+        assertThat(liftings(query())).containsExactly("verification of clients is disabled by 'bob'");
     }
 
     private static ServicePolicy policy(PolicyType type, String who) {

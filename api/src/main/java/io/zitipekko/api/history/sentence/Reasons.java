@@ -26,7 +26,7 @@ public final class Reasons {
             case "AUTH_POLICY" -> "the auth policy does not allow certificate login";
             case "IDENTITY_DISABLED" -> "the account is disabled";
             case "LOCKED_OUT" -> "the account has too many failed login attempts";
-            case "APPS_FORBIDDEN" -> "the account is an app, which its SSO provider does not allow";
+            case "APPS_FORBIDDEN" -> "the device runs OpenZiti's tunneler, which its SSO provider does not allow";
             case "ACCOUNT_REVOKED", "PERSON_REVOKED" -> "the account is revoked";
             case "ACCOUNT_DEACTIVATED", "PERSON_DEACTIVATED" -> "the account is deactivated";
             case "NOT_ADMINISTRATOR" -> "the account is not in the administrators' group";

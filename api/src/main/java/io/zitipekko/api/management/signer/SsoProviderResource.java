@@ -200,7 +200,7 @@ public final class SsoProviderResource extends EntityResource<SsoProvider> {
         if (!provider.allowsApps() && !Controllers.allHave(context.model().view(), CapabilityLevel.PORTAL)) {
             throw ApiErrors.couldNotValidate(
                     "allowsApps",
-                    "a controller would still let OpenZiti's apps in: upgrade all controllers first, or allow them with --apps",
+                    "a controller would still let OpenZiti's tunnelers in: upgrade all controllers first, or allow them with --apps",
                     false);
         }
         if (before != null

@@ -113,7 +113,7 @@ public final class AuthorizeRoutes {
                         .map(told -> switch (told.reason()) {
                             case LOGIN_EXPIRED -> "This device's login has ended. Renew it at " + context.portalUrl();
                             case APPS_FORBIDDEN ->
-                                "This network does not allow OpenZiti's apps. See " + context.portalUrl();
+                                "This network does not allow OpenZiti's tunnelers. See " + context.portalUrl();
                             default -> null;
                         })
                         .orElse("This device may not log in. Ask an administrator"))

@@ -316,7 +316,7 @@ final class AdministrationIT extends AdministratorsBrowser {
     void aRevocationHasItsReceiptAndCanBeUndone() throws IOException {
         CompletableFuture<Done> connection = dial();
         open("explain?identity=person:bob&service=db", "OK bob on laptop", "is not enrolled");
-        assertThat(browser.sees()).contains(" dial 'db'").doesNotContainPattern("lifted by|\\dT\\d\\d:");
+        assertThat(browser.sees()).contains(" dial 'db'").doesNotContainPattern("disabled by|\\dT\\d\\d:");
         checks();
         open("person?name=bob", "Revoke");
         checks("May reach", "bob on laptop is connected to db");

@@ -143,7 +143,7 @@ final class SsoIT {
 
     /** The approver is warned before the result is printed, and before Bob has an app. */
     private void anApproverIsWarnedBeforehand(Running shell, String bob) {
-        String warning = "A grant of books lifts its verification if its holder adds";
+        String warning = "A grant of books disables its verification if its holder adds";
         LineCommands.run(shell, "expose books --requesters group:engineering --max-duration 2h");
         String id = LineCommands.run(shell, "request books --for 1h --reason audit -j" + bob)
                 .replaceFirst("(?s).*?\"id\" *: \"([^\"]+).*", "$1");

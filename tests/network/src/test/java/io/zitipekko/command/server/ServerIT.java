@@ -473,7 +473,7 @@ class ServerIT {
         String token = invite("web1");
         int port = FreePorts.neighbors(1);
         String expose = "expose web --on web1 --to " + port + " --allow #web";
-        assertThat(run(expose.split(" "))).contains("must be verified").doesNotContain("lifted");
+        assertThat(run(expose.split(" "))).contains("must be verified").doesNotContain("is disabled by");
         String wendy = up("wendy", invite("wendy --role web")).toString();
         up("robot", invite("robots --uses 1 --role web"));
         ServerSocket listening = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
@@ -484,7 +484,7 @@ class ServerIT {
 
             assertThat(explain()).contains("accepted a trial connection", "verification required (auto)");
             assertThat(run("ping", "web", "-i", wendy)).contains("verified, post-quantum");
-            assertThat(status()).doesNotContain("lifted");
+            assertThat(status()).doesNotContain("is disabled by");
             assertThat(needsNoProof(wendy, "Bind")).isFalse();
 
             Path dave = Files.writeString(folder.resolve("dave.jwt"), invite("dave"));
@@ -495,7 +495,7 @@ class ServerIT {
             assertThat(run("plan", file.toString())).contains(lifts);
             run("apply", file.toString());
             assertThat(run("expose", "web", "--port", "80")).contains(lifts).doesNotContain("must be verified");
-            assertThat(status()).contains("verification of 'web' is lifted by 'dave':");
+            assertThat(status()).contains("verification of 'web' is disabled by 'dave':");
             assertThat(explain()).contains("only the host must prove itself; no proof from 'dave'");
             assertThat(needsNoProof(wendy, "Bind")).isFalse();
 
@@ -503,7 +503,7 @@ class ServerIT {
             assertThat(run("expose", "web", "--no-verified")).contains("verified: true -> false");
             assertThat(status())
                     .contains("unverified connections are accepted by")
-                    .doesNotContain("lifted");
+                    .doesNotContain("is disabled by");
             assertThat(run("expose", "web", "--verified", "auto")).contains(lifts);
             assertThat(cli.refusal("expose", "web", "--verified=maybe")).contains("one of auto, true, false");
             assertThat(run("expose", "web", "--on", "web1,router1,dave")).contains("! dave may host web without proof");
@@ -558,7 +558,7 @@ class ServerIT {
             assertThat(list("edge-routers", "name=\"office\"").findValue("supportedProtocols"))
                     .isEmpty();
             assertThat(run("expose", "lan", "--on", "office", "--to", "1", "--dry-run"))
-                    .doesNotContain("lifted");
+                    .doesNotContain("is disabled by");
 
             int port = lan.socket().getLocalPort();
             run("expose", "nas", "--on", "office", "--to", "127.0.0.1:" + port, "--allow", "router1");

@@ -69,9 +69,9 @@ record ClientSteps(ModelView view, FabricDirectory fabric, Question question, Se
         Optional<SsoProvider> provider =
                 LoginPeriods.provider(view, identity.id()).filter(any -> AutoVerification.isOn(view, service));
         String advice =
-                "OpenZiti's apps and SDKs cannot make such a connection. Use a device that has joined with 'up'";
+                "OpenZiti's tunnelers and SDKs cannot make such a connection. Use a device that has joined with 'up'";
         return Optional.of(provider.map(own -> step.fix(
-                        advice + ", or let grants lift verification:",
+                        advice + ", or let grants disable verification:",
                         Fixes.line("sso", "update", own.name(), "--app-grants")))
                 .orElseGet(() -> step.fix(advice + ".")));
     }

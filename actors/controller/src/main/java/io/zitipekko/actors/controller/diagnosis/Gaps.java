@@ -28,7 +28,7 @@ public final class Gaps {
         TWINS("the invited devices need a login at the provider"),
         SCIM("the work of provisioning them"),
         SKIPPED("the work of correcting the provider's data"),
-        UNBOUND("device codes, and OpenZiti's apps that join by URL"),
+        UNBOUND("device codes, and OpenZiti's tunnelers that join by URL"),
         LEAVERS("the setup of SCIM, or a login each day"),
         VERIFICATION("OpenZiti's SDKs and apps cannot use these services"),
         UNVERIFIED("OpenZiti's SDKs and apps cannot use these services"),

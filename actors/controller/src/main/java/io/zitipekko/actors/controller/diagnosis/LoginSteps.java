@@ -153,7 +153,7 @@ record LoginSteps(ModelView view, Identity identity, boolean connected, Instant 
                 LOGIN.failed(name() + " is disabled" + (until == null ? "" : " or locked out until " + until))
                         .fix("If it should have all its access again, enable it:", fixes().enable(identity));
             case APPS_FORBIDDEN ->
-                LOGIN.failed(name() + " runs an app, which provider '" + provider() + "' does not allow")
+                LOGIN.failed(name() + " runs OpenZiti's tunneler, which provider '" + provider() + "' does not allow")
                         .fix("Let its owner join with 'up URL', or allow apps with 'sso update NAME --apps'.");
             case SSO_LOGIN_EXPIRED ->
                 LOGIN.failed("the SSO login of " + name() + " expired at "

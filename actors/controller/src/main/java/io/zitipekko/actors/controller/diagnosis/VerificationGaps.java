@@ -57,13 +57,13 @@ final class VerificationGaps {
                         .addAll(lifted)));
         List<Gap> gaps = new ArrayList<>();
         services.forEach((cause, lifted) -> gaps.add(Gaps.Kind.VERIFICATION.gap("of " + Names.some(lifted.stream())
-                + " is lifted by "
+                + " is disabled by "
                 + Names.some(causes.keySet().stream().filter(name -> causes.get(name) == cause), MOST_IDENTITIES)
                 + ": " + advice(cause))));
         if (!granted.isEmpty()) {
-            gaps.add(Gaps.Kind.VERIFICATION.gap("of " + Names.some(granted.keySet().stream()) + " is lifted by "
+            gaps.add(Gaps.Kind.VERIFICATION.gap("of " + Names.some(granted.keySet().stream()) + " is disabled by "
                     + Names.some(granted.values().stream().flatMap(List::stream).distinct(), MOST_IDENTITIES)
-                    + ": each is an app with a grant, and stops lifting it when that ends. To end it sooner, use"
+                    + ": each runs OpenZiti's tunneler with a grant, and stops disabling it when that ends. To end it sooner, use"
                     + " 'grant WHO SERVICE --end'. 'sso update NAME --no-app-grants' does so for all"
                     + " grants"));
         }
@@ -75,7 +75,7 @@ final class VerificationGaps {
             case CERTIFICATE ->
                 "invite each with --re-enroll and run 'up', or take its access away. A phone cannot run 'up': 'expose --verified' keeps it out of a service";
             case SELF_ENROLLED ->
-                "each is a person's device with a program that cannot verify, such as OpenZiti's apps on phones. Accept that,"
+                "each is a person's device with a program that cannot verify, such as OpenZiti's tunnelers on phones. Accept that,"
                         + " or keep such devices out of a service with 'expose --verified', or out of the network with"
                         + " 'sso update NAME --no-apps'";
             case ROUTER -> "invite each with --router --re-enroll and run 'up', or take its access away";

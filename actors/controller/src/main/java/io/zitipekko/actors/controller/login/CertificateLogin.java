@@ -157,7 +157,10 @@ public final class CertificateLogin {
                 case PERSON_DEACTIVATED ->
                     refused(proved, Reason.PERSON_DEACTIVATED, "person " + person + " is deactivated");
                 case APPS_FORBIDDEN ->
-                    refused(proved, Reason.APPS_FORBIDDEN, name + " is an app, which its SSO provider does not allow");
+                    refused(
+                            proved,
+                            Reason.APPS_FORBIDDEN,
+                            name + " runs OpenZiti's tunneler, which its SSO provider does not allow");
                 case SSO_LOGIN_EXPIRED ->
                     refused(proved, Reason.LOGIN_EXPIRED, "the SSO login of " + person + " has expired");
                 // Clients then offer a login at the provider, which is the only way back.

@@ -56,7 +56,7 @@ final class VerificationGapsTest {
                 .map(GapsBody.Gap::text)
                 .singleElement()
                 .asString()
-                .contains("of 'db' is lifted by 'alice-phone-", "grant", "--no-app-grants");
+                .contains("of 'db' is disabled by 'alice-phone-", "grant", "--no-app-grants");
     }
 
     @Test
@@ -80,12 +80,12 @@ final class VerificationGapsTest {
                 .map(GapsBody.Gap::text)
                 .satisfiesExactlyInAnyOrder(
                         text -> assertThat(text)
-                                .contains("of 'wiki' is lifted by 'alice-phone-", "'expose --verified'", "--no-apps")
+                                .contains("of 'wiki' is disabled by 'alice-phone-", "'expose --verified'", "--no-apps")
                                 .doesNotContain("--re-enroll"),
-                        text -> assertThat(text).contains("of 'menu' is lifted by 'kiosk':", "with --re-enroll"),
+                        text -> assertThat(text).contains("of 'menu' is disabled by 'kiosk':", "with --re-enroll"),
                         text -> assertThat(text)
-                                .contains("of 'till' is lifted by 'clerk':", "password")
+                                .contains("of 'till' is disabled by 'clerk':", "password")
                                 .doesNotContain("--re-enroll"),
-                        text -> assertThat(text).contains("of 'lan' is lifted by 'office':", "--router --re-enroll"));
+                        text -> assertThat(text).contains("of 'lan' is disabled by 'office':", "--router --re-enroll"));
     }
 }

@@ -68,11 +68,11 @@ public final class UnprovenDevices {
         String setting = provider(holder)
                 .filter(provider -> !provider.appGrants() && AutoVerification.isOn(view, service))
                 .filter(SsoProvider::allowsApps)
-                .map(provider -> " Or an administrator lets grants lift verification, with 'ziti-pekko sso update "
+                .map(provider -> " Or an administrator lets grants disable verification, with 'ziti-pekko sso update "
                         + provider.name() + " --app-grants'.")
                 .orElse("");
         return Optional.of("A grant of " + service.name() + " will not work on " + hosts(refused.stream())
-                + ": the service accepts only verified connections, which OpenZiti's apps cannot make."
+                + ": the service accepts only verified connections, which OpenZiti's tunnelers cannot make."
                 + " Use a device that has joined with 'ziti-pekko up'." + setting);
     }
 
@@ -94,9 +94,9 @@ public final class UnprovenDevices {
                         .isEmpty();
         return apps.isEmpty() && !mayAdd
                 ? Optional.empty()
-                : Optional.of("A grant of " + service.name() + " lifts its verification "
+                : Optional.of("A grant of " + service.name() + " disables its verification "
                         + (apps.isEmpty()
-                                ? "if its holder adds one of OpenZiti's apps, which cannot prove themselves"
+                                ? "if its holder adds one of OpenZiti's tunnelers, which cannot prove themselves"
                                 : "because the app on " + apps + " cannot prove itself")
                         + ". Until the grant ends, the service's hosts then accept any client without proof, and a"
                         + " hostile router could pose as one.");

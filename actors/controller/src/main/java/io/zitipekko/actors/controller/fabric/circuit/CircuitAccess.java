@@ -80,7 +80,8 @@ public final class CircuitAccess {
                 .or(() -> dial.identity()
                         .flatMap(dialer -> Verdicts.ofGrantOnApp(view, dialer, dial.service(), host)
                                 .cause())
-                        .map(cause -> new Loss("its identity is an app, on which its grant does not work", false))));
+                        .map(cause -> new Loss(
+                                "its identity runs OpenZiti's tunneler, on which its grant does not work", false))));
     }
 
     /** @param session empty if a router dials or hosts by itself */

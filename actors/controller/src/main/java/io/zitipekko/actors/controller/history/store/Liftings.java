@@ -181,7 +181,7 @@ final class Liftings {
                 further.computeIfAbsent(new Lifters(side.type(), added), first -> new ArrayList<>())
                         .add(service);
             } else {
-                liftings.add(lifted(service, side.type(), " is lifted", added));
+                liftings.add(lifted(service, side.type(), " is disabled", added));
             }
         }));
         further.forEach((lifters, all) -> {
@@ -189,7 +189,7 @@ final class Liftings {
                     ? ""
                     : " of " + names(all.stream().map(Service::name).sorted());
             liftings.add(lifted(
-                    all.size() == 1 ? all.get(0) : null, lifters.type(), which + " is also lifted", lifters.names()));
+                    all.size() == 1 ? all.get(0) : null, lifters.type(), which + " is also disabled", lifters.names()));
         });
         return liftings;
     }

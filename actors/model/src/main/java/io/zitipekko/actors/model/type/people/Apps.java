@@ -42,7 +42,8 @@ public final class Apps {
     }
 
     public static String refusal(SsoProvider provider) {
-        return "provider '" + provider.name() + "' does not allow OpenZiti's apps, or other programs that cannot prove"
+        return "provider '" + provider.name()
+                + "' does not allow OpenZiti's tunnelers, or other programs that cannot prove"
                 + " themselves to a host: join with 'ziti-pekko up URL', or ask an administrator";
     }
 }

@@ -189,7 +189,7 @@ final class DeviceInvitationsTest {
     @Test
     void noInvitationWorksWhileAppsAreForbidden() {
         allowApps(false);
-        assertThatThrownBy(() -> invite(NOW)).hasMessageContaining("'company' does not allow OpenZiti's apps");
+        assertThatThrownBy(() -> invite(NOW)).hasMessageContaining("'company' does not allow OpenZiti's tunnelers");
 
         allowApps(true);
         invite(NOW);
@@ -222,7 +222,7 @@ final class DeviceInvitationsTest {
                 .isFalse();
         assertThatThrownBy(() -> change(Samples.replace(
                         Devices.TYPE, stored(PHONE), stored(PHONE).withLastLogin(NOW.plusSeconds(1)))))
-                .hasMessageContaining("does not allow OpenZiti's apps");
+                .hasMessageContaining("does not allow OpenZiti's tunnelers");
 
         allowApps(true);
         assertThat(!Verdicts.ofNextLogin(model.view(), PHONE, NOW).holds()).isFalse();
@@ -350,14 +350,14 @@ final class DeviceInvitationsTest {
                 .isTrue();
         assertThat(new UnprovenDevices(model.view()).warning(ALICE.id(), stored).orElseThrow())
                 .contains("will not work on phone")
-                .doesNotContain("lifts", "--app-grants");
+                .doesNotContain("disables", "--app-grants");
     }
 
     @Test
     void theApproverIsWarnedOfALiftingAlsoBeforeTheHolderHasAnApp() {
         allowAppGrants();
         join("laptop", NOW, true);
-        assertThat(warning().orElseThrow()).contains("lifts its verification", "if its holder adds");
+        assertThat(warning().orElseThrow()).contains("disables its verification", "if its holder adds");
         assertThat(new UnprovenDevices(model.view()).warning(new IdentityId("laptop"), DB))
                 .isEmpty();
 
@@ -365,7 +365,7 @@ final class DeviceInvitationsTest {
         assertThat(new UnprovenDevices(model.view()).warning(PHONE, DB)).isPresent();
 
         useInvitation();
-        assertThat(warning().orElseThrow()).contains("lifts its verification", "on iphone");
+        assertThat(warning().orElseThrow()).contains("disables its verification", "on iphone");
 
         SsoProvider stored = COMPANY.withAppGrants(true);
         change(Samples.replace(SsoProviders.TYPE, stored, stored.withAppsForbidden(true)));
