@@ -25,12 +25,14 @@ nav:
   - Overview: index.md
   - Start:
       - Install: install.md
+      - Handbook: guides/handbook.md
       - Tutorial: tutorial.md
       - Concepts and glossary: concepts.md
       - Run a server: guides/server.md
+      - Known issues: known-issues.md
   - Connect:
       - Macs, Windows PCs and phones: guides/join.md
-      - Portal and apps: guides/portal.md
+      - Portal: guides/portal.md
       - Tunnelers and invitations: guides/tunneler.md
       - Without root: guides/tunneler-proxy.md
       - DNS names and interception: guides/tunneler-names.md
@@ -48,7 +50,6 @@ nav:
       - Verified connections: guides/verified-connections.md
       - CI jobs: guides/ci.md
       - Network file: guides/network-file.md
-      - Dashboard: guides/dashboard.md
   - Operate:
       - High availability: guides/high-availability.md
       - Router fleets: guides/fleets.md
@@ -58,7 +59,6 @@ nav:
       - Backup and restore: guides/backup-and-restore.md
       - Upgrade: guides/upgrade.md
       - Monitoring: guides/monitoring.md
-      - Troubleshooting: guides/troubleshooting.md
       - Administration: guides/administration.md
   - Program:
       - Automation and webhooks: guides/automation.md

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the README's first commands for a team from an unpacked package: tests/system/team.sh FOLDER FOLDER-OF-PROVIDER. Needs root.
+# Runs the README's first commands and the handbook from an unpacked package: tests/system/team.sh FOLDER FOLDER-OF-PROVIDER. Needs root.
 # The provider is an installed copy of tests/system/support/provider, or Keycloak. With Keycloak it goes on to a CI rule, an HTTP proxy, the systemd service and SCIM.
 # The machines are namespaces, and the firewall between them forwards only TCP port 443. Pebble, Chromium and PostgreSQL are real.
 # The office can resolve no name, and reaches only the HTTP proxy on the firewall.
@@ -70,7 +70,34 @@ expect server 'ziti-pekko list people' ' alice@example.com .* active +engineerin
 expect server 'ziti-pekko status' '^ok +certificates'
 say "the README's first commands work through port 443"
 
-on server 'ziti-pekko sso update company --apps'
+# The handbook begins with the same commands, under systemd. That is missing here, and systemd.sh has it.
+mapfile -t handbook < <(sed -nE 's/^(server|db1|laptop)\$ +/\1 /p' "$package/docs/guides/handbook.md")
+diff <(printf '%s\n' "${commands[@]}") <(printf '%s\n' "${handbook[@]:0:6}" | sed 's/ --service$//')
+for line in "${handbook[@]:6}"; do
+  command=${line#* }
+  case $command in
+    'ziti-pekko server --no-service')
+      mapfile -t processes < <(pgrep -f 'java .* server --address')
+      end_processes "${processes[@]}" ;;
+    'ziti-pekko server --service')
+      enter server 'ziti-pekko server --home /var/lib/ziti-pekko-server' ;;
+    'ziti-pekko status')
+      await "the restored network" on server "$command"
+      await "the restored database" on laptop "$query" ;;
+    'ziti-pekko approve '*)
+      enter server "${command/REQUEST/$(awk '/pending/ { print $1 }' out)}"
+      await "the requested service" on laptop "${query/db.ziti/reports.ziti}" ;;
+    *) enter "${line%% *}" "$command" ;;
+  esac
+  case $command in
+    # Without systemd, db1 cannot allow SSH.
+    *' --ssh '*) on server 'ziti-pekko unexpose db1' ;;
+    *' --kind connection '*) grep -q 'alice@example.com .* db ' out ;;
+    'ziti-pekko revoke person:'*) expect server 'ziti-pekko list people' 'dave@example.com .* revoked' ;;
+  esac
+done
+say "the handbook's commands work"
+
 on laptop "LOGIN_UNTIL='Create an invitation' LOGIN_PICTURE=$work/portal.png $BROWSER https://net.example.com/#/add"
 zbarimg --quiet --nodbus --raw portal.png >phone.jwt
 on laptop "ziti-pekko enroll $work/phone.jwt"
