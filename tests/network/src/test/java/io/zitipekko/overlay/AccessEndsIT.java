@@ -181,7 +181,7 @@ final class AccessEndsIT {
             net.cli.run("sso", "update", victim.name, "--login-period", "1m");
         });
         row(
-                "A provider forbids the device's app",
+                "`--no-apps`, for a device with OpenZiti's tunneler",
                 SSO_DEVICE,
                 Set.of(APPS_FORBIDDEN),
                 victim -> net.cli.run("sso", "update", victim.name, "--no-apps"));
@@ -204,18 +204,22 @@ final class AccessEndsIT {
                 Set.of(SECOND_FACTOR_MISSING),
                 victim -> patch("auth-policies", victim.authPolicy, "{'secondary': {'requireTotp': true}}"));
         row(
-                "An identity's tokens are revoked",
+                "`edge create revocation identity`",
                 MACHINE,
                 Set.of(REVOKED),
                 victim -> net.cli.run("edge", "create", "revocation", "identity", victim.device.value()));
-        row("That login logs out, expires or is deleted", SSO_DEVICE, Set.of(SESSION_ENDED), victim -> {
+        row("One login logs out, expires or is deleted", SSO_DEVICE, Set.of(SESSION_ENDED), victim -> {
             net.cli.run("edge", "create", "revocation", "api-session", victim.oidc.id());
             delete("api-sessions", victim.legacy.id());
             net.data(victim.browser, "POST", "logout", "{}", victim.portal);
         });
-        row("A service session is deleted", MACHINE, Set.of(SERVICE_SESSION_ENDED), victim -> net.view()
-                .findAll(Sessions.TYPE, Sessions.BY_IDENTITY, victim.device)
-                .forEach(session -> delete("sessions", session.id().value())));
+        row(
+                "`edge delete session`, for a legacy login's service",
+                MACHINE,
+                Set.of(SERVICE_SESSION_ENDED),
+                victim -> net.view()
+                        .findAll(Sessions.TYPE, Sessions.BY_IDENTITY, victim.device)
+                        .forEach(session -> delete("sessions", session.id().value())));
         row("No policy, group or grant allows the service", SSO_DEVICE, Set.of(NOT_PERMITTED), victim -> List.of(
                         victim.dialPolicy, victim.bindPolicy)
                 .forEach(policy -> delete("service-policies", policy)));
@@ -257,7 +261,7 @@ final class AccessEndsIT {
                     .contains(LOGGED_OUT);
         });
         row(
-                "Strict mode begins, for a login by password",
+                "`server --strict` begins, for a login by password",
                 PASSWORD_USER,
                 Set.of(STRICT_MODE),
                 victim -> victim.commit(StrictModes.on(net.overlay.clock().instant())));
