@@ -172,7 +172,7 @@ final class AccessEndsIT {
                 Set.of(IDENTITY_DELETED),
                 victim -> delete("people", victim.person.value()));
         row(
-                "A person may no longer join",
+                "A person leaves the domain or group that may join",
                 SSO_DEVICE,
                 Set.of(MAY_NOT_JOIN),
                 victim -> net.cli.run("sso", "update", victim.name, "--group", "others"));
@@ -191,7 +191,7 @@ final class AccessEndsIT {
                 Set.of(NEW_PASSWORD),
                 victim -> patch("authenticators", victim.authenticator(), "{'password': 'another long password'}"));
         row(
-                "The login's credential is deleted or refused",
+                "The login's credential is deleted, or its auth policy forbids it",
                 MACHINE,
                 Set.of(CREDENTIAL_REFUSED),
                 victim -> delete("authenticators", victim.authenticator()));
@@ -204,7 +204,7 @@ final class AccessEndsIT {
                 Set.of(SECOND_FACTOR_MISSING),
                 victim -> patch("auth-policies", victim.authPolicy, "{'secondary': {'requireTotp': true}}"));
         row(
-                "`edge create revocation identity`",
+                "OpenZiti's API revokes an identity's tokens",
                 MACHINE,
                 Set.of(REVOKED),
                 victim -> net.cli.run("edge", "create", "revocation", "identity", victim.device.value()));
@@ -214,7 +214,7 @@ final class AccessEndsIT {
             net.data(victim.browser, "POST", "logout", "{}", victim.portal);
         });
         row(
-                "`edge delete session`, for a legacy login's service",
+                "An administrator deletes a service session",
                 MACHINE,
                 Set.of(SERVICE_SESSION_ENDED),
                 victim -> net.view()
@@ -237,7 +237,7 @@ final class AccessEndsIT {
                 MACHINE,
                 Set.of(ROUTER_NOT_PERMITTED),
                 victim -> delete("edge-router-policies", victim.routerPolicy));
-        row("The SSH host is revoked", SSO_DEVICE, Set.of(), victim -> net.cli.run("revoke", victim.sshHost));
+        row("Not the user, but an SSH host is revoked", SSO_DEVICE, Set.of(), victim -> net.cli.run("revoke", victim.sshHost));
         row("`pki replace assertion-keys`", SSO_DEVICE, Set.of(KEYS_REPLACED), victim -> {
             victim.commit(KeyReplacements.replace(
                             net.view(),
