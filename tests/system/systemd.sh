@@ -61,6 +61,8 @@ refused 'which its certificates and identities name' ziti-pekko server --service
 inside systemctl is-active $unit
 says 'to the other servers only' ziti-pekko server --service --strict
 says 'the network is strict from now on' journalctl --unit $unit --grep strict
+inside ziti-pekko server --service --hardened
+refused INVALID_AUTH sh -c "ziti-pekko login net.example.test:443 --yes -i other -u admin <$home/admin-password"
 
 say 'a reboot'
 halt reboot

@@ -40,7 +40,7 @@ record ServerGuide(ServerHome home, ControllerConfig controller, List<TransportA
     }
 
     /** That of a server that runs in another process. */
-    static ServerGuide ofService(ServerHome home) {
+    static ServerGuide ofService(ServerHome home, boolean hardened) {
         // A member tells systemd that it is ready after a while, even without its cluster.
         if (!Files.exists(home.administratorFile())) {
             throw new CommandFailure("the server still waits for its cluster: its log says why");
@@ -51,7 +51,7 @@ record ServerGuide(ServerHome home, ControllerConfig controller, List<TransportA
                 Files.exists(home.routerFile())
                         ? advertised(RouterConfigReader.readForRun(home.routerFile(), new ArrayList<>()))
                         : List.of(),
-                false);
+                hardened);
     }
 
     static List<TransportAddress> advertised(RouterSettings settings) {

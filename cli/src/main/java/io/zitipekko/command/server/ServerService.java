@@ -36,14 +36,7 @@ record ServerService(ServerHome home) {
         String script = Unit.script();
         ServerUnit.requireOwn();
         Path folder = home.folder();
-        // The other options change files, and so last by themselves.
-        List<String> options = parsed.subcommand().matchedOptions().stream()
-                .filter(option -> List.of("--strict", "--log-formatter").contains(option.longestName()))
-                .map(option -> Boolean.FALSE.equals(option.getValue())
-                        ? "--no-strict"
-                        : option.longestName() + (option.arity().max() == 0 ? "" : "=" + option.getValue()))
-                .distinct()
-                .toList();
+        List<String> options = ofUnit(parsed.subcommand());
         String unit = ServerUnit.text(script, folder, options);
         ServerUnit.USER.prepare(script);
         boolean first = !Files.exists(home.administratorFile());
@@ -68,13 +61,28 @@ record ServerService(ServerHome home) {
             }
         });
         Invocation.out().println();
-        Unit.print(user.captured(
-                List.of("server", "--home=" + folder, STEP + "=" + (first ? Step.FIRST_GUIDE : Step.GUIDE))));
+        Unit.print(user.captured(Stream.concat(
+                        Stream.of("server", "--home=" + folder, STEP + "=" + (first ? Step.FIRST_GUIDE : Step.GUIDE)),
+                        options.stream())
+                .toList()));
         if (SavedLogin.hidesService()) {
             Invocation.out()
                     .println("Root has a saved login, which comes before this server's: end it with '"
                             + Launcher.typed() + " edge logout'.");
         }
+    }
+
+    /** The options that only a running server applies. The others change files, and so last by themselves. */
+    static List<String> ofUnit(ParseResult server) {
+        return server.matchedOptions().stream()
+                .filter(option ->
+                        List.of("--strict", "--hardened", "--log-formatter").contains(option.longestName()))
+                .filter(option -> option.negatable() || !Boolean.FALSE.equals(option.getValue()))
+                .map(option -> Boolean.FALSE.equals(option.getValue())
+                        ? "--no-strict"
+                        : option.longestName() + (option.arity().max() == 0 ? "" : "=" + option.getValue()))
+                .distinct()
+                .toList();
     }
 
     private void takeOver() throws IOException {
