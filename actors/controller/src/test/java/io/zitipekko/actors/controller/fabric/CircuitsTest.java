@@ -269,6 +269,19 @@ class CircuitsTest {
     }
 
     @Test
+    void aHostThatTimesOutAtOneRouterIsTriedAtAnotherWhateverThatCosts() {
+        FakeRouter spare = network.connect("r3");
+        network.change(Samples.put(
+                Samples.terminator("t2", "plain", "r3").withRank(5000, Precedence.DEFAULT, Samples.META.createdAt())));
+        ingress.reportLink("l2", "r3", 1, false);
+        awaitLink("l2");
+        egress.refuse = RouteErrorCode.DIAL_TIMED_OUT;
+
+        assertThat(dial("plain").contentType()).isEqualTo(ControlContentType.CIRCUIT_SUCCESS);
+        assertThat(route(spare, 0).getAttempt()).isEqualTo(1);
+    }
+
+    @Test
     void unroutesARouterThatHasNotAnsweredYet() {
         ingress.silent = true;
         egress.refuse = RouteErrorCode.REJECTED_BY_APPLICATION;

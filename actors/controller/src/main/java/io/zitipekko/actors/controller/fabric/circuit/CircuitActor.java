@@ -449,6 +449,11 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
             state.dialCosts().dialFailed(terminator.id());
         }
         boolean busy = failure.cause() == CircuitFailure.Cause.ROUTER_ERR_RESOURCES_NOT_AVAILABLE;
+        // The host may be out of this router's reach only.
+        boolean silentHost = failure.cause() == CircuitFailure.Cause.ROUTER_ERR_DIAL_TIMED_OUT;
+        if (silentHost) {
+            avoided.add(terminator.id());
+        }
         if ((timedOut || busy) && router.equals(terminator.routerId())) {
             avoided.add(terminator.id());
             unable.add(router);
