@@ -97,7 +97,7 @@ class Trial:
         for grant, _ in grants if early else []:
             self.network.call(server, f"grants/{grant}", method="DELETE")
             self.last_events[grant] = "ended"
-        end = time.time() if early else grants[1][1]
+        end, end_of_shell = (time.time() if early else expiry for _, expiry in grants)
         self.require(early or self.command_runs(), "a command is stopped while its grant lasts")
         with peers[0] as peer:
             try:
@@ -107,7 +107,7 @@ class Trial:
             except OSError:
                 self.lasted[grants[0][0]] = time.time() - began
         self.require(-1 < time.time() - end <= CONNECTION_ENDS, f"a connection ends {time.time() - end:.1f} s after its grant")
-        if not self.in_time("the end of a command", end + COMMAND_ENDS - time.time(), lambda: not self.command_runs()):
+        if not self.in_time("the end of a command", end_of_shell + COMMAND_ENDS - time.time(), lambda: not self.command_runs()):
             self.network.on("db1", "pkill -fx 'sleep 4242'")
 
     def problems(self, server: int) -> dict[str, str]:

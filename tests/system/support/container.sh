@@ -49,18 +49,18 @@ boot() {
   # With --keep-unit, each container takes the cgroup of its systemd-nspawn.
   # shellcheck disable=SC2016 # The inner shell expands them.
   local enter='for cgroup in $CGROUPS; do mkdir -p "$cgroup" && echo $$ >"$cgroup/cgroup.procs" || exit; done; exec "$@"'
-  CGROUPS=$(cgroups) start "${machine##*/}" sh -c "$enter" - systemd-nspawn --quiet --boot --directory="$machine" --machine="${machine##*/}-$$" \
+  CGROUPS=$(cgroups) start "${machine##*/}" sh -c "$enter" - systemd-nspawn --quiet --boot --directory="$machine" --machine="${machine##*/}-${work##*.}" \
     --register=no --keep-unit --private-network --resolv-conf=off --timezone=off --link-journal=no --console=read-only
   patience=600 await 'the container has booted' has_booted
 }
 
-# The container's own cgroups, below those of this script.
+# The container's own cgroups, below those of this script. A PID would not make them unique, because scripts have PID namespaces.
 cgroups() {
   local root
   for root in /sys/fs/cgroup /sys/fs/cgroup/unified; do
-    [ ! -f $root/cgroup.controllers ] || echo "$root$(sed -n 's/^0:://p' /proc/$$/cgroup)/${machine##*/}-$$"
+    [ ! -f $root/cgroup.controllers ] || echo "$root$(sed -n 's/^0:://p' /proc/$$/cgroup)/${machine##*/}-${work##*.}"
   done
-  sed -n "s|^[0-9]*:name=systemd:\(.*\)|/sys/fs/cgroup/systemd\1/${machine##*/}-$$|p" /proc/$$/cgroup
+  sed -n "s|^[0-9]*:name=systemd:\(.*\)|/sys/fs/cgroup/systemd\1/${machine##*/}-${work##*.}|p" /proc/$$/cgroup
 }
 
 halt() { # reboot|poweroff
