@@ -111,7 +111,7 @@ public final class ControllerCommand {
         @Parameters(
                 index = "1",
                 paramLabel = "FOLDER",
-                description = "A newer backup, or the data directory of a stopped controller.")
+                description = "A newer backup, or the home or data directory of a stopped controller.")
         Path folder = Path.of("");
 
         @Mixin

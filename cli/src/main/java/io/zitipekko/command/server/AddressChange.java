@@ -26,7 +26,7 @@ final class AddressChange {
             names = "--new-name",
             paramLabel = "HOST",
             description =
-                    "Move the server to this DNS name. Keep the old one in DNS until each machine has connected once.")
+                    "Move the server to this DNS name. Keep the old one in DNS until each machine has been online for half an hour.")
     @Nullable
     String host;
 
@@ -65,7 +65,7 @@ final class AddressChange {
         home.rename(old, name);
         Invocation.out()
                 .println("This server is now " + name + ". Keep " + old
-                        + " in DNS until each machine has connected once.");
+                        + " in DNS until each machine has been online for half an hour.");
         return ControllerConfigReader.readOnce(home.controllerFile());
     }
 }

@@ -57,7 +57,8 @@ final class GrowCommand implements Runnable {
                     + " has no network that this user can read: pass the --home of a server that has run");
         }
         if (Files.exists(output)) {
-            throw new CommandFailure(output + " already exists: use it, or choose another file with -o");
+            throw new CommandFailure(
+                    output + " already exists, and may name former members: delete it, or choose another file with -o");
         }
         PkiFolder.requireWritable(output);
         ControllerConfig config = ControllerConfigReader.readOnce(files.controllerFile());

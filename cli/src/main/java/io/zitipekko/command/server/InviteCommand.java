@@ -31,6 +31,8 @@ import picocli.CommandLine.Parameters;
         description =
                 "Invite a machine, a user or a router. Prints the command to run there, with an enrollment token.")
 public final class InviteCommand implements Runnable {
+    private static final String PLACEHOLDER = "TOKEN";
+
     @Parameters(
             arity = "0..1",
             paramLabel = "NAME",
@@ -151,7 +153,7 @@ public final class InviteCommand implements Runnable {
             Invocation.out().println("ziti-pekko up " + arguments);
             if (!router) {
                 // Standard error often ends in a log, unless it is a terminal.
-                noteInstallLines(Invocation.console() == null ? "TOKEN" + limits : arguments);
+                noteInstallLines(Invocation.console() == null ? PLACEHOLDER + limits : arguments);
             }
         }
     }
@@ -172,6 +174,10 @@ public final class InviteCommand implements Runnable {
         if (lines.containsKey("powershell")) {
             note("Or in PowerShell:");
             note("  " + lines.get("powershell") + " up " + token);
+        }
+        if (!lines.isEmpty() && token.startsWith(PLACEHOLDER)) {
+            note("Replace " + PLACEHOLDER
+                    + " with the token. It is filled in only at a terminal, so that no log gets it.");
         }
     }
 

@@ -157,7 +157,8 @@ public final class ServerCommand implements Callable<Integer> {
             return 0;
         }
         if (step != null && step != ServerService.Step.SETUP) {
-            ServerGuide.ofService(files).print(step == ServerService.Step.FIRST_GUIDE, ServerGuide.Login.OF_ROOT);
+            ServerGuide.ofService(files, hardened)
+                    .print(step == ServerService.Step.FIRST_GUIDE, ServerGuide.Login.OF_ROOT);
             return 0;
         }
         Optional<Runnable> creation = files.exists() ? Optional.empty() : Optional.of(creation(files));
@@ -220,6 +221,7 @@ public final class ServerCommand implements Callable<Integer> {
         int cluster = Objects.requireNonNullElse(clusterPort, CLUSTER_PORT);
         requireFree(cluster, taken, "--cluster-port");
         JoinFile network = JoinFile.read(join);
+        network.requirePeerBesides(own);
         return () -> {
             files.join(network, own, router, cluster);
             Invocation.out()

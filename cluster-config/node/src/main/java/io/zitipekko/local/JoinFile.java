@@ -68,6 +68,14 @@ public record JoinFile(
                 .toList();
     }
 
+    /** A server that replaces the file's author would otherwise wait for itself. */
+    public void requirePeerBesides(TransportAddress own) {
+        if (peers().stream().allMatch(own::equals)) {
+            throw new NodeException("the join file names no server but " + own
+                    + ", which is this one: run 'server grow' on a running member, and use its new file");
+        }
+    }
+
     public static JoinFile read(Path file) {
         try {
             return JSON.readValue(SavedText.read(file, MAX_BYTES), JoinFile.class);

@@ -133,6 +133,15 @@ final class SharedSettingsTest {
     }
 
     @Test
+    void aJoinFileThatNamesOnlyTheReplacedServerIsRefused() throws IOException {
+        JoinFile old = JoinFile.read(joinFile());
+
+        assertThatThrownBy(() -> old.requirePeerBesides(TransportAddress.tls("net1.example.com", 1280)))
+                .hasMessageContainingAll("net1.example.com:1280", "server grow");
+        old.requirePeerBesides(TransportAddress.tls("net2.example.com", 1280));
+    }
+
+    @Test
     void aSectionThatAMemberHasItsOwnWayIsNotCompared() throws IOException {
         Map<String, String> before = SettingsDigests.of(read(first));
         append("public: {address: net1.example.org, acme: {}}\n");

@@ -213,13 +213,9 @@ final class AccessEndsIT {
             delete("api-sessions", victim.legacy.id());
             net.data(victim.browser, "POST", "logout", "{}", victim.portal);
         });
-        row(
-                "An administrator deletes a service session",
-                MACHINE,
-                Set.of(SERVICE_SESSION_ENDED),
-                victim -> net.view()
-                        .findAll(Sessions.TYPE, Sessions.BY_IDENTITY, victim.device)
-                        .forEach(session -> delete("sessions", session.id().value())));
+        row("An administrator deletes a service session", MACHINE, Set.of(SERVICE_SESSION_ENDED), victim -> net.view()
+                .findAll(Sessions.TYPE, Sessions.BY_IDENTITY, victim.device)
+                .forEach(session -> delete("sessions", session.id().value())));
         row("No policy, group or grant allows the service", SSO_DEVICE, Set.of(NOT_PERMITTED), victim -> List.of(
                         victim.dialPolicy, victim.bindPolicy)
                 .forEach(policy -> delete("service-policies", policy)));
@@ -237,7 +233,11 @@ final class AccessEndsIT {
                 MACHINE,
                 Set.of(ROUTER_NOT_PERMITTED),
                 victim -> delete("edge-router-policies", victim.routerPolicy));
-        row("Not the user, but an SSH host is revoked", SSO_DEVICE, Set.of(), victim -> net.cli.run("revoke", victim.sshHost));
+        row(
+                "Not the user, but an SSH host is revoked",
+                SSO_DEVICE,
+                Set.of(),
+                victim -> net.cli.run("revoke", victim.sshHost));
         row("`pki replace assertion-keys`", SSO_DEVICE, Set.of(KEYS_REPLACED), victim -> {
             victim.commit(KeyReplacements.replace(
                             net.view(),

@@ -473,7 +473,7 @@ public record SavedLogin(
             // Another client of the same command was first.
             return;
         }
-        Invocation.err().println(url + " is unavailable: failing over to " + other);
+        Invocation.err().println(url + " is unavailable or stale: failing over to " + other);
         if (last) {
             at(other).save();
         }

@@ -74,15 +74,13 @@ public final class NetworkRestore {
     public static <T> T withData(Path backup, PrivateKeys keys, Function<Path, T> work) {
         try {
             if (!isArchive(backup) && !PrivateKeys.isEncrypted(backup) && !isZip(backup)) {
-                return work.apply(backup);
+                // A server's home has the data directory beside its config files.
+                return work.apply(Files.isDirectory(backup) && !StoreFolder.holdsLog(backup) ? dataIn(backup) : backup);
             }
             try (WorkFolder folder =
                     new WorkFolder(Path.of(System.getProperty("java.io.tmpdir")), "ziti-pekko-backup")) {
                 Unpacking.run(backup, keys, folder, name -> name.matches("[^/]+/raft/.*"));
-                return work.apply(list(folder.path()).stream()
-                        .filter(StoreFolder::holdsLog)
-                        .findFirst()
-                        .orElse(folder.path()));
+                return work.apply(dataIn(folder.path()));
             }
         } catch (IOException e) {
             throw new NodeException("cannot read " + backup + ": " + Explanation.of(e), e);
@@ -109,6 +107,10 @@ public final class NetworkRestore {
         } catch (IOException | RaftLogException e) {
             throw new NodeException("the new archive does not open: " + Explanation.of(e), e);
         }
+    }
+
+    private static Path dataIn(Path folder) throws IOException {
+        return list(folder).stream().filter(StoreFolder::holdsLog).findFirst().orElse(folder);
     }
 
     /** An archive that {@code age} has decrypted may have any name. */

@@ -675,6 +675,13 @@ class ServerIT {
         assertThat(run("controller", "compare", archive.toString(), encrypted, key)
                         .lines())
                 .hasSize(1);
+        assertThat(run(
+                                "controller",
+                                "compare",
+                                archive.toString(),
+                                folder.resolve("whole").toString())
+                        .lines())
+                .hasSize(1);
     }
 
     @Test
