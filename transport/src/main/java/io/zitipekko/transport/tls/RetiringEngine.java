@@ -48,7 +48,7 @@ public final class RetiringEngine extends ForwardingEngine {
         }
         Optional<String> refusal = anchors.retiredIn(chain);
         if (refusal.isPresent() && !certifiedAgain.test(chain.get(0))) {
-            throw new SSLException("the peer is no longer trusted: " + refusal.get());
+            throw refusal("the peer is no longer trusted: " + refusal.get());
         }
         passed = current;
     }

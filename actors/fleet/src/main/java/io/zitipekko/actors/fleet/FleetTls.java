@@ -83,7 +83,7 @@ public final class FleetTls implements SSLEngineProvider {
             @Override
             public SSLEngineResult wrap(ByteBuffer[] from, int offset, int length, ByteBuffer to) throws SSLException {
                 if (ended.get()) {
-                    throw new SSLException("the member was removed");
+                    throw refusal("the member was removed");
                 }
                 return engine.wrap(from, offset, length, to);
             }

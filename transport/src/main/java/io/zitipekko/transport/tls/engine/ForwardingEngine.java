@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Leaves everything except {@code wrap} and {@code unwrap} to another engine. */
 public abstract class ForwardingEngine extends SSLEngine {
     private final SSLEngine engine;
+    private volatile boolean refused;
 
     protected ForwardingEngine(SSLEngine engine) {
         super(engine.getPeerHost(), engine.getPeerPort());
@@ -38,7 +39,16 @@ public abstract class ForwardingEngine extends SSLEngine {
 
     @Override
     public boolean isOutboundDone() {
-        return engine.isOutboundDone();
+        return refused || engine.isOutboundDone();
+    }
+
+    /**
+     * Ends the connection by the returned exception, which the caller throws. Pekko closes the socket only if the engine is done
+     * then. Otherwise it waits for ever to send an alert.
+     */
+    protected final SSLException refusal(String reason) {
+        refused = true;
+        return new SSLException(reason);
     }
 
     @Override

@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -103,12 +102,9 @@ final class ControllersOnly extends PeerTrust {
         }
     }
 
-    /** Refuses a connected controller that was removed meanwhile. */
-    void requireMember(String id) throws SSLException {
-        Optional<String> removed = former.refusal(id);
-        if (removed.isPresent()) {
-            throw new SSLException(removed.get());
-        }
+    /** The reason against a connected controller that was removed meanwhile. */
+    Optional<String> removal(String id) {
+        return former.refusal(id);
     }
 
     private CertificateException refused(CertificateException reason) {

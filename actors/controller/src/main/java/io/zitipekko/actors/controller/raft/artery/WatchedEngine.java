@@ -52,8 +52,9 @@ final class WatchedEngine extends ForwardingEngine {
                 other.tls = serverHello.negotiated();
             }
         }
-        if (peer.isPresent()) {
-            trust.requireMember(peer.get());
+        Optional<String> removal = peer.flatMap(trust::removal);
+        if (removal.isPresent()) {
+            throw refusal(removal.get());
         }
     }
 
@@ -62,7 +63,7 @@ final class WatchedEngine extends ForwardingEngine {
         check();
         if (other != null && engine.getUseClientMode() && other.lost(provedAt)) {
             LOG.debug("controller '{}' is unresponsive: reconnecting", peer.orElse(""));
-            throw new SSLException("controller '" + peer.orElse("") + "' is unresponsive: closing this connection");
+            throw refusal("controller '" + peer.orElse("") + "' is unresponsive: closing this connection");
         }
         return engine.wrap(from, offset, length, to);
     }

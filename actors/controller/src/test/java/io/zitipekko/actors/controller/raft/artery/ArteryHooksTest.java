@@ -2,10 +2,12 @@ package io.zitipekko.actors.controller.raft.artery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.ConfigFactory;
 import io.zitipekko.actors.controller.cluster.RemovedMembers;
 import io.zitipekko.actors.fleet.MemberIdentities;
+import io.zitipekko.actors.model.Samples;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.SpiffeId;
 import io.zitipekko.transport.tls.HandshakeLimit;
@@ -15,10 +17,16 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.Identify;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
@@ -29,6 +37,8 @@ import org.apache.pekko.pattern.Patterns;
 import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** These hooks rely on how Pekko uses its TLS engines. If a new version of Pekko changes that, these tests fail. */
 class ArteryHooksTest {
@@ -43,11 +53,16 @@ class ArteryHooksTest {
     }
 
     private ActorSystem<Void> start(String name, SilentControllers silent, Duration handshakeLimit) {
+        return start(name, silent, handshakeLimit, new RemovedMembers());
+    }
+
+    private ActorSystem<Void> start(
+            String name, SilentControllers silent, Duration handshakeLimit, RemovedMembers former) {
         Identity identity = MemberIdentities.identity(SpiffeId.controller(MemberIdentities.TRUST_DOMAIN, name));
         ArteryTls tls = ArteryTls.of(
                 () -> identity,
                 MemberIdentities.TRUST_DOMAIN,
-                new RemovedMembers(),
+                former,
                 silent,
                 new UnprovedPeers(),
                 new HandshakeLimit(handshakeLimit));
@@ -108,6 +123,39 @@ class ArteryHooksTest {
         } catch (SocketException reset) {
             // A reset closes it, too. A timeout is no SocketException.
         }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aConnectionThatAnEngineRefusesReleasesItsSocket() throws IOException {
+        RemovedMembers former = new RemovedMembers();
+        ActorSystem<Void> first = start("n1", new SilentControllers(), PATIENCE, former);
+        int port = start("n2", new SilentControllers(), PATIENCE)
+                .address()
+                .getPort()
+                .orElseThrow();
+        ask(first, port).join();
+        List<String> before = socketsTo(port);
+
+        former.removedInLog(Map.of("n2", Optional.of(new RemovedMembers.Removal(Samples.removedController("n2"), 0))));
+
+        assertThat(before).isNotEmpty();
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            var unused = ask(first, port);
+            assertThat(socketsTo(port))
+                    .as("one fewer of %s", before)
+                    .filteredOn(before::contains)
+                    .hasSizeLessThan(before.size());
+        });
+    }
+
+    /** The local addresses of the sockets that are established or in CLOSE-WAIT. */
+    private static List<String> socketsTo(int port) throws IOException {
+        Pattern open = Pattern.compile(String.format(Locale.ROOT, "(\\S+) \\S+:%04X 0[18] ", port));
+        return open.matcher(Files.readString(Path.of("/proc/net/tcp")) + Files.readString(Path.of("/proc/net/tcp6")))
+                .results()
+                .map(socket -> socket.group(1))
+                .toList();
     }
 
     @Test
