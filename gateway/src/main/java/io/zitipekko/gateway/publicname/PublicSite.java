@@ -69,6 +69,7 @@ public final class PublicSite implements AutoCloseable {
     private final Optional<SharedAccounts> accounts;
     private volatile Optional<String> unusableStock = Optional.empty();
     private volatile Set<String> appHosts = Set.of();
+    private volatile Runnable beforeValidation = () -> {};
     private volatile Optional<String> notListening = Optional.empty();
 
     /** Reads the certificate that it has, if any. Blocks. */
@@ -123,6 +124,7 @@ public final class PublicSite implements AutoCloseable {
                         throw refused;
                     }
                     // The CA wants proof of each name if another account has ordered it.
+                    beforeValidation.run();
                     for (String host : hosts) {
                         issuer(host, (PublicName.Acme) name.source()).validate();
                     }
@@ -130,6 +132,11 @@ public final class PublicSite implements AutoCloseable {
                 }
             }
         });
+    }
+
+    /** @param step runs before the CA validates a name for a revocation; may block */
+    public void beforeValidation(Runnable step) {
+        beforeValidation = step;
     }
 
     private boolean isOwn(String host) {

@@ -79,6 +79,12 @@ final class GatewayNode {
         this.site = site;
         this.web = ControllerConfig.ofPublicName(file.web()).orElseThrow();
         this.port = share();
+        site.beforeValidation(() -> {
+            // The last app may be gone since the start, and only the gateway serves the apps' names.
+            if (!wanted.getAndSet(true)) {
+                start();
+            }
+        });
         this.subscription = controller.model().subscribe(commit -> {
             if (isNeededNow(commit.after())) {
                 new Thread(this::start, "ziti-gateway-start").start();
