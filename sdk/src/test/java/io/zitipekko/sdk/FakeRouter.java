@@ -197,6 +197,9 @@ final class FakeRouter implements ChannelAcceptor, AutoCloseable {
                     close(to, "close called");
                 }
             }
+            case EdgeContentType.HOST_REFUSED -> {
+                // Only a controller's history needs it.
+            }
             default -> throw new AssertionError("unexpected " + message);
         }
     }
