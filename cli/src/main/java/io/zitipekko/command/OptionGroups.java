@@ -33,17 +33,22 @@ public final class OptionGroups {
               Interception: lan-if own-lan client-address udp-idle-timeout
               Proxy, where interception is not possible: port password-file
               Connections: resume-timeout direct
+            server
+              Common options: address router-port home service hardened strict
+              Public name: acme acme-.*
+              Cluster: join cluster-port fleet-port
+              Addresses: new-name load-balancer
             invite
               Common options: person group provider role expires re-enroll allow-target
               Many machines: uses ephemeral.*
               Routers: router address
-              OpenZiti's apps: qr.* jwt-output-file
+              OpenZiti's tunnelers: qr.* jwt-output-file
               Unused tokens: list revoke csv
             sso (add|update)
               Common options: issuer client-id domain group anyone admin-group
               Provider: preset client-secret-file groups-claim scopes replaces
               Logins: login-period bound-only device-codes auth-policy
-              OpenZiti's apps: apps app-grants
+              OpenZiti's tunnelers: apps app-grants
               Trial login: device no-trial
             expose
               Common options: on to ssh allow name port dry-run
