@@ -331,12 +331,6 @@ record PolicySteps(ModelView view, FabricDirectory fabric, Service service, Opti
                 " If it is running, read its log" + (checked ? ": its Bind policy has posture checks." : ".");
         Step fault =
                 HOST.failed(text + (fabric.isConnected(host.id()) ? ", although it is connected" : ": it is offline"));
-        if (configured && fabric.isConnected(host.id())) {
-            return fault.fix(
-                    "On its machine, check that the tunneler runs, and that its --allow-target has the target."
-                            + otherwise,
-                    "status");
-        }
         return configured
                 ? fault.fix(
                         "Start the tunneler on its machine; with an identity file, use 'tunnel run -i FILE'."
