@@ -37,7 +37,7 @@ final class SettingsPageIT extends AdministratorsBrowser {
         browser.fill("[name=url]", "https://audit.invalid/hidden" + Browser.ENTER);
         checks("--raw-field url=URL");
         press("Add", "whsec_", "It is not shown again");
-        open("settings", "audit JSON · Requests and decisions");
+        open("settings", "audit Signed JSON · Requests and decisions");
         checks();
         assertThat(api.get("webhooks").toString()).doesNotContain("hidden", "invalid", "whsec_");
         press("Remove: audit", "ziti-pekko api DELETE webhooks/audit");
