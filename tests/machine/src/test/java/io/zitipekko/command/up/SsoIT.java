@@ -76,7 +76,7 @@ final class SsoIT {
             String url = LineCommands.run(
                             shell,
                             "sso add company --issuer " + issuer + " --client-id ziti --domain example.com"
-                                    + " --admin-group engineering")
+                                    + " --admin-group engineering --apps")
                     .replaceFirst("(?s).* up '?(https://[^'\\s]+).*", "$1");
             assertThat(LineCommands.run(shell, "sso update company --no-bound-only"))
                     .contains("could use their token", "sso update company --bound-only");
