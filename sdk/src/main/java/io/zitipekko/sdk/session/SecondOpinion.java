@@ -22,7 +22,7 @@ final class SecondOpinion {
 
     private static final Executor AFTER_PATIENCE =
             CompletableFuture.delayedExecutor(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
-    private static final long SEARCH_EVERY_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long SEARCH_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(750);
 
     record Answered(URI controller, HttpAnswer answer) {}
 

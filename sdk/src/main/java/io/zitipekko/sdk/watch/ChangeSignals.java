@@ -44,10 +44,10 @@ final class ChangeSignals {
 
     /**
      * The controller that we ask may be behind the router, so what a router announces is read again after these times.
-     * A controller that is cut off marks its answers as stale after 2 s, and one that lags after 3 s.
+     * A controller that is cut off marks its answers as stale after 1 s, and one that lags after 3 s.
      */
     private static final List<Duration> LAGS =
-            List.of(Duration.ofSeconds(2), Duration.ofSeconds(3), Duration.ofSeconds(20));
+            List.of(Duration.ofMillis(1250), Duration.ofMillis(2250), Duration.ofMillis(3250), Duration.ofSeconds(20));
 
     private final ActorSystem system;
     private final SessionRefresher keeper;

@@ -87,6 +87,12 @@ final class LogLink implements ReplicatedLog, ReplicatedLog.Listener {
     }
 
     @Override
+    public boolean isInTouch() {
+        ReplicatedLog started = log;
+        return started != null && started.isInTouch();
+    }
+
+    @Override
     public CompletionStage<Boolean> caughtUp() {
         ReplicatedLog started = log;
         return started == null ? CompletableFuture.completedFuture(false) : started.caughtUp();

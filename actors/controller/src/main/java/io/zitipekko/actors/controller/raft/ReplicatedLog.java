@@ -28,6 +28,14 @@ public interface ReplicatedLog extends AutoCloseable {
     Optional<String> leader();
 
     /**
+     * Whether the leader's heartbeats arrive here, or at the leader, whether a quorum answers them. A member gives up its leader only
+     * seconds later, and the others may have elected a new one by then.
+     */
+    default boolean isInTouch() {
+        return true;
+    }
+
+    /**
      * Asks the leader whether this member has applied every entry that was committed before this call. False when there
      * is no leader or it is not ready.
      */

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -215,6 +216,12 @@ class ClusterFaultsIT {
         writeAll("n1", 1);
         network.cut("n3");
 
+        Awaitility.await()
+                .pollInterval(Duration.ofMillis(5))
+                .atMost(PATIENCE)
+                .until(
+                        () -> controllers.model("n3").cluster().staleness(),
+                        Optional.of("misses Raft heartbeats")::equals);
         Awaitility.await().atMost(PATIENCE).untilAsserted(() -> {
             assertThat(controllers.model("n3").cluster().staleness()).contains("has no Raft leader");
             assertThat(controllers.model("n1").cluster().staleness()).isEmpty();

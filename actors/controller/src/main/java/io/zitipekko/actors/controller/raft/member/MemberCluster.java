@@ -144,6 +144,9 @@ public final class MemberCluster implements ControllerCluster, MemberStates, Aut
         if (log.leader().isEmpty()) {
             return Optional.of("has no Raft leader");
         }
+        if (!log.isInTouch()) {
+            return Optional.of("misses Raft heartbeats");
+        }
         return own.behind().compareTo(STALE_AFTER) < 0
                 ? Optional.empty()
                 : Optional.of("has lagged behind the leader for " + own.behind().toSeconds() + " s");

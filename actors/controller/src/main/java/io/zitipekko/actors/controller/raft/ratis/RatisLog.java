@@ -31,6 +31,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
+import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -80,6 +82,8 @@ public final class RatisLog implements ReplicatedLog {
     private final AtomicLong calls = new AtomicLong();
     /** Time without a message after which every member gives up its leader. */
     private final long silentMillis;
+    /** Time without a message after which the first member may call an election. */
+    private final long doubtfulMillis;
 
     private RatisLog(
             RaftServer server,
@@ -96,6 +100,8 @@ public final class RatisLog implements ReplicatedLog {
         this.endedLeader = endedLeader;
         this.silentMillis =
                 RaftServerConfigKeys.Rpc.timeoutMax(server.getProperties()).toLong(TimeUnit.MILLISECONDS);
+        this.doubtfulMillis =
+                RaftServerConfigKeys.Rpc.timeoutMin(server.getProperties()).toLong(TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -277,6 +283,29 @@ public final class RatisLog implements ReplicatedLog {
     /** Ratis itself looks at this only for members with a vote, which then elect. */
     private boolean hearsLeader(DivisionInfo info) {
         return info.getRoleInfoProto().getFollowerInfo().getLeaderInfo().getLastRpcElapsedTimeMs() <= silentMillis;
+    }
+
+    @Override
+    public boolean isInTouch() {
+        return division().filter(this::isInTouch).isPresent();
+    }
+
+    private boolean isInTouch(RaftServer.Division division) {
+        RoleInfoProto role = division.getInfo().getRoleInfoProto();
+        if (!role.hasLeaderInfo()) {
+            return role.hasFollowerInfo() && isRecent(role.getFollowerInfo().getLeaderInfo());
+        }
+        RaftConfiguration members = division.getRaftConf();
+        long answering = role.getLeaderInfo().getFollowerInfoList().stream()
+                .filter(this::isRecent)
+                .filter(follower ->
+                        members.getPeer(RaftPeerId.valueOf(follower.getId().getId())) != null)
+                .count();
+        return 2 * (answering + 1) > members.getCurrentPeers().size();
+    }
+
+    private boolean isRecent(ServerRpcProto other) {
+        return other.getLastRpcElapsedTimeMs() <= doubtfulMillis;
     }
 
     @Override
