@@ -169,7 +169,7 @@ final class FactWords {
 
     private static Clause grant(Parties parties, Fact.Grant grant) {
         if (grant.author().isEmpty()) {
-            return new Clause(access(parties), Words.of("{}", grant.step()));
+            return new Clause(access(parties), Words.of("{}", grant.step()).with(" at {}", end(grant)));
         }
         List<HistoryRecord.Permit> permits = parties.record().allowedBy();
         boolean isNew = grant.step().equals("created");
@@ -178,10 +178,14 @@ final class FactWords {
                 : Words.of("{} {}", Words.part(grant.step(), "", ""), access(parties));
         return new Clause(
                 author(parties, grant.author()),
-                what.with(" until {}", grant.until().isEmpty() ? "" : Words.part(grant.until(), "time", ""))
+                what.with(" until {}", end(grant))
                         .with(
                                 ": “{}”",
                                 isNew && !permits.isEmpty() ? permits.get(0).reason() : ""));
+    }
+
+    private static Object end(Fact.Grant grant) {
+        return grant.until().isEmpty() ? "" : Words.part(grant.until(), "time", "");
     }
 
     private static Words access(Parties parties) {

@@ -19,7 +19,9 @@ import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.actors.model.type.Sessions;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
+import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.control.ControlContentType;
+import io.zitipekko.transport.control.ControlHeader;
 import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.control.RouteErrorCode;
 import io.zitipekko.transport.control.RouteResult;
@@ -99,6 +101,25 @@ class HostChoiceTest {
 
         assertThat(answer.contentType()).isEqualTo(ControlContentType.CIRCUIT_SUCCESS);
         assertThat(far.circuits()).containsExactly(answer.bodyText());
+    }
+
+    @Test
+    void aCircuitEndsSoonAfterItsHostHasReportedARefusal() {
+        network.change(Samples.put(Samples.terminator("t1", "web", "r2")));
+        String circuit = dial().bodyText();
+
+        near.channel()
+                .receive(Message.of(
+                        ControlContentType.HOST_REFUSED,
+                        Headers.builder()
+                                .string(ControlHeader.REFUSED_CIRCUIT, circuit)
+                                .build(),
+                        "no"));
+
+        assertThat(ingress.expect(ControlContentType.UNROUTE, Unroute.parser(), unroute -> unroute.getCircuitId()
+                                .equals(circuit))
+                        .getNow())
+                .isTrue();
     }
 
     @Test

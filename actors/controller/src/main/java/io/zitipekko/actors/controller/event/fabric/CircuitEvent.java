@@ -169,4 +169,24 @@ public record CircuitEvent(
     public String toString() {
         return "CircuitEvent[" + eventType + " " + circuitId + "]";
     }
+
+    /** The event of this circuit's start, as far as this one tells. */
+    public CircuitEvent asCreated() {
+        return new CircuitEvent(
+                at,
+                "created",
+                circuitId,
+                clientId,
+                serviceId,
+                terminatorId,
+                nodes,
+                links,
+                null,
+                creationTime,
+                tags,
+                route,
+                false,
+                "",
+                appData);
+    }
 }

@@ -49,6 +49,9 @@ final class OpenCircuit extends AbstractBehavior<CircuitActor.Command> {
     /** A handshake has 15 s, and the host's own connection some more. Later, no host can take a connection out of the history. */
     private static final Duration REFUSED_WITHIN = Duration.ofSeconds(20);
 
+    /** Time for the refusal to reach the dialer. */
+    private static final Duration AFTER_REFUSAL = Duration.ofSeconds(2);
+
     private static final String TIMER = "reroute";
 
     private final CircuitContext state;
@@ -286,11 +289,13 @@ final class OpenCircuit extends AbstractBehavior<CircuitActor.Command> {
                 : end(false, "closed by one end", late.isNegative() ? Duration.ZERO : late);
     }
 
-    /** The circuit stays until an end closes it, because it still carries the refusal. */
+    /** The circuit still carries the refusal, so it stays for a moment. An honest end closes it sooner. */
     private Behavior<CircuitActor.Command> hostRefused(CircuitActor.HostRefused report) {
         Duration age = Duration.between(status.createdAt(), state.now());
         if (!refused && report.from().equals(plan.path().egress()) && age.compareTo(REFUSED_WITHIN) < 0) {
             refused = true;
+            timers.startSingleTimer(
+                    new CircuitActor.Remove(true, "its host has refused the dial", Optional.empty()), AFTER_REFUSAL);
             CircuitFailure failure =
                     new CircuitFailure(CircuitFailure.Cause.ROUTER_ERR_REJECTED_BY_APPLICATION, report.reason());
             state.events()

@@ -50,6 +50,7 @@ final class Recorder {
 
     private final HistoryFile file;
     private final StoredConnections connections;
+    private final RefusedDials refusedDials;
     private final Map<String, Allowance> allowances = new HashMap<>();
     /** The file has no ids of folded circuits. Closed ones stay until the next ones need the room, for their bytes. */
     private final Map<String, Folded> open = new Latest<>(FOLDED_CIRCUITS);
@@ -57,8 +58,6 @@ final class Recorder {
     private final Map<String, Folded> closed = new Latest<>(FOLDED_CIRCUITS);
     private final Set<Fold> changed = new HashSet<>();
     private final LogOnce faults = new LogOnce();
-    /** The circuits whose end needs no record. */
-    private final Map<String, Boolean> withdrawn = new Latest<>(4096);
 
     private long minute;
     private long limited;
@@ -99,6 +98,7 @@ final class Recorder {
     Recorder(HistoryFile file) {
         this.file = file;
         this.connections = new StoredConnections(file.sql);
+        this.refusedDials = new RefusedDials(file);
     }
 
     /** @return how many of them were left out */
@@ -174,7 +174,7 @@ final class Recorder {
             }
         } else {
             if (entry.event() instanceof CircuitEvent failed) {
-                withdraw(failed);
+                refusedDials.withdraw(entry, failed);
             }
             HistoryRecord record = new Records(entry).record().build();
             if (record.kind() == Kind.CONNECTION || record.kind() == Kind.LOGIN) {
@@ -184,15 +184,6 @@ final class Recorder {
             } else {
                 new Copies(file).addOwn(record, entry.account());
             }
-        }
-    }
-
-    /** A dial can fail after its circuit has opened, if the host refuses it inside the handshake. Then it was no connection. */
-    private void withdraw(CircuitEvent failed) throws SQLException {
-        OptionalLong position = connections.find(failed.circuitId(), Entry.dialer(failed), Records.serviceId(failed));
-        if (position.isPresent()) {
-            file.sql.change("DELETE FROM records WHERE position = ?", position.getAsLong());
-            withdrawn.put(failed.circuitId(), true);
         }
     }
 
@@ -266,7 +257,7 @@ final class Recorder {
             folded.fold().end = end.at().isAfter(folded.fold().end) ? end.at() : folded.fold().end;
             folded.fold().seen &= end.seen();
             changed.add(folded.fold());
-        } else if (withdrawn.remove(id) == null
+        } else if (!refusedDials.ended(id, end)
                 && !connections.ended(id, Entry.dialer(circuit), Records.serviceId(circuit), end)) {
             endedWithoutStart(entry, circuit, end);
         }
@@ -302,6 +293,7 @@ final class Recorder {
 
     private void meter(UsageEvent usage) throws SQLException {
         for (UsageEvent.Circuit circuit : usage.circuits()) {
+            refusedDials.meter(usage.routerId(), circuit);
             meterDirect(usage.routerId(), circuit);
             long sent = circuit.bounded("ingress.rx");
             long received = circuit.bounded("ingress.tx");

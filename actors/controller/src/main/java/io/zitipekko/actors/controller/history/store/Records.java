@@ -93,6 +93,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Turns an entry into a record, with the names of its time. */
 final class Records {
+    private static final Duration ON_TIME = Duration.ofSeconds(2);
     private static final int MAX_PERMITS = 8;
     private static final StoredFact PLAIN_CONNECTION = StoredFact.of(new Fact.Connected(""));
 
@@ -413,6 +414,10 @@ final class Records {
         String step = event.eventType();
         if (step.equals("ended") && RequestedGrants.ends(grant, view)) {
             return told(record, new Fact.GrantLapsed(), "ended, because its holder may no longer ask");
+        }
+        // Without a quorum, the record of an expiry comes late.
+        if (step.equals("expired") && entry.at().isAfter(grant.expiresAt().plus(ON_TIME))) {
+            return told(record, new Fact.Grant(step, "", until), "expired at " + until);
         }
         Fact.Grant fact =
                 switch (step) {

@@ -376,6 +376,32 @@ class RecordedHistoryTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aHostThatReportsARefusalCannotHideAConnectionThatHasCarriedData(boolean meteredFirst) {
+        List.of("honest", "hostile").forEach(id -> open(id, "laptop", "db"));
+        Event data = usage("r1", "hostile", 100, RefusedDials.HANDSHAKE_BYTES);
+        if (meteredFirst) {
+            events.publish(data);
+        }
+        pass(Duration.ofSeconds(5));
+        for (String id : List.of("honest", "hostile")) {
+            events.publish(circuit("failed", id, "laptop", "db"));
+            close(id, "laptop", "db");
+        }
+        events.publish(usage("r1", "honest", 3000, 7000));
+        events.publish(usage("stolen", "honest", 1 << 20, 0));
+        if (!meteredFirst) {
+            events.publish(data);
+        }
+
+        HistoryRecord record = only(query().results(Set.of(HistoryRecord.Result.OK)));
+        assertThat(record.connectionId()).isEqualTo("hostile");
+        assertThat(record.received()).isEqualTo(RefusedDials.HANDSHAKE_BYTES);
+        assertThat(record.duration()).isEqualTo(Duration.ofSeconds(5));
+        assertThat(uses()).containsExactly("alice db 1 0");
+    }
+
     @Test
     void aResumedConnectionIsOneRecordAlsoAcrossARestart() {
         open(FIRST, "laptop", "db");
@@ -594,6 +620,15 @@ class RecordedHistoryTest {
         for (String text : List.of("eri", "er_n", "%", "bob")) {
             assertThat(page(query().person(new Named("", text))).namesakes()).isEmpty();
         }
+    }
+
+    @Test
+    void aLateRecordOfAnExpiryHasItsTrueTime() {
+        now = GRANT.expiresAt().plusSeconds(90);
+        events.publish(new GrantEvent(now, "expired", GRANT, "a", "db", Grants.EXPIRY));
+
+        assertThat(only(query()).detail())
+                .isEqualTo("expired at " + GRANT.expiresAt().truncatedTo(ChronoUnit.SECONDS));
     }
 
     @Test
