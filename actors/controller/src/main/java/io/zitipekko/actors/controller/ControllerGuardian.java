@@ -223,7 +223,11 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
                     diagnosis,
                     grants,
                     new ClusterHistory(
-                            shares, cluster, (id, level) -> Controllers.has(model.view(), id, level), removed),
+                            shares,
+                            cluster,
+                            (id, level) -> Controllers.has(model.view(), id, level),
+                            removed,
+                            fabric.directory()::circuits),
                     new ClusterUse(
                             history,
                             cluster,

@@ -104,7 +104,8 @@ final class HistoryExchangeTest {
                             model::view,
                             place,
                             new HistorySettings(Optional.of(true), folder, MAX_AGE, HistorySettings.DEFAULT_SIZE),
-                            clock));
+                            clock),
+                    List::of);
             handover = new HistoryHandover(Optional.of(own), shares, model, place, clock);
             members.add(this);
         }

@@ -8,6 +8,7 @@ import io.zitipekko.actors.controller.history.HistoryQueryBuilder;
 import io.zitipekko.actors.controller.history.HistoryRecord;
 import io.zitipekko.actors.controller.history.Named;
 import io.zitipekko.actors.controller.history.query.ConnectionParts.Part;
+import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +90,7 @@ public final class ClusterHistory {
     private final BiPredicate<String, CapabilityLevel> hasLevel;
     private final Shares shares;
     private final Function<HistoryQuery, Map<String, List<HistoryPage.Gap>>> removed;
+    private final Supplier<List<CircuitStatus>> circuits;
     private final Semaphore ofAdministrators = new Semaphore(QUERIES_OF_ADMINISTRATORS);
     private final Semaphore ofUsers = new Semaphore(QUERIES_OF_USERS);
     private final Set<String> askingUsers = ConcurrentHashMap.newKeySet();
@@ -95,12 +98,15 @@ public final class ClusterHistory {
     /**
      * @param hasLevel whether the controller with this id has that level
      * @param removed the gaps of the removed controllers, by controller
+     * @param circuits the open circuits of all controllers
      */
     public ClusterHistory(
             Shares shares,
             ControllerCluster cluster,
             BiPredicate<String, CapabilityLevel> hasLevel,
-            Function<HistoryQuery, Map<String, List<HistoryPage.Gap>>> removed) {
+            Function<HistoryQuery, Map<String, List<HistoryPage.Gap>>> removed,
+            Supplier<List<CircuitStatus>> circuits) {
+        this.circuits = circuits;
         this.shares = shares;
         this.cluster = cluster;
         this.hasLevel = hasLevel;
@@ -191,7 +197,8 @@ public final class ClusterHistory {
             return known.thenCombine(overlapping, (others, selected) -> {
                 ConnectionParts connections = new ConnectionParts(
                         Stream.concat(page.stream(), Part.of(others)).toList(),
-                        Stream.concat(page.stream(), Part.of(selected)));
+                        Stream.concat(page.stream(), Part.of(selected)),
+                        circuits.get());
                 return new Answer(
                         page.stream()
                                 .flatMap(connections::whole)

@@ -3,6 +3,7 @@ package io.zitipekko.actors.controller.history.query;
 import io.zitipekko.actors.controller.history.HistoryRecord;
 import io.zitipekko.actors.controller.history.HistoryRecordBuilder;
 import io.zitipekko.actors.controller.history.fact.StoredFact;
+import io.zitipekko.actors.controller.status.CircuitStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -75,6 +76,13 @@ final class ConnectionParts {
                     record.device().id(),
                     record.service().id());
         }
+
+        static Connection of(CircuitStatus resumed) {
+            return new Connection(
+                    resumed.tags().getOrDefault(CircuitStatus.RESUMES, ""),
+                    resumed.tags().getOrDefault("clientId", resumed.clientId()),
+                    resumed.serviceId().value());
+        }
     }
 
     private record Place(String controller, long position) {
@@ -87,13 +95,19 @@ final class ConnectionParts {
     private final Map<Connection, List<Part>> parts;
     private final Map<Connection, List<Part>> selected;
     private final Set<Place> firstCopies;
+    private final Set<Connection> open;
 
     /**
      * Both may have a part twice; the first counts.
      *
      * @param selected the parts that overlap the query's period
+     * @param circuits the open circuits of all controllers. The parts do not show that a connection has come back to an earlier controller
      */
-    ConnectionParts(List<Part> known, Stream<Part> selected) {
+    ConnectionParts(List<Part> known, Stream<Part> selected, List<CircuitStatus> circuits) {
+        this.open = circuits.stream()
+                .filter(circuit -> circuit.tags().containsKey(CircuitStatus.RESUMES))
+                .map(Connection::of)
+                .collect(Collectors.toSet());
         this.firstCopies = Part.firstCopies(known.stream()).map(Place::of).collect(Collectors.toSet());
         this.parts = byConnection(known.stream());
         this.selected = byConnection(selected);
@@ -121,14 +135,14 @@ final class ConnectionParts {
         return Part.OLDEST_FIRST.compare(
                                 selected.getOrDefault(Connection.of(part), all).get(0), part)
                         == 0
-                ? Stream.of(joined(all.stream().map(Part::record).toList()))
+                ? Stream.of(joined(all.stream().map(Part::record).toList(), open.contains(Connection.of(part))))
                 : Stream.empty();
     }
 
-    private static HistoryRecord joined(List<HistoryRecord> parts) {
+    private static HistoryRecord joined(List<HistoryRecord> parts, boolean isOpen) {
         HistoryRecord dial =
                 parts.stream().filter(part -> !isAdopted(part)).findFirst().orElse(parts.get(0));
-        Duration duration = duration(parts);
+        Duration duration = isOpen ? null : duration(parts);
         return HistoryRecordBuilder.builder(dial)
                 .position(parts.get(0).position())
                 .allowedBy(parts.stream()
@@ -136,7 +150,9 @@ final class ConnectionParts {
                         .distinct()
                         .toList())
                 .duration(duration)
-                .endUnknown(duration == null && parts.get(parts.size() - 1).endUnknown())
+                .endUnknown(!isOpen
+                        && duration == null
+                        && parts.get(parts.size() - 1).endUnknown())
                 .sent(sum(parts, HistoryRecord::sent))
                 .received(sum(parts, HistoryRecord::received))
                 .direct(parts.stream().mapToLong(HistoryRecord::direct).sum())

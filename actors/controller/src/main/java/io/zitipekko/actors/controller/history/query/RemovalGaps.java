@@ -10,6 +10,7 @@ import io.zitipekko.actors.controller.history.Named;
 import io.zitipekko.actors.controller.settings.HistorySettings;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.HistoryLoss;
+import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.HistoryLosses;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,10 +49,17 @@ public record RemovalGaps(
     public Map<String, List<HistoryPage.Gap>> apply(HistoryQuery query) {
         Instant kept = clock.instant().minus(settings.period(model.get()));
         Instant since = query.since() == null || query.since().isBefore(kept) ? kept : query.since();
+        // The default auth policy is as old as the network.
+        Instant began = model.get()
+                .get(AuthPolicies.TYPE, AuthPolicies.DEFAULT)
+                .map(policy -> policy.meta().createdAt())
+                .orElse(kept);
         Set<String> members = cluster.members().stream().map(ClusterMember::id).collect(Collectors.toSet());
         Map<String, List<HistoryPage.Gap>> gaps = new HashMap<>();
         for (HistoryLoss loss : HistoryLosses.all(model.get(), members, clock.instant())) {
-            Instant from = Objects.requireNonNullElse(loss.handedOverAt(), kept);
+            Instant from = Objects.requireNonNullElse(
+                    loss.handedOverAt(),
+                    began.isAfter(kept) && began.isBefore(loss.meta().createdAt()) ? began : kept);
             Instant to = loss.meta().createdAt().plus(STOPS_WITHIN);
             // After a handover, the others have the whole audit trail.
             boolean isConcerned = loss.handedOverAt() == null

@@ -17,9 +17,14 @@ import io.zitipekko.actors.controller.history.HistoryRecordBuilder;
 import io.zitipekko.actors.controller.history.Named;
 import io.zitipekko.actors.controller.history.query.ClusterHistory.Answer;
 import io.zitipekko.actors.controller.history.query.ClusterHistory.Coverage;
+import io.zitipekko.actors.controller.status.CircuitSockets;
+import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.ModelException;
+import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
+import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,6 +48,7 @@ final class ClusterHistoryTest {
 
     private final MemoryCluster cluster = new MemoryCluster();
     private Duration patience = Duration.ofMinutes(1);
+    private final List<CircuitStatus> circuits = new ArrayList<>();
 
     @AfterEach
     void stop() {
@@ -55,7 +61,8 @@ final class ClusterHistoryTest {
                 new Shares(own, member, other -> !other.equals("old"), patience, Runnable::run),
                 member,
                 (other, level) -> !other.equals("old") && !(other.equals("0.3.0") && level == CapabilityLevel.NAMES),
-                query -> Map.of());
+                query -> Map.of(),
+                () -> circuits);
     }
 
     private ClusterHistory controller(String id, HistoryRecordBuilder... records) {
@@ -131,6 +138,26 @@ final class ClusterHistoryTest {
                         .sent(105L)
                         .received(7L)
                         .build());
+    }
+
+    @Test
+    void aConnectionThatHasComeBackToItsFirstControllerIsOpen() {
+        controller("b", dial(50, "x").duration(Duration.ofSeconds(10)));
+        ClusterHistory history = controller("a", dial(1, "x"));
+        circuits.add(new CircuitStatus(
+                new CircuitId("third"),
+                "session",
+                new ServiceId("s1"),
+                new TerminatorId("t1"),
+                List.of(),
+                List.of(),
+                START,
+                START,
+                Map.of("resumes", "x", "clientId", "d1"),
+                CircuitSockets.UNKNOWN));
+
+        assertThat(await(history.forAdministrator(since(70))).records())
+                .containsExactly(dial(1, "x").build());
     }
 
     @Test
