@@ -16,7 +16,6 @@ import io.zitipekko.sdk.login.ControllerSite;
 import io.zitipekko.transport.address.ControllerUrl;
 import io.zitipekko.transport.pki.CertsOnlyPkcs7;
 import io.zitipekko.transport.staleness.StaleHeaders;
-import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
 import io.zitipekko.transport.text.RefusalText;
@@ -35,9 +34,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
@@ -72,13 +68,15 @@ public final class ManagementClient {
             "sessions",
             "terminators");
 
-    private static final Duration HANDSHAKE_WITHIN = Duration.ofSeconds(10);
+    private static final Duration HEAD_START = Duration.ofSeconds(2);
+    private static final Duration HANDSHAKE_WITHIN = Duration.ofSeconds(6);
 
     private static final Pattern NOT_IN_URL = Pattern.compile("[^\\w.~!$&'()*+,;=:@/?%-]|%(?!\\p{XDigit}{2})");
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     private final ControllerAddresses controllers;
+    private final Handshakes handshakes;
     private final List<Map.Entry<String, String>> credentials;
     private final SSLContext tls;
     private final HttpsCalls http;
@@ -120,6 +118,7 @@ public final class ManagementClient {
             Consumer<String> moved,
             RequestSettings settings) {
         this.controllers = new ControllerAddresses(urls, moved);
+        this.handshakes = new Handshakes(HEAD_START, HANDSHAKE_WITHIN);
         this.credentials = List.copyOf(credentials);
         this.tls = tls;
         this.http = new HttpsCalls(tls, settings.timeout(), LARGEST_ANSWER);
@@ -129,6 +128,7 @@ public final class ManagementClient {
 
     private ManagementClient(ManagementClient other, RequestSettings settings, String base) {
         this.controllers = other.controllers;
+        this.handshakes = other.handshakes;
         this.credentials = other.credentials;
         this.tls = other.tls;
         this.http = settings.timeout().equals(other.settings.timeout())
@@ -351,22 +351,17 @@ public final class ManagementClient {
 
     private String reachable() {
         List<String> urls = controllers.inTurn();
-        if (urls.size() > 1) {
-            for (String url : urls) {
-                try {
-                    http.handshake(URI.create(url))
-                            .toCompletableFuture()
-                            .get(HANDSHAKE_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
-                    controllers.use(url);
-                    return url;
-                } catch (ExecutionException | TimeoutException e) {
-                    LOG.debug("{} cannot be reached: {}", url, Cause.text(e));
-                } catch (InterruptedException e) {
-                    throw interrupted(e);
-                }
-            }
+        Optional<String> found = urls.size() > 1 ? firstReachable(urls) : Optional.empty();
+        found.ifPresent(controllers::use);
+        return found.orElse(urls.get(0));
+    }
+
+    private Optional<String> firstReachable(List<String> urls) {
+        try {
+            return handshakes.first(urls, url -> http.handshake(URI.create(url)));
+        } catch (InterruptedException e) {
+            throw interrupted(e);
         }
-        return urls.get(0);
     }
 
     /** The URLs of all controllers' management APIs, without {@code /edge/management/v1}. Leaves out addresses that cannot be used here. */
@@ -568,7 +563,8 @@ public final class ManagementClient {
         }
         List<Map.Entry<String, String>> headers = new ArrayList<>(credentials);
         headers.addAll(more.entrySet());
-        if (StaleAnswers.areAllowed()) {
+        // A server's own login knows only that server, which must name the others even if it is stale.
+        if (StaleAnswers.areAllowed() || path.endsWith("/controllers")) {
             return atAny(method, path, body, headers, tolerated, parser);
         }
         List<Map.Entry<String, String>> demanding = new ArrayList<>(headers);
@@ -579,8 +575,7 @@ public final class ManagementClient {
             if (!none.code().equals(StaleHeaders.REFUSAL)) {
                 throw none;
             }
-            // A server's own login knows only that server.
-            if (!path.endsWith("/controllers") && !credentials.isEmpty() && learnsControllers()) {
+            if (!credentials.isEmpty() && learnsControllers()) {
                 return exchange(method, path, body, more, tolerated, parser);
             }
             if (StaleAnswers.serve(path)) {
@@ -614,7 +609,10 @@ public final class ManagementClient {
         }
         ManagementException failure = null;
         ManagementException stale = null;
-        for (String url : controllers.inTurn()) {
+        List<String> untried = new ArrayList<>(controllers.inTurn());
+        for (Optional<String> next = Optional.of(untried.get(0)); next.isPresent(); next = firstReachable(untried)) {
+            String url = next.get();
+            untried.remove(url);
             try {
                 settings.sending(method, url + path, body);
                 HttpAnswer answer = http.sendAndWait(method, URI.create(url + escaped(path)), headers, body);
