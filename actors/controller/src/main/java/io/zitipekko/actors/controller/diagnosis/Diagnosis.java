@@ -145,7 +145,7 @@ public final class Diagnosis {
         this.dials = new DialResults(clock);
         this.servers = new ServerHealth(this.fabric, dials, clock);
         this.machines = new MachineGaps(this.fabric, clock);
-        this.members = new MemberProblems(cluster, () -> Health.ownProblem(cluster, this.fabric.lease(), history)
+        this.members = new MemberProblems(cluster, () -> Health.ownProblem(cluster, model, this.fabric.lease(), history)
                 .or(() -> backups.get().problem())
                 .or(() -> this.fabric.absence().map(RouterHealth::outside)));
         this.providers = new ProviderHealth(externalTokens::discover, clock);

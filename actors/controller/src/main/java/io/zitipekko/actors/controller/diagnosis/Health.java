@@ -7,6 +7,7 @@ import io.zitipekko.actors.controller.event.output.Webhook;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.controller.history.History;
 import io.zitipekko.actors.controller.status.TerminatorStatus;
+import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.QuorumLease;
 import io.zitipekko.actors.model.entity.Identity;
@@ -74,7 +75,12 @@ public final class Health {
     }
 
     /** What only this controller can know of itself. */
-    static Optional<String> ownProblem(ControllerCluster cluster, QuorumLease lease, History history) {
+    static Optional<String> ownProblem(ControllerCluster cluster, Model model, QuorumLease lease, History history) {
+        // A log that has stopped, as on a full disk, also has no leader.
+        Optional<String> stopped = model.storeFault();
+        if (stopped.isPresent()) {
+            return stopped.map(why -> "accepts no changes: " + why);
+        }
         if (lease.refusal().isPresent()) {
             return Optional.of(STALE);
         }

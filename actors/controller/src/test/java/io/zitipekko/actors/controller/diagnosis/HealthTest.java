@@ -3,8 +3,12 @@ package io.zitipekko.actors.controller.diagnosis;
 import static io.zitipekko.actors.model.Samples.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
+import io.zitipekko.actors.controller.history.History;
 import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.QuorumLease;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PolicyType;
@@ -15,6 +19,7 @@ import io.zitipekko.actors.model.writer.InMemoryModel;
 import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class HealthTest {
@@ -44,6 +49,17 @@ final class HealthTest {
                 .toCompletableFuture()
                 .join();
         assertThat(problem(false)).isEqualTo("has no host: 'db1' is disabled");
+    }
+
+    @Test
+    void aMemberWhoseLogHasStoppedNamesTheCause() {
+        Model full = (Model) Proxy.newProxyInstance(
+                Model.class.getClassLoader(),
+                new Class<?>[] {Model.class},
+                (proxy, method, args) -> Optional.of("low disk space"));
+
+        assertThat(Health.ownProblem(ControllerCluster.alone("net1"), full, QuorumLease.UNLIMITED, History.OFF))
+                .contains("accepts no changes: low disk space");
     }
 
     private String problem(boolean online) {
