@@ -205,7 +205,9 @@ final class SshRoutes {
                         host.id(),
                         ssh.service().id(),
                         new IdentityId(body.identityId()),
-                        ssh.user(),
+                        body.user()
+                                .filter(user -> !body.accepted() && SshNames.isUser(user))
+                                .orElse(ssh.user()),
                         body.accepted(),
                         key));
         return ApiResponse.empty();

@@ -228,10 +228,15 @@ final class SshRoutesTest {
                         .status())
                 .isEqualTo(400);
         data(host.post(host.client, path, verdict));
+        data(host.post(host.client, path, verdict.replace("}", ", 'user': 'other'}")));
+        data(host.post(host.client, path, verdict.replace("false}", "true, 'user': 'other'}")));
 
         assertThat(told)
                 .filteredOn(SshVerdict.class::isInstance)
                 .extracting("host", "client", "user", "accepted")
-                .containsExactly(tuple(new IdentityId("judge"), new IdentityId("witness"), "root", false));
+                .containsExactly(
+                        tuple(new IdentityId("judge"), new IdentityId("witness"), "root", false),
+                        tuple(new IdentityId("judge"), new IdentityId("witness"), "other", false),
+                        tuple(new IdentityId("judge"), new IdentityId("witness"), "root", true));
     }
 }

@@ -169,7 +169,7 @@ AcceptEnv LANG LC_* COLORTERM NO_COLOR GIT_PROTOCOL'
 
 # Passes sshd's log on with the person's name, and notes its verdict.
 follow() { # PERSON DEVICE CIRCUIT
-  verdict='' key=-
+  verdict='' key=- asked=''
   while IFS= read -r line; do
     lines "$1 on $2, circuit $3: $line" >&2
     case $verdict:$line in
@@ -185,12 +185,13 @@ follow() { # PERSON DEVICE CIRCUIT
         case $line in *' SHA256:'*) key=${line##* SHA256:} && key=SHA256:${key%%[!A-Za-z0-9+/]*} ;; esac
         case $line in Accepted*) verdict=authenticated ;; esac
         ;;
-      *authenticating\ user* | *[Ii]nvalid\ user* | *'Access denied for user'* | *'administratively prohibited connection'*) verdict=refused ;;
+      *authenticating\ user\ * | *[Ii]nvalid\ user\ *) verdict=refused asked=${line#* user } && asked=${asked%% *} ;;
+      *'Access denied for user'* | *'administratively prohibited connection'*) verdict=refused ;;
     esac
   done
   case $verdict in
     authenticated) lines "accepted $key" >"$verdicts/$3" ;;
-    refused) lines "refused $key" >"$verdicts/$3" ;;
+    refused) lines "refused $key $asked" >"$verdicts/$3" ;;
   esac
   find $verdicts -type f -mmin +5 -delete 2>/dev/null || true
 }

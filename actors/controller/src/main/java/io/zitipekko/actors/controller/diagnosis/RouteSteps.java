@@ -24,6 +24,7 @@ import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.actors.model.policy.VerifiedServices;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.ssh.SshService;
 import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.refusal.PlainText;
@@ -282,7 +283,10 @@ record RouteSteps(
                 String udp = " accepted a trial connection, but UDP does not show whether its server is listening";
                 return datagrams
                         ? TARGET.unknown(host + udp).own("the host" + udp)
-                        : TARGET.ok(host + " accepted a trial connection");
+                        : TARGET.ok(host + " accepted a trial connection"
+                                + (SshService.of(view, service).isPresent()
+                                        ? "; only a login shows whether sshd admits the Unix account"
+                                        : ""));
             }
             String reason = RefusalText.reason(result.get().reason());
             if (result.get().router().equals(terminator.routerId())

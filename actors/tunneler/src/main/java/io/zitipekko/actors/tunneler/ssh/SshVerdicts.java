@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
 /** Tells the controllers whether sshd has accepted a client, because they see only its connection. Thread-safe, and nothing blocks. */
 record SshVerdicts(Path folder, Executor blocking) {
     private static final Logger LOG = LoggerFactory.getLogger(SshVerdicts.class);
-    private static final Pattern VERDICT = Pattern.compile("(accepted|refused) (SHA256:[A-Za-z0-9+/]{43})?.*\n");
+    private static final Pattern VERDICT =
+            Pattern.compile("(accepted|refused) (?:(SHA256:[A-Za-z0-9+/]{43})|\\S*) ?(.*)\n");
     private static final Duration FIRST_LOOK = Duration.ofMillis(250);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
     /** sshd notices the end of a connection a moment later. */
@@ -50,7 +51,8 @@ record SshVerdicts(Path folder, Executor blocking) {
                         new SshVerdictBody(
                                 attempt.right().identityId(),
                                 verdict.group(1).equals("accepted"),
-                                Optional.ofNullable(verdict.group(2))),
+                                Optional.ofNullable(verdict.group(2)),
+                                Optional.of(verdict.group(3)).filter(SshNames::isUser)),
                         MOST_RETRIES);
             } else if (left > 0) {
                 look(

@@ -417,12 +417,12 @@ final class SshHostingTest {
             return login;
         };
         String key = "SHA256:" + "A".repeat(43);
-        Files.writeString(Files.createDirectory(server.verdicts()).resolve("c1"), "refused " + key + "\n");
+        Files.writeString(Files.createDirectory(server.verdicts()).resolve("c1"), "refused " + key + " root\n");
 
         connect();
 
         assertThat(calls.poll(25, TimeUnit.SECONDS))
                 .isEqualTo("services/db1/ssh-verdict {\"identityId\":\"laptop\",\"accepted\":false,\"key\":\"" + key
-                        + "\"}");
+                        + "\",\"user\":\"root\"}");
     }
 }
