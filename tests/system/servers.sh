@@ -68,6 +68,8 @@ says 412 ssh -o SetEnv=TICKET=412 deploy@box.ziti printenv TICKET </dev/null
 say "the history has sshd's verdict"
 refused 'Permission denied' runuser -u partner -- ssh -o BatchMode=yes root@box.ziti true
 await 'the refusal' activity box 'refused.*sshd has refused the login as root'
+refused 'Permission denied' ssh -n -o BatchMode=yes nobody@box.ziti true
+await 'the user that was asked for' activity box 'refused.*sshd has refused the login as nobody'
 await 'the login' activity box "accepted the login as root, key $(inside ssh-keygen -lf /etc/ziti-pekko-ssh/key | cut -d ' ' -f 2 | sed 's/+/\\+/g')"
 
 say 'an update of libc ends no session'
@@ -126,6 +128,7 @@ refused 'has not connected' env HTTPS_PROXY=http://10.9.0.1:9 ziti-pekko up --se
 allows deploy,git,root || fail 'the old users have not returned'
 if inside grep -s -e no-direct /var/lib/ziti-pekko-up/limits; then fail 'the old limits have not returned'; fi
 await 'root logs in again' logs_in root
+{ inside ziti-pekko status || true; } | grep 'has failed, so .* runs again as before'
 
 say 'so is a version that does not come up'
 # shellcheck disable=SC2016 # The machine expands it.
@@ -148,6 +151,7 @@ sh_inside 'mv /usr/bin/ssh-keygen.real /usr/bin/ssh-keygen; rm /etc/ziti-pekko-s
   printf "%s ecdsa-sha2-nistp256\n" HostKeyAlgorithms PubkeyAcceptedAlgorithms >/etc/crypto-policies/back-ends/opensshserver.config'
 inside ziti-pekko up --service </dev/null
 says ssh-ed25519 cat /etc/ziti-pekko-ssh/key.pub
+if { inside ziti-pekko status || true; } | grep 'runs again as before'; then fail 'status still names a change that has failed'; fi
 await 'root logs in again' logs_in root
 sed -i '1s/ .*/ rsa-sha2-512/' "$machine/etc/crypto-policies/back-ends/opensshserver.config"
 inside ziti-pekko up --service </dev/null

@@ -3,14 +3,19 @@ package io.zitipekko.command.systemd;
 import io.zitipekko.actors.tunneler.sandbox.SignalRelay;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.transport.system.OperatingSystem;
 import io.zitipekko.transport.text.Explanation;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
@@ -23,6 +28,8 @@ public final class Rollback implements Closeable {
     public interface Undo {
         void run() throws IOException;
     }
+
+    private static final Path NOTICES = Path.of("/run");
 
     private final String unit;
     private final Deque<Undo> steps = new ArrayDeque<>();
@@ -77,6 +84,24 @@ public final class Rollback implements Closeable {
         Files.move(Files.createSymbolicLink(fresh, target), link, StandardCopyOption.ATOMIC_MOVE);
     }
 
+    /** Tells every user that the unit's last change was rolled back. It lasts until the next change or boot. */
+    static Path notice(String unit) {
+        return NOTICES.resolve(unit + ".rolled-back");
+    }
+
+    /** One sentence for each unit whose last change was rolled back. Its user may have lost the session meanwhile. */
+    public static List<String> notices() throws IOException {
+        List<String> notices = new ArrayList<>();
+        if (OperatingSystem.isLinux() && Files.isDirectory(NOTICES) && Files.isReadable(NOTICES)) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(NOTICES, "ziti-pekko-*.rolled-back")) {
+                for (Path file : files) {
+                    notices.add(Files.readString(file));
+                }
+            }
+        }
+        return notices;
+    }
+
     /** Returns whether it was armed. */
     synchronized boolean disarm() {
         boolean was = armed;
@@ -101,6 +126,11 @@ public final class Rollback implements Closeable {
         String text = "the change has failed, so " + unit + " runs again as before";
         Invocation.err().println(text);
         // The user's terminal may be gone.
+        PkiFolder.write(
+                notice(unit),
+                Instant.now().truncatedTo(ChronoUnit.SECONDS) + ": " + text
+                        + ". 'sudo journalctl -t ziti-pekko' says why",
+                "rw-r--r--");
         SystemProgram.run(
                 text + ": " + reason, List.of("systemd-cat", "--identifier=ziti-pekko", "--priority=warning"));
     }

@@ -94,6 +94,7 @@ public record Unit(String name, Path proxyFile) {
             }
             rollback.disarm();
         }
+        Files.deleteIfExists(Rollback.notice(name));
         printRunning();
     }
 
@@ -159,6 +160,7 @@ public record Unit(String name, Path proxyFile) {
 
     /** @param remove whether to delete what {@link #install} has written, too */
     public void disable(boolean remove) throws IOException {
+        Files.deleteIfExists(Rollback.notice(name));
         if (exists()) {
             SystemProgram.require("systemctl", "disable", "--now", name);
         }

@@ -16,8 +16,10 @@ import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.ShellProxy;
 import io.zitipekko.command.local.StatusText;
 import io.zitipekko.command.local.UpIdentity;
+import io.zitipekko.command.systemd.Rollback;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.transport.text.ProgramName;
+import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -43,7 +45,8 @@ public final class StatusCommand implements Callable<Integer> {
     JsonOutput json = new JsonOutput();
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
+        Rollback.notices().forEach(notice -> Invocation.err().println("warning: " + Terminal.text(notice)));
         Optional<JsonNode> tunneler =
                 LocalTunneler.ask(LocalTunneler.Request.STATUS).map(new ShellProxy(System.getenv())::applyTo);
         boolean administrator = SavedLogin.isChosen() || !UpIdentity.exists();
