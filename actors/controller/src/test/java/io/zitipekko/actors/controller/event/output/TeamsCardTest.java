@@ -44,6 +44,17 @@ final class TeamsCardTest {
         assertThat(card.findValuesAsText("url")).containsExactly("https://net.example.com/portal/#r7");
     }
 
+    @Test
+    void aUsersTextCallsNoFunctionOfTeams() {
+        JsonNode message = teams(JsonNodeFactory.instance
+                .objectNode()
+                .put("namespace", "accessRequest")
+                .put("event_type", "requested")
+                .put("reason", "{{DATE(2017-02-14T06:00:00Z)}}"));
+
+        assertThat(message.findValuesAsText("text")).containsSequence("Reason: {", "{DATE(2017-02-14T06:00:00Z)}}");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"\"", "€"})
     void aHugeEventStaysWithinTheLimitOfTeams(String character) {
