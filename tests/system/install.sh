@@ -56,7 +56,7 @@ await "Debian has booted" has_booted
 if as root 'command -v java || command -v ziti-pekko || command -v curl'; then fail "this Debian is not fresh"; fi
 
 say "the portal's line, with wget"
-line=$(on laptop "LOGIN_UNTIL='Copy the line' LOGIN_PRINT=1 $browser 'https://net.example.com/#/add'" | grep '^sh -c ')
+line=$(on laptop "LOGIN_UNTIL='Copy the command' LOGIN_PRINT=1 $browser 'https://net.example.com/#/add'" | grep '^sh -c ')
 echo "$line"
 other_key=$(sed -E "s,sha256//[^ ]*,sha256//$(head -c 32 /dev/zero | base64),g" <<<"$line")
 refuses() { if as root "$other_key" 2>&1 | tee out; then fail "another server's script has run"; fi; grep -qi 'pinned public key' out; }

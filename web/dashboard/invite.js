@@ -28,7 +28,7 @@ async function handOver(token, expiresAt, sshUsers) {
     [windows, 'Windows with the Command Prompt'],
   ]).flatMap(([line, system]) => (line ? [
     p(`On ${system}, this line installs the client first.`),
-    ...copyable(`${line} ${up}`, `Copy the line for ${system}`),
+    ...copyable(`${line} ${up}`, `Copy the command for ${system}`),
   ] : [])), (error) => [p(`The line that installs the client is missing. ${describe(error)}`)]);
   return [
     p('Run this on the computer that should join. The token works once, and expires at ', time(expiresAt), '.'),

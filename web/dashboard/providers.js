@@ -203,7 +203,7 @@ export function editProvider(existing) {
     field('Admin group', adminGroup, 'Optional. Its members administer this network.'),
     field('Hours that a login lasts', hours),
     check('Allow OpenZiti’s tunnelers, which phones need. They cannot prove themselves to a host.', apps),
-    check('Accept only logins that were made for this network. Apps must then join from the portal.', boundOnly),
+    check('Accept only logins that were made for this network. OpenZiti’s tunnelers must then join from the portal.', boundOnly),
   ];
   return { title: existing || 'Add a provider', kind: existing && 'Change a provider', tab: 'settings', parts: [change(fields, prepare, load)] };
 }

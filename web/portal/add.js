@@ -45,8 +45,8 @@ function stepsOfUp(me, key, lines) {
   const up = `up ${quoted(me.url)}${me.signer && ` --signer ${quoted(me.signer)}`}${linux ? ' --service' : ''}`;
   const run = [`Run this in ${windows ? 'the Command Prompt' : 'a terminal'}, and log in when your browser opens.`,
     install ? ' It installs ziti-pekko from this server, or upgrades it.' : '',
-    ...copyable(`${install ?? `${linux ? 'sudo ' : ''}ziti-pekko`} ${up}`, 'Copy the line'),
-    ...(windows && lines.powershell ? ['Or in PowerShell:', ...copyable(`${lines.powershell} ${up}`, 'Copy the line for PowerShell')] : [])];
+    ...copyable(`${install ?? `${linux ? 'sudo ' : ''}ziti-pekko`} ${up}`, 'Copy the command'),
+    ...(windows && lines.powershell ? ['Or in PowerShell:', ...copyable(`${lines.powershell} ${up}`, 'Copy the command for PowerShell')] : [])];
   return steps(...(install ? [] : [['Install ziti-pekko. This server has no download for that system, so ask your administrator for it.']]), run,
     [linux ? `Your services now have their addresses on that machine. Without root, leave out ${install ? '' : 'sudo and '}--service: you then reach them through a proxy.`
       : 'Leave it running. It prints how to reach each service, through its proxy or a local port.']);
@@ -112,11 +112,11 @@ function withApp(key) {
       el('a', { href: address('device', { id: waiting.id }) }, 'name the device'), '.'] : ['The invitation has expired or was removed. Create another one.']));
   }
 
-  const element = card('With OpenZiti’s app', steps(
+  const element = card('With OpenZiti’s tunneler', steps(
     ['Install ', el('a', { href: DOWNLOADS, target: '_blank', rel: 'noreferrer' }, `${app}`), '.'],
     ['Get your invitation.', shown, outcome.element],
-    [phone ? `In the app, add an identity, and scan the code. If you are reading this on that phone, save the file and open it with the app${key === 'android' ? ', or choose Select JWT File there' : ''}.`
-      : 'Save the file. In the app, add an identity from that JWT file, and enroll it.']), progress);
+    [phone ? `In that tunneler, add an identity, and scan the code. If you are reading this on that phone, save the file and open it with the tunneler${key === 'android' ? ', or choose Select JWT File there' : ''}.`
+      : 'Save the file. In that tunneler, add an identity from that JWT file, and enroll it.']), progress);
   return { element, refresh };
 }
 

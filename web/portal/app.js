@@ -39,8 +39,8 @@ export function app(name, path) {
   /** @param {App} found */
   function enter({ url }) {
     over = true;
-    if (goesInCircles()) return update(status, 'The app does not keep your login. Allow cookies for it and for this page, and reload.');
-    update(status, 'Opening the app…');
+    if (goesInCircles()) return update(status, 'The web app does not keep your login. Allow cookies for it and for this page, and reload.');
+    update(status, 'Opening the web app…');
     location.replace(url + (path.startsWith('/') ? path : '/'));
   }
 
@@ -55,7 +55,7 @@ export function app(name, path) {
     asking.hidden = found.allowed || Boolean(found.request);
     if (found.allowed) return enter(found);
     request = found.request || request;
-    if (found.request) return update(status, 'Your request waits for an approver. This page opens the app once it is approved. ', action('See the request', `#${request}`));
+    if (found.request) return update(status, 'Your request waits for an approver. This page opens the web app once it is approved. ', action('See the request', `#${request}`));
     update(status, ...(request ? ['Your request was not approved. ', action('See why', `#${request}`)]
       : [el('bdi', {}, found.service), found.checked ? ' needs a device that passes posture checks, and a browser passes none.' : ' is not open to you now.']));
     if (!found.askable) return;

@@ -57,7 +57,7 @@ export function device(id) {
       return 'The login is renewed. If it had expired, the device reconnects by itself.';
     })));
   const question = el('p', { tabindex: '-1' }, 'Its connections close at once. If it is lost, also end your sessions at your company’s login. '
-    + 'If it has joined with an app, delete the identity there too.');
+    + 'If it has joined with OpenZiti’s tunneler, delete the identity there too.');
   const confirm = el('div', { class: 'card bar', hidden: '' }, question, danger(outcome.button('Remove for good', async () => {
     await send('DELETE', `devices/${id}`);
     location.hash = address('devices');

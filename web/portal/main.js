@@ -135,7 +135,7 @@ function poll() {
 
 function show() {
   if (location.hash === '#/logout') return offerLogout(note('This logs this browser out of all web apps.'));
-  if (!hasSession()) return logIn(note(location.hash.startsWith('#/app?') ? 'Log in to open the app.' : 'Log in to see your services and devices.'), true);
+  if (!hasSession()) return logIn(note(location.hash.startsWith('#/app?') ? 'Log in to open the web app.' : 'Log in to see your services and devices.'), true);
   replace([]);
   const asked = parts;
   void reported(async () => {

@@ -18,7 +18,7 @@ const machine = ({ command, alias, fingerprints: { first, total } }) => lines(
 export const sshLogin = (login, service, apps) => [
   login.machine ? machine(login.machine) : el('p', {}, el('a', { 'href': address('machines', { id: login.serviceId }), 'aria-label': `Choose a machine of ${service}` }, 'Choose a machine')),
   login.allowed ? '' : el('p', { class: 'note' }, state('warn', `No host allows the user ${login.user} yet.`)),
-  apps ? el('p', { class: 'note' }, 'From an OpenZiti app, first ', el('a', { href: address('devices') }, 'add your SSH key'), '.') : ''];
+  apps ? el('p', { class: 'note' }, 'With OpenZiti’s tunneler, first ', el('a', { href: address('devices') }, 'add your SSH key'), '.') : ''];
 
 /** @type {(id: string) => import('./parts.js').Page} */
 export function machines(id) {

@@ -28,7 +28,7 @@ export function totp(apps, passed) {
 
   if (apps.length === 0) {
     form.hidden = true;
-    setup.append(el('p', {}, 'Your network demands a TOTP code, and you have no authenticator app for it yet.'), steps.button('Set up an app', setUp));
+    setup.append(el('p', {}, 'Your network demands a TOTP code, and you have no authenticator app for it yet.'), steps.button('Set up an authenticator app', setUp));
   }
   form.addEventListener('submit', (event) => {
     event.preventDefault();

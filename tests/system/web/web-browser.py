@@ -163,7 +163,7 @@ def logout(browser: Browser) -> None:
     # This tab still has its own session of the portal.
     send(f"{browser.session}/window", {"handle": first})
     browser.open(f"{WHO}/later")
-    browser.sees("Log in to open the app")
+    browser.sees("Log in to open the web app")
     browser.click("main button")
     # After a logout, the provider asks for the account again.
     log_in(browser)

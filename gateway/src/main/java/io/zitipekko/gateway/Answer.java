@@ -17,7 +17,7 @@ record Answer(String status, List<String> headers, String type, String body, Str
     private static final int LONGEST_REASON = 2_000;
 
     private static final String OFFLINE =
-            "the machine that runs this app is offline, or has stopped serving it. Try again later, or tell your administrator";
+            "the machine that runs this web app is offline, or has stopped serving it. Try again later, or tell your administrator";
     private static final String PAGE =
             """
             <!doctype html>
@@ -47,7 +47,7 @@ record Answer(String status, List<String> headers, String type, String body, Str
 
     /** Visitors get words of their own for an app without a host. Administrators keep the router's. */
     static Answer unreachable(String status, String cause, boolean page) {
-        Answer exact = refusal(status, "the gateway cannot reach this app: " + cause, page);
+        Answer exact = refusal(status, "the gateway cannot reach this web app: " + cause, page);
         return RefusalCode.isNoHost(cause)
                 ? new Answer(status, List.of(), exact.type, refusal(status, OFFLINE, page).body, exact.reason)
                 : exact;

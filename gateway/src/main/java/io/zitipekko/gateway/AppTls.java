@@ -56,7 +56,7 @@ final class AppTls {
         String reason = Cause.text(failure);
         throw NOTHING_IN_COMMON.matcher(reason).find()
                 ? new TlsException(
-                        reason + ": the app may offer only RSA key exchange or TLS before 1.2, which the gateway"
+                        reason + ": the web app may offer only RSA key exchange or TLS before 1.2, which the gateway"
                                 + " refuses; an administrator can turn on ECDHE there, or expose its http:// port")
                 : new CompletionException(Cause.of(failure));
     }

@@ -197,7 +197,8 @@ final class BrowserConnection implements Servers<BrowserConnection.Route> {
             Assertions signer = site.assertions()
                     .orElseThrow(() -> new BadMessageException(
                             "503 Service Unavailable",
-                            "this app " + entrance.sites().apps().lack().orElse("has no key yet: try again shortly")));
+                            "this web app "
+                                    + entrance.sites().apps().lack().orElse("has no key yet: try again shortly")));
             Identity identity = view.get(Identities.TYPE, admitted.device())
                     .orElseThrow(() -> new BadMessageException("401 Unauthorized", "you are not logged in"));
             Visitor own = enter(admitted);

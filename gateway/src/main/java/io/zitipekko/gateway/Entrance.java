@@ -133,7 +133,9 @@ record Entrance(
         }
         site.ifPresent(known -> sessions.refused(session.device(), known.app(), from));
         return new Answered(Answer.refusal(
-                "403 Forbidden", "this app is not open to you now: " + origin() + " says more", request.wantsPage()));
+                "403 Forbidden",
+                "this web app is not open to you now: " + origin() + " says more",
+                request.wantsPage()));
     }
 
     /** Only who may open the app learns its path. */
@@ -156,7 +158,7 @@ record Entrance(
             return new Admitted(pass.device(), "", Optional.of(pass), site.get());
         }
         site.ifPresent(known -> sessions.refused(pass.device(), known.app(), from));
-        return toProgram("this app is not open to this device: 'ziti-pekko list services' shows its services");
+        return toProgram("this web app is not open to this device: 'ziti-pekko list services' shows its services");
     }
 
     /** The router judges the device's posture. */
@@ -199,10 +201,10 @@ record Entrance(
         return Answer.refusal(
                 "403 Forbidden",
                 hidden
-                        ? "a page of another origin, whose Referrer-Policy hides its name, may not send requests to this app:"
+                        ? "a page of another origin, whose Referrer-Policy hides its name, may not send requests to this web app:"
                                 + " an administrator can allow its forms with 'expose --web-form-path'"
                         : "a page of " + request.sender()
-                                + " may not send requests to this app: an administrator can allow that with 'expose --web-origin'",
+                                + " may not send requests to this web app: an administrator can allow that with 'expose --web-origin'",
                 request.wantsPage());
     }
 
@@ -259,7 +261,7 @@ record Entrance(
         if (nonce.isEmpty()) {
             return Answer.refusal(
                     "403 Forbidden",
-                    "this login did not begin in this browser, or the browser refuses this app's cookies",
+                    "this login did not begin in this browser, or the browser refuses this web app's cookies",
                     request.wantsPage());
         }
         // After the origin, even a path that begins with two slashes stays here.

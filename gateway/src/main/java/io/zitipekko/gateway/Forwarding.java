@@ -44,7 +44,7 @@ record Forwarding(WebApp app, String origin, Map<String, String> secrets) {
     ByteString request(BrowserRequest request, InetAddress client, String assertion) throws BadMessageException {
         Optional<String> lack = WebSecrets.lack(app, secrets);
         if (lack.isPresent()) {
-            throw new BadMessageException("503 Service Unavailable", "this app " + lack.get());
+            throw new BadMessageException("503 Service Unavailable", "this web app " + lack.get());
         }
         StringBuilder fixed = new StringBuilder();
         for (String name : app.options().headers()) {

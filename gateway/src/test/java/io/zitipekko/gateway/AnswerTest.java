@@ -10,11 +10,11 @@ final class AnswerTest {
         Answer answer = Answer.unreachable("502 Bad Gateway", "service 'wiki' has no terminators", true);
 
         assertThat(answer.body())
-                .contains("The machine that runs this app is offline")
+                .contains("The machine that runs this web app is offline")
                 .doesNotContain("terminators");
         assertThat(answer.reason()).endsWith("service 'wiki' has no terminators");
         assertThat(Answer.unreachable("502 Bad Gateway", "connection refused", true)
                         .body())
-                .contains("cannot reach this app: connection refused");
+                .contains("cannot reach this web app: connection refused");
     }
 }

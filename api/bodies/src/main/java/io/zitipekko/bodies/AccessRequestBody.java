@@ -28,7 +28,8 @@ public record AccessRequestBody(
         Optional<Instant> grantExpiresAt,
         Optional<String> decidedBy,
         Optional<String> comment,
-        @Doc("Whether the grant disables automatic verification, now or once its holder has an app.")
+        @Doc(
+                        "Whether the grant disables automatic verification, now or once its holder has one of OpenZiti's tunnelers.")
                 Optional<Boolean> liftsVerification,
         @Doc("That it does, or why it would not work on a device.") Optional<String> warning) {
     public record Create(

@@ -9,5 +9,5 @@ public record DownloadsBody(
         String buildDate,
         @Doc("The name of each archive, by platform, such as linux-x64.") Map<String, String> files,
         @Doc(
-                        "By system: linux, macos, windows for its Command Prompt, or powershell. The line takes the place of the word ziti-pekko in a command.")
+                        "By system: linux, macos, windows for its Command Prompt, or powershell. It takes the place of the word ziti-pekko in a command.")
                 Map<String, String> install) {}

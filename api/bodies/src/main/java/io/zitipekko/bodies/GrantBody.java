@@ -43,7 +43,7 @@ public record GrantBody(
     public record Preview(
             @Doc("The holder's devices that cannot prove their identity, as the service requires.")
                     List<String> withoutProof,
-            @Doc("Whether it disables automatic verification, now or once its holder has an app.")
+            @Doc("Whether it disables automatic verification, now or once its holder has one of OpenZiti's tunnelers.")
                     boolean liftsVerification,
             Optional<String> warning) {}
 }

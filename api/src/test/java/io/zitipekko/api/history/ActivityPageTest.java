@@ -162,7 +162,7 @@ final class ActivityPageTest {
                         Result.FAILED,
                         new Fact.NotConnected(
                                 Attempt.DIAL,
-                                "the gateway cannot reach this app: service 'db' has no terminators",
+                                "the gateway cannot reach this web app: service 'db' has no terminators",
                                 "NO_TERMINATORS"),
                         "bob on laptop could not reach db: no machine hosts it"),
                 arguments(

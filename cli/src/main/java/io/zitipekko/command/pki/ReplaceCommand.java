@@ -54,7 +54,7 @@ final class ReplaceCommand implements Callable<Integer> {
             Invocation.out()
                     .println(
                             "The assertion keys are deleted, and each web app gets a new one within seconds."
-                                    + " Browsers must log in again. Restart the apps that cache /.ziti/jwks.json, and replace saved copies of it.");
+                                    + " Browsers must log in again. Restart the web apps that cache /.ziti/jwks.json, and replace saved copies of it.");
             return 0;
         }
         long began = System.nanoTime();

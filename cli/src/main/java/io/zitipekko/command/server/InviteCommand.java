@@ -52,7 +52,7 @@ public final class InviteCommand implements Runnable {
             names = "--person",
             paramLabel = "PERSON",
             description =
-                    "Invite a new device of this person, who is created if needed. An SSO person's provider must allow apps.")
+                    "Invite a new device of this person, who is created if needed. An SSO person's provider must allow OpenZiti's tunnelers.")
     @Nullable
     String person;
 
@@ -192,7 +192,7 @@ public final class InviteCommand implements Runnable {
                 "-o, --qr and --qr-file are for the token of an identity: leave out --list, --revoke and --router");
         refuse(
                 !targets.isEmpty() && (list || revoke || forApps.isRequested()),
-                "--allow-target is for the printed line: leave out --list, --revoke, -o and --qr");
+                "--allow-target is for the printed command: leave out --list, --revoke, -o and --qr");
         refuse(person == null && provider != null, "--provider needs --person");
         refuse(person == null && groups != null, "--group needs --person: give other identities a --role");
         refuse(

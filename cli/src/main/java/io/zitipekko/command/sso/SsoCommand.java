@@ -108,7 +108,7 @@ public final class SsoCommand {
                     .println(
                             "Logins that are not bound to this network may join. So a foreign network at which somebody"
                                     + " logs in could use their token to enroll a device here, as that person. To refuse them,"
-                                    + " and so device codes and apps that join by URL instead of from the portal:\n  "
+                                    + " and so device codes and OpenZiti's tunnelers that join by URL instead of from the portal:\n  "
                                     + ProgramName.typed() + " sso update "
                                     + provider.name() + " --bound-only"
                                     + (provider.deviceCodes() ? " --no-device-codes" : ""));

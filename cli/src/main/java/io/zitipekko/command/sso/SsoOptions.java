@@ -86,7 +86,7 @@ final class SsoOptions {
             negatable = true,
             description =
                     "Let a grant work on OpenZiti's tunnelers. It then disables 'verified: auto' while it lasts (default: yes for a"
-                            + " new provider that allows apps).")
+                            + " new provider that allows those tunnelers).")
     @Nullable
     Boolean appGrants;
 
@@ -126,8 +126,9 @@ final class SsoOptions {
                     + " upgrade them, and run 'sso update --app-grants'");
         }
         if (Boolean.FALSE.equals(apps) && stored.allowsApps().isEmpty()) {
-            throw new CommandFailure("the provider still allows apps, because --no-apps needs controllers of 0.4.0:"
-                    + " upgrade them, and run 'sso update --no-apps'");
+            throw new CommandFailure(
+                    "the provider still allows OpenZiti's tunnelers, because --no-apps needs controllers of 0.4.0:"
+                            + " upgrade them, and run 'sso update --no-apps'");
         }
     }
 

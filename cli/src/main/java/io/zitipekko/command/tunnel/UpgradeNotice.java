@@ -75,7 +75,7 @@ final class UpgradeNotice {
         String line = server.install().get(system);
         String way = Launcher.installed()
                 .filter(script -> line != null)
-                .map(script -> "Unless you already have, upgrade it with this line"
+                .map(script -> "Unless you already have, upgrade it with this command"
                         + (OperatingSystem.isWindows() ? " in the Command Prompt" : "") + ", and then restart 'up': "
                         + (script.startsWith("/opt") ? "sudo " : "") + line)
                 .orElse("Install a newer package, and restart 'up'.");

@@ -660,7 +660,7 @@ final class GatewayIT {
             assertThat(net.cli.run("plan", file.toString())).contains("No changes");
         }
         assertThat(net.visitor("nas", "quin").get(net.origin("nas") + "/").body())
-                .contains("cannot reach this app", "refused");
+                .contains("cannot reach this web app", "refused");
     }
 
     @Test

@@ -78,11 +78,11 @@ public final class WebAppTls {
                 cas.checkServerTrusted(chain, authType);
             } catch (CertificateException e) {
                 throw new CertificateException(
-                        "the app's certificate is not trusted, so an administrator must give its CA with 'expose --web-ca': "
+                        "the web app's certificate is not trusted, so an administrator must give its CA with 'expose --web-ca': "
                                 + Explanation.of(e));
             }
             if (names.stream().noneMatch(name -> CertificateNames.covers(chain[0], name))) {
-                throw new CertificateException("the app's certificate is for " + CertificateNames.hosts(chain[0])
+                throw new CertificateException("the web app's certificate is for " + CertificateNames.hosts(chain[0])
                         + " (expected: " + String.join(" or ", names)
                         + "): an administrator can give its name with 'expose --web-host'");
             }

@@ -103,7 +103,7 @@ final class Warnings {
                     && TlsPorts.isHttps(exposure.target().ports().get(0).low())) {
                 findings.warning(
                         at.key("to"),
-                        "has a port of HTTPS, but gets plain HTTP: if the app speaks HTTPS, write https://"
+                        "has a port of HTTPS, but gets plain HTTP: if the web app speaks HTTPS, write https://"
                                 + exposure.target());
             }
             if (restricted && !exposure.fields().has("via")) {

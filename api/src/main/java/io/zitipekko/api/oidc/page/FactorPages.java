@@ -28,7 +28,7 @@ public final class FactorPages {
                 TITLE,
                 "/oidc/login/totp/enroll",
                 "<p>This network requires an authenticator app, and you have not set one up yet.</p>",
-                "Set up an app");
+                "Set up an authenticator app");
     }
 
     /**
@@ -40,7 +40,7 @@ public final class FactorPages {
     public static LoginPage verify(String provisioningUrl, List<String> recoveryCodes) {
         String image = Base64.getEncoder().encodeToString(QrCode.png(provisioningUrl));
         return LoginPage.form(
-                "Set up your app",
+                "Set up your authenticator app",
                 "/oidc/login/totp/enroll/verify",
                 "<p>Scan this with your authenticator app:</p><img width=\"256\" height=\"256\" alt=\"QR"
                         + " code\" src=\"data:image/png;base64," + image

@@ -100,7 +100,7 @@ final class LoginPagesIT {
         browser.awaitText("you have not set one up yet");
         browser.click("button");
         Matcher secret = Pattern.compile("enter this key manually:\\s+([A-Z2-7 ]+)")
-                .matcher(browser.awaitText("Set up your app"));
+                .matcher(browser.awaitText("Set up your authenticator app"));
         assertThat(secret.find()).isTrue();
         String key = secret.group(1).replace(" ", "");
         browser.fill(CODE, "000000");

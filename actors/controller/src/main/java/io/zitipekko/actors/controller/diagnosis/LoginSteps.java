@@ -49,7 +49,7 @@ import java.util.stream.Collectors;
  */
 record LoginSteps(ModelView view, Identity identity, boolean connected, Instant now) {
 
-    private static final String INVITE = "Invite it, and run the printed line on its machine:";
+    private static final String INVITE = "Invite it, and run the printed command on its machine:";
 
     /** The steps up to the first that fails. */
     List<Step> all() {
@@ -154,7 +154,8 @@ record LoginSteps(ModelView view, Identity identity, boolean connected, Instant 
                         .fix("If it should have all its access again, enable it:", fixes().enable(identity));
             case APPS_FORBIDDEN ->
                 LOGIN.failed(name() + " runs OpenZiti's tunneler, which provider '" + provider() + "' does not allow")
-                        .fix("Let its owner join with 'up URL', or allow apps with 'sso update NAME --apps'.");
+                        .fix(
+                                "Let its owner join with 'up URL', or allow OpenZiti's tunnelers with 'sso update NAME --apps'.");
             case SSO_LOGIN_EXPIRED ->
                 LOGIN.failed("the SSO login of " + name() + " expired at "
                                 + LoginPeriods.end(view, identity.id()).orElseThrow())

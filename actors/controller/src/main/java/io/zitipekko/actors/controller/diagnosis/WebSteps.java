@@ -93,9 +93,9 @@ record WebSteps(
         return results.apply(app.service())
                 .map(last -> last.isFailure()
                         ? Step.Kind.WEB.unknown(allowed + ", but " + failed(last))
-                        : Step.Kind.WEB.ok(allowed + ", and the app answered a browser" + when(last)))
+                        : Step.Kind.WEB.ok(allowed + ", and the web app answered a browser" + when(last)))
                 .orElseGet(() -> Step.Kind.WEB
-                        .unknown(allowed + ", but the app has answered no browser since its last change or the"
+                        .unknown(allowed + ", but the web app has answered no browser since its last change or the"
                                 + " server's start")
                         .fix("Open it in a browser, and ask again."));
     }

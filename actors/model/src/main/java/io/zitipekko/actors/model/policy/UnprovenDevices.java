@@ -97,7 +97,7 @@ public final class UnprovenDevices {
                 : Optional.of("A grant of " + service.name() + " disables its verification "
                         + (apps.isEmpty()
                                 ? "if its holder adds one of OpenZiti's tunnelers, which cannot prove themselves"
-                                : "because the app on " + apps + " cannot prove itself")
+                                : "because OpenZiti's tunneler on " + apps + " cannot prove itself")
                         + ". Until the grant ends, the service's hosts then accept any client without proof, and a"
                         + " hostile router could pose as one.");
     }

@@ -113,7 +113,7 @@ public record WebTrial(ClassicActorSystemProvider system, Flow<ByteString, ByteS
         if (reply.status() == 404) {
             return "the target has no page at " + app.path()
                     + (app.path().equals("/")
-                            ? ": if the app lives below a path, put its URL into --to"
+                            ? ": if the web app lives below a path, put its URL into --to"
                             : ": check the path in --to");
         }
         // An app with a login of its own answers 401.

@@ -50,8 +50,9 @@ public record LoginBinding(Purpose purpose, Optional<PublicKey> key) {
                             + " use the dashboard, or 'login --browser' of ziti-pekko 0.4.0 or later");
         }
         if (claims.provider().boundOnly()) {
-            throw new SsoRefusal("provider '" + claims.provider().name() + "' allows only logins that are bound to this"
-                    + " network: use 'up' of ziti-pekko 0.4.0 or later, with a browser, or add an app in the portal");
+            throw new SsoRefusal(
+                    "provider '" + claims.provider().name() + "' allows only logins that are bound to this"
+                            + " network: use 'up' of ziti-pekko 0.4.0 or later, with a browser, or add OpenZiti's tunneler in the portal");
         }
     }
 }

@@ -144,7 +144,7 @@ public final class DeviceInvitations {
             throw new ModelException(
                     Kind.INVALID,
                     Apps.refusal(provider)
-                            + ", who can prepare a colleague with 'sso prepare', or allow apps with 'sso update --apps'",
+                            + ", who can prepare a colleague with 'sso prepare', or allow OpenZiti's tunnelers with 'sso update --apps'",
                     "provider",
                     provider.name());
         }
