@@ -171,8 +171,11 @@ class Trial:
         since = time.time()
 
         def lose_two() -> None:
+            nonlocal since
             for victim in victims:
                 FAULTS[fault](self.network, victim)
+            # A web request ends with the gateway that is serving it.
+            since = time.time()
 
         self.grant_and_end(survivor, lose_two)
         self.judge_uses(since)
