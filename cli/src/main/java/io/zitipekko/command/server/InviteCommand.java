@@ -92,7 +92,7 @@ public final class InviteCommand implements Runnable {
             names = "--allow-target",
             paramLabel = "TARGET",
             description =
-                    "Put this option of 'up' into the printed line, so that the machine hosts only this target, such as 127.0.0.1:5432. Repeatable.")
+                    "Put this option of 'up' into the printed command, so that the machine hosts only this target, such as 127.0.0.1:5432. Repeatable.")
     List<String> targets = List.of();
 
     @Option(

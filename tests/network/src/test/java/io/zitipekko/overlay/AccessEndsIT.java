@@ -261,7 +261,7 @@ final class AccessEndsIT {
                     .contains(LOGGED_OUT);
         });
         row(
-                "`server --strict` begins, for a login by password",
+                "You turn on `server --strict`, and the login was by password",
                 PASSWORD_USER,
                 Set.of(STRICT_MODE),
                 victim -> victim.commit(StrictModes.on(net.overlay.clock().instant())));
