@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +56,9 @@ public final class CircuitConnection extends EdgeConnection {
     private static final String TRACE_TYPE = "sdk/java";
     private static final CircuitMemory MEMORY = CircuitMemory.of(SharedMemory.CONNECTIONS);
 
+    /** Idle connections wait longer on a silent channel, because thousands of dials would overload the other routers. */
+    private static final long BUSY_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     private final CircuitId circuit;
     private final CircuitEnd end;
     private final ToRouter toRouter = new ToRouter();
@@ -64,6 +68,7 @@ public final class CircuitConnection extends EdgeConnection {
     private volatile @Nullable Follower follower;
     // Used by the stream that polls, one thread at a time.
     private boolean finished;
+    private volatile long lastMessage = System.nanoTime();
     private volatile boolean orderly;
     /** Why this circuit is gone. */
     private volatile @Nullable String left;
@@ -154,6 +159,9 @@ public final class CircuitConnection extends EdgeConnection {
             orderly = isOrderly(reason);
             lose(reason);
         } else {
+            if (end.side() == CircuitEnd.Side.INITIATOR) {
+                lastMessage = edge.liveness().carried();
+            }
             // Malformed messages and other types change nothing.
             end.receive(message);
         }
@@ -168,6 +176,13 @@ public final class CircuitConnection extends EdgeConnection {
     private void lose(String reason) {
         left = reason;
         end.unrouted(toRouter, reason);
+    }
+
+    @Override
+    public void onSilence() {
+        if (System.nanoTime() - lastMessage < BUSY_NANOS) {
+            end.stall(toRouter);
+        }
     }
 
     @Override

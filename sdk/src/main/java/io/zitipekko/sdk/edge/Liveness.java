@@ -32,6 +32,7 @@ final class Liveness {
     private volatile long lastHeard = System.nanoTime();
     private volatile long lastProbe = lastHeard;
     private volatile long askedAt = lastHeard;
+    private volatile long lastTraffic = lastHeard - TimeUnit.DAYS.toNanos(1);
     private volatile boolean answered;
 
     Liveness(String router, Channel channel) {
@@ -41,6 +42,13 @@ final class Liveness {
 
     void heard() {
         lastHeard = System.nanoTime();
+    }
+
+    /** The last message was for a dialed connection, which may be waiting for more. Returns its time. */
+    long carried() {
+        long at = lastHeard;
+        lastTraffic = at;
+        return at;
     }
 
     /** Something was sent that the router or the peer answers. */
@@ -72,10 +80,11 @@ final class Liveness {
         return isProbing() && !channel.isPaused() ? Math.min(now - lastHeard, now - lastProbe) : 0;
     }
 
-    /** Probes if an answer is overdue, or if nothing has arrived for {@code quiet}. */
+    /** Probes if an answer is overdue, or if nothing has arrived for {@code quiet}. Just after traffic, the pauses are shorter. */
     void probeIfDue(long now, Duration quiet, Duration timeout) {
         boolean overdue = askedAt - lastHeard > 0 && now - askedAt > ANSWER_NANOS;
-        if (overdue || now - lastHeard > TimeUnit.NANOSECONDS.convert(quiet)) {
+        long pause = Math.min(TimeUnit.NANOSECONDS.convert(quiet), Math.max(ANSWER_NANOS, lastHeard - lastTraffic));
+        if (overdue || now - lastHeard > pause) {
             probe(timeout);
         }
     }

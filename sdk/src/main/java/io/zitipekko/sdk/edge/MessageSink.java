@@ -19,6 +19,9 @@ public interface MessageSink {
      */
     default void onSuperseded() {}
 
+    /** The channel has gone silent, although its router may only be overloaded. Called once for each silence, on any thread. */
+    default void onSilence() {}
+
     /** The channel is closed. Called once, as the last method. */
     void onChannelClosed(String reason);
 

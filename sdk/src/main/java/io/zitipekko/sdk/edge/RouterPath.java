@@ -224,6 +224,9 @@ final class RouterPath {
             LogLine.debug(LOG).routerName(router).log("router {} is silent: trying new connections", router);
             lose(now, true);
         }
+        if (silence.stallsNow(now)) {
+            later(channel.succession()::tellSilence);
+        }
         if (verdict == Silence.Verdict.LASTING) {
             current = null;
             supersede(channel);

@@ -24,6 +24,9 @@ final class Silence {
     /** Probes that outlast an outage spoil the measured latency. */
     private static final long LONGEST_PATIENCE = TimeUnit.SECONDS.toNanos(2);
 
+    /** After this much more, busy connections look for another router. With the probe, it is about a stalled circuit's time. */
+    private static final long STALLS = TimeUnit.MILLISECONDS.toNanos(200);
+
     private static final long UNREACHABLE = TimeUnit.SECONDS.toNanos(2);
     /** For a router that takes TCP connections. It may only be overloaded, and dials would make that worse. */
     private static final long UNRESPONSIVE = TimeUnit.SECONDS.toNanos(10);
@@ -35,6 +38,7 @@ final class Silence {
 
     private boolean silent;
     private long since;
+    private boolean stalled;
     /** Whether the machine has given a reason: another address, or a sleep. */
     private boolean explained;
 
@@ -75,6 +79,13 @@ final class Silence {
         return now - since > (reached ? UNRESPONSIVE : UNREACHABLE << doublings) ? Verdict.LASTING : Verdict.BEGUN;
     }
 
+    /** True once in each silence that is more than a moment. */
+    boolean stallsNow(long now) {
+        boolean due = silent && !stalled && now - since >= STALLS;
+        stalled |= due;
+        return due;
+    }
+
     boolean hasEnded(EdgeChannel channel) {
         return channel.liveness().wasHeardSince(since) || channel.channel().isPaused();
     }
@@ -82,6 +93,7 @@ final class Silence {
     private void begin(long now, boolean byMachine) {
         silent = true;
         since = now;
+        stalled = false;
         explained = byMachine;
     }
 

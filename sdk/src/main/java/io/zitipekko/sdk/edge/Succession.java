@@ -89,6 +89,10 @@ final class Succession {
         untold.forEach(MessageSink::onSuperseded);
     }
 
+    void tellSilence() {
+        sinks.forEach(MessageSink::onSilence);
+    }
+
     /** Fails the requests that wait. The channel's connections stay, because its router may only be overloaded. */
     void abandonRequests() {
         abandoned = true;

@@ -308,6 +308,23 @@ final class ResumeIT {
     }
 
     @Test
+    void aDialerThatOnlyWaitsForDataNoticesAFrozenRouter() {
+        ZitiContext client = client("judy");
+        OverlayCircuit circuit = echoing(client, ECHO);
+
+        overlay.routerWire(CLIENT_ROUTER).freeze(Relay.EDGE);
+        try {
+            // The channel itself is given up only after more than ten seconds.
+            await().atMost(Duration.ofSeconds(9))
+                    .until(() -> !waiting(client).reconnecting().isEmpty());
+        } finally {
+            overlay.routerWire(CLIENT_ROUTER).heal(Relay.EDGE);
+        }
+
+        circuit.assertEchoes("after");
+    }
+
+    @Test
     void aCircuitThatAnOperatorRemovesDoesNotComeBack() {
         OverlayCircuit circuit = echoing(client("grace"), ECHO);
 

@@ -357,6 +357,15 @@ public final class CircuitEnd {
         }
     }
 
+    /** Like {@link #move}, but only until something arrives from the other end. No effect on a host, which cannot dial. */
+    public void stall(Fabric of) {
+        change(s -> {
+            if (of.equals(path.fabric())) {
+                path.stall();
+            }
+        });
+    }
+
     /** Asks for a new circuit in place of this fabric's, which is used until then. No effect unless the end may resume. */
     public void move(Fabric of) {
         change(s -> {

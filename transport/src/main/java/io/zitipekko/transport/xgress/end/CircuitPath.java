@@ -140,6 +140,13 @@ final class CircuitPath {
         }
     }
 
+    /** The way from the host has gone silent. A dialer that only receives would not notice that by itself. */
+    void stall() {
+        if (initiator && condition == PathCondition.WORKING && mayResume()) {
+            become(PathCondition.STALLED);
+        }
+    }
+
     void expectNothing() {
         stalledAt = SendBuffer.NEVER;
     }
