@@ -234,7 +234,7 @@ final class AccessEndsIT {
                 Set.of(ROUTER_NOT_PERMITTED),
                 victim -> delete("edge-router-policies", victim.routerPolicy));
         row(
-                "Not the user, but an SSH host is revoked",
+                "The SSH host that the user is on is revoked",
                 SSO_DEVICE,
                 Set.of(),
                 victim -> net.cli.run("revoke", victim.sshHost));
