@@ -234,7 +234,7 @@ final class AccessEndsIT {
                 Set.of(ROUTER_NOT_PERMITTED),
                 victim -> delete("edge-router-policies", victim.routerPolicy));
         row(
-                "The SSH host that the user is on is revoked",
+                "The machine that the user has logged in to by SSH is revoked",
                 SSO_DEVICE,
                 Set.of(),
                 victim -> net.cli.run("revoke", victim.sshHost));
