@@ -128,7 +128,7 @@ refused 'has not connected' env HTTPS_PROXY=http://10.9.0.1:9 ziti-pekko up --se
 allows deploy,git,root || fail 'the old users have not returned'
 if inside grep -s -e no-direct /var/lib/ziti-pekko-up/limits; then fail 'the old limits have not returned'; fi
 await 'root logs in again' logs_in root
-{ inside ziti-pekko status || true; } | grep 'has failed, so .* runs again as before'
+{ inside ziti-pekko status || true; } 2>&1 | grep 'has failed, so .* runs again as before'
 
 say 'so is a version that does not come up'
 # shellcheck disable=SC2016 # The machine expands it.
@@ -151,7 +151,7 @@ sh_inside 'mv /usr/bin/ssh-keygen.real /usr/bin/ssh-keygen; rm /etc/ziti-pekko-s
   printf "%s ecdsa-sha2-nistp256\n" HostKeyAlgorithms PubkeyAcceptedAlgorithms >/etc/crypto-policies/back-ends/opensshserver.config'
 inside ziti-pekko up --service </dev/null
 says ssh-ed25519 cat /etc/ziti-pekko-ssh/key.pub
-if { inside ziti-pekko status || true; } | grep 'runs again as before'; then fail 'status still names a change that has failed'; fi
+if { inside ziti-pekko status || true; } 2>&1 | grep 'runs again as before'; then fail 'status still names a change that has failed'; fi
 await 'root logs in again' logs_in root
 sed -i '1s/ .*/ rsa-sha2-512/' "$machine/etc/crypto-policies/back-ends/opensshserver.config"
 inside ziti-pekko up --service </dev/null

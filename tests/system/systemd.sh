@@ -86,6 +86,19 @@ await 'both units have restarted' has_restarted
 await 'ssh works again' inside "${over_ssh[@]}" true
 says 'install ok installed' dpkg --status ziti-pekko
 
+say 'an upgrade whose tunneler does not come up'
+await 'the former version is deleted' inside test ! -e /usr/lib/ziti-pekko.former
+# shellcheck disable=SC2016 # The machine expands it.
+inside sh -ec 'dpkg-deb --raw-extract package.deb broken; sed -i "2i [ \"\${1:-}\" != up ] || exit 1" broken/usr/lib/ziti-pekko/bin/ziti-pekko
+  dpkg-deb -Znone --build broken; dpkg --install broken.deb; rm -r broken broken.deb' >/dev/null 2>&1
+has_returned() { { inside ziti-pekko status || true; } 2>&1 | grep 'runs the former one again'; }
+patience=300 await 'the former version returns' has_returned
+await 'ssh works with the former version' inside "${over_ssh[@]}" true
+inside dpkg --install package.deb >/dev/null 2>&1
+await 'the next upgrade comes up' inside test ! -e /usr/lib/ziti-pekko.former
+await 'ssh works with the next version' inside "${over_ssh[@]}" true
+if has_returned; then fail 'status still names the upgrade that has failed'; fi
+
 say 'undoing both'
 says 'still lists this machine' ziti-pekko down --forget
 inside ziti-pekko invite desk --person carol | grep -o 'up ey[^ ]*' | cut -c 4- >"$machine/root/token"

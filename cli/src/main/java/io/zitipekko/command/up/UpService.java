@@ -54,6 +54,9 @@ record UpService(String script, boolean router) {
             "tunnel.pkla", Path.of("/etc/polkit-1/localauthority/50-local.d/50-ziti-pekko-tunnel.pkla"));
 
     private static final Path NEEDRESTART = Path.of("/etc/needrestart/conf.d/ziti-pekko.conf");
+    /** The Debian package writes it after an upgrade that has not come up. */
+    private static final Path FORMER_VERSION = Path.of(TUNNEL.file() + ".d", "former-version.conf");
+
     private static final Duration LONGEST_LOGIN = Duration.ofMinutes(1);
 
     /** Whether the service has taken this state directory over. */
@@ -105,6 +108,8 @@ record UpService(String script, boolean router) {
             public void write(Rollback rollback) throws IOException {
                 writeFiles(unit);
                 if (!router) {
+                    rollback.keep(FORMER_VERSION);
+                    Files.deleteIfExists(FORMER_VERSION);
                     PostureSetup.UNIT.install(USER);
                     SshClientSetup.install(USER);
                     SshHostSetup.install(ssh.isPresent() ? ssh.get() : SshHostSetup.allowed(), USER, rollback);

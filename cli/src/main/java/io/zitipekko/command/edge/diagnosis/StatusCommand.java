@@ -41,12 +41,23 @@ public final class StatusCommand implements Callable<Integer> {
             description = "Problems to list for each kind, up to 500 (default: ${DEFAULT-VALUE}).")
     int limit = 4;
 
+    /** For the Debian package, which takes an upgrade back if fewer identities connect after it. */
+    @Option(names = "--count-connected", hidden = true)
+    boolean countsConnected;
+
     @Mixin
     JsonOutput json = new JsonOutput();
 
     @Override
     public Integer call() throws IOException {
-        Rollback.notices().forEach(notice -> Invocation.err().println("warning: " + Terminal.text(notice)));
+        if (countsConnected) {
+            Invocation.out()
+                    .println(LocalTunneler.ask(LocalTunneler.Request.STATUS)
+                            .map(StatusText::connected)
+                            .orElse(0L));
+            return 0;
+        }
+        Rollback.notices().forEach(notice -> Invocation.err().println("warning: " + Terminal.text(notice.strip())));
         Optional<JsonNode> tunneler =
                 LocalTunneler.ask(LocalTunneler.Request.STATUS).map(new ShellProxy(System.getenv())::applyTo);
         boolean administrator = SavedLogin.isChosen() || !UpIdentity.exists();
