@@ -208,11 +208,15 @@ final class AccessEndsIT {
                 MACHINE,
                 Set.of(REVOKED),
                 victim -> net.cli.run("edge", "create", "revocation", "identity", victim.device.value()));
-        row("One login logs out, expires or is deleted", SSO_DEVICE, Set.of(SESSION_ENDED), victim -> {
-            net.cli.run("edge", "create", "revocation", "api-session", victim.oidc.id());
-            delete("api-sessions", victim.legacy.id());
-            net.data(victim.browser, "POST", "logout", "{}", victim.portal);
-        });
+        row(
+                "A single API session or web app session is logged out, expires or is deleted",
+                SSO_DEVICE,
+                Set.of(SESSION_ENDED),
+                victim -> {
+                    net.cli.run("edge", "create", "revocation", "api-session", victim.oidc.id());
+                    delete("api-sessions", victim.legacy.id());
+                    net.data(victim.browser, "POST", "logout", "{}", victim.portal);
+                });
         row("An administrator deletes a service session", MACHINE, Set.of(SERVICE_SESSION_ENDED), victim -> net.view()
                 .findAll(Sessions.TYPE, Sessions.BY_IDENTITY, victim.device)
                 .forEach(session -> delete("sessions", session.id().value())));
@@ -229,7 +233,7 @@ final class AccessEndsIT {
                     .forEach(policy -> patch("service-policies", policy, "{'postureCheckRoles': ['@" + check + "']}"));
         });
         row(
-                "No policy allows the device its router",
+                "No policy lets the device use the router to which it is connected",
                 MACHINE,
                 Set.of(ROUTER_NOT_PERMITTED),
                 victim -> delete("edge-router-policies", victim.routerPolicy));
