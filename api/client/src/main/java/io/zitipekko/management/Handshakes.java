@@ -54,10 +54,12 @@ final class Handshakes {
                 handshake.apply(next).whenComplete((done, failure) -> outcomes.add(new Outcome(next, failure)));
             }
             Outcome outcome = outcomes.poll((untried.isEmpty() ? limit : headStart).toNanos(), TimeUnit.NANOSECONDS);
-            if (outcome != null && outcome.failure() == null) {
-                return Optional.of(outcome.url());
-            } else if (outcome != null) {
-                LOG.debug("{} cannot be reached: {}", outcome.url(), Cause.text(outcome.failure()));
+            if (outcome != null) {
+                Throwable failure = outcome.failure();
+                if (failure == null) {
+                    return Optional.of(outcome.url());
+                }
+                LOG.debug("{} cannot be reached: {}", outcome.url(), Cause.text(failure));
                 pending.remove(outcome.url());
             } else if (untried.isEmpty()) {
                 pending.forEach(url -> silentAt.put(url, System.nanoTime()));
