@@ -2,6 +2,7 @@ package io.zitipekko.actors.controller.history.query;
 
 import io.zitipekko.actors.controller.history.HistoryRecord;
 import io.zitipekko.actors.controller.history.HistoryRecordBuilder;
+import io.zitipekko.actors.controller.history.fact.Fact;
 import io.zitipekko.actors.controller.history.fact.StoredFact;
 import io.zitipekko.actors.controller.status.CircuitStatus;
 import java.time.Duration;
@@ -143,8 +144,13 @@ final class ConnectionParts {
         HistoryRecord dial =
                 parts.stream().filter(part -> !isAdopted(part)).findFirst().orElse(parts.get(0));
         Duration duration = isOpen ? null : duration(parts);
-        return HistoryRecordBuilder.builder(dial)
-                .position(parts.get(0).position())
+        HistoryRecordBuilder whole = HistoryRecordBuilder.builder(dial);
+        // A controller that has missed the end of its part, as in a crash, has also missed the last bytes.
+        if (duration != null && parts.stream().anyMatch(part -> part.duration() == null)) {
+            whole.detail(dial.detail() + (dial.detail().isEmpty() ? "" : ", ") + "some bytes may be missing")
+                    .fact(dial.detail().isEmpty() ? StoredFact.of(new Fact.Connected("")) : dial.fact());
+        }
+        return whole.position(parts.get(0).position())
                 .allowedBy(parts.stream()
                         .flatMap(part -> part.allowedBy().stream())
                         .distinct()

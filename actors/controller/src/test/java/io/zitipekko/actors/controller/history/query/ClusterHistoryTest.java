@@ -15,6 +15,8 @@ import io.zitipekko.actors.controller.history.HistoryRecord.Kind;
 import io.zitipekko.actors.controller.history.HistoryRecord.Result;
 import io.zitipekko.actors.controller.history.HistoryRecordBuilder;
 import io.zitipekko.actors.controller.history.Named;
+import io.zitipekko.actors.controller.history.fact.Fact;
+import io.zitipekko.actors.controller.history.fact.StoredFact;
 import io.zitipekko.actors.controller.history.query.ClusterHistory.Answer;
 import io.zitipekko.actors.controller.history.query.ClusterHistory.Coverage;
 import io.zitipekko.actors.controller.status.CircuitSockets;
@@ -141,6 +143,16 @@ final class ClusterHistoryTest {
     }
 
     @Test
+    void aConnectionWhoseFirstControllerHasCrashedSaysThatBytesMayBeMissing() {
+        controller("b", dial(50, "x").duration(Duration.ofSeconds(10)).sent(5L));
+        ClusterHistory history = controller("a", dial(1, "x").endUnknown(true).sent(100L));
+
+        assertThat(await(history.forAdministrator(ALL)).records())
+                .extracting(HistoryRecord::sent, HistoryRecord::detail)
+                .containsExactly(tuple(105L, "some bytes may be missing"));
+    }
+
+    @Test
     void aConnectionThatHasComeBackToItsFirstControllerIsOpen() {
         controller("b", dial(50, "x").duration(Duration.ofSeconds(10)));
         ClusterHistory history = controller("a", dial(1, "x"));
@@ -235,7 +247,11 @@ final class ClusterHistoryTest {
         assertThat(allPages(history, 1))
                 .containsExactly(
                         dial(2, "moved").build(),
-                        dial(0, "adopted").duration(minute).build());
+                        dial(0, "adopted")
+                                .duration(minute)
+                                .detail("some bytes may be missing")
+                                .fact(StoredFact.of(new Fact.Connected("")))
+                                .build());
     }
 
     @Test
