@@ -2,18 +2,23 @@ package io.zitipekko.sdk.http;
 
 import io.zitipekko.sdk.Internal;
 import io.zitipekko.sdk.ZitiException;
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.dial.HttpProxy;
 import io.zitipekko.transport.library.Libraries;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.ConnectionFailure;
+import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.RefusalCode;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
 import java.net.ProtocolException;
 import java.net.Proxy;
 import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -205,7 +210,7 @@ public final class HttpsCalls {
 
             @Override
             public void onFailure(Call failed, IOException failure) {
-                answer.completeExceptionally(explained(failure));
+                answer.completeExceptionally(ofProxy(uri, failure).orElseGet(() -> explained(failure)));
             }
         });
         // A name look-up cannot be interrupted and could extend the call beyond its time-out.
@@ -285,7 +290,7 @@ public final class HttpsCalls {
                 if (failure instanceof Connected) {
                     done.complete(null);
                 } else {
-                    done.completeExceptionally(explained(failure));
+                    done.completeExceptionally(ofProxy(uri, failure).orElseGet(() -> explained(failure)));
                 }
             }
         });
@@ -338,6 +343,33 @@ public final class HttpsCalls {
             throw new IOException("response larger than " + largestAnswer + " bytes");
         }
         return body.source().readString(StandardCharsets.UTF_8);
+    }
+
+    /** Behind a proxy, only the proxy's address is resolved and dialed here. The usual words would blame the server. */
+    private Optional<Exception> ofProxy(URI uri, IOException failure) {
+        if (!(failure instanceof ConnectException
+                || failure instanceof NoRouteToHostException
+                || failure instanceof UnknownHostException)) {
+            return Optional.empty();
+        }
+        Proxy fixed = client.proxy();
+        return (fixed == null ? client.proxySelector().select(uri) : List.of(fixed))
+                .stream()
+                        .findFirst()
+                        .map(Proxy::address)
+                        .map(InetSocketAddress.class::cast)
+                        .map(proxy -> new UnreachableProxy(
+                                "cannot connect to the proxy " + new HostPort(proxy.getHostString(), proxy.getPort())
+                                        + ": " + Explanation.of(failure),
+                                failure));
+    }
+
+    private static final class UnreachableProxy extends IOException {
+        private static final long serialVersionUID = 1;
+
+        UnreachableProxy(String message, IOException cause) {
+            super(message, cause);
+        }
     }
 
     private IOException late() {

@@ -10,6 +10,7 @@ import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.CertificateAuthority;
 import io.zitipekko.transport.pki.CertificateSubject;
 import io.zitipekko.transport.pki.KeyPairs;
+import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.SslContexts;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -222,6 +223,21 @@ class HttpsCallsTest {
                     .startsWith("CONNECT localhost:1 ")
                     .contains("Proxy-Authorization: Basic YWxpY2U6c2VjcmV0\r\n");
         }
+    }
+
+    @Test
+    void aProxyThatRefusesTheConnectionIsNamedInPlaceOfTheServer() {
+        HttpsCalls calls = new HttpsCalls(
+                SslContexts.anonymousClient(TrustAnchors.of(AUTHORITY.chain())),
+                Duration.ofSeconds(60),
+                1000,
+                Optional.of(new HttpProxy("127.0.0.1", 1, Optional.empty())));
+
+        assertThatThrownBy(() -> calls.sendAndWait(
+                        "GET", URI.create("https://localhost:" + server.getLocalPort()), Map.of(), null))
+                .extracting(Explanation::of)
+                .asString()
+                .startsWith("cannot connect to the proxy 127.0.0.1:1: nothing is listening there");
     }
 
     /** Returns the request to the proxy. */
