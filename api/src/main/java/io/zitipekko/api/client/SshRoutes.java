@@ -47,6 +47,7 @@ import io.zitipekko.bodies.SshLoginBody;
 import io.zitipekko.bodies.SshMachines;
 import io.zitipekko.bodies.SshOffer;
 import io.zitipekko.bodies.SshVerdictBody;
+import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.ssh.SshNames;
 import io.zitipekko.transport.ssh.SshPublicKey;
 import java.time.Duration;
@@ -61,6 +62,7 @@ import java.util.stream.Collectors;
 
 /** What {@code up} needs for SSH, as a client and as a host. These are our own operations. */
 final class SshRoutes {
+    private static final int LONGEST_USER = 64;
 
     /** All clients together ask about this often in a second, unless that would make them wait past the longest pause. */
     private static final int LISTS_PER_SECOND = 50;
@@ -206,11 +208,19 @@ final class SshRoutes {
                         ssh.service().id(),
                         new IdentityId(body.identityId()),
                         body.user()
-                                .filter(user -> !body.accepted() && SshNames.isUser(user))
+                                .filter(user -> !body.accepted())
+                                .map(SshRoutes::shown)
                                 .orElse(ssh.user()),
                         body.accepted(),
                         key));
         return ApiResponse.empty();
+    }
+
+    /** A client may ask for any text as its user. */
+    private static String shown(String user) {
+        return SshNames.isUser(user)
+                ? user
+                : "'" + PlainText.of(user.substring(0, Math.min(user.length(), LONGEST_USER))) + "'";
     }
 
     /** A host stops commands after a no, so only an up-to-date controller gives one. The answer is the same for every reason. */

@@ -228,7 +228,7 @@ final class SshRoutesTest {
                         .status())
                 .isEqualTo(400);
         data(host.post(host.client, path, verdict));
-        data(host.post(host.client, path, verdict.replace("}", ", 'user': 'other'}")));
+        data(host.post(host.client, path, verdict.replace("}", ", 'user': 'a b'}")));
         data(host.post(host.client, path, verdict.replace("false}", "true, 'user': 'other'}")));
 
         assertThat(told)
@@ -236,7 +236,7 @@ final class SshRoutesTest {
                 .extracting("host", "client", "user", "accepted")
                 .containsExactly(
                         tuple(new IdentityId("judge"), new IdentityId("witness"), "root", false),
-                        tuple(new IdentityId("judge"), new IdentityId("witness"), "other", false),
+                        tuple(new IdentityId("judge"), new IdentityId("witness"), "'a b'", false),
                         tuple(new IdentityId("judge"), new IdentityId("witness"), "root", true));
     }
 }

@@ -185,7 +185,7 @@ follow() { # PERSON DEVICE CIRCUIT
         case $line in *' SHA256:'*) key=${line##* SHA256:} && key=SHA256:${key%%[!A-Za-z0-9+/]*} ;; esac
         case $line in Accepted*) verdict=authenticated ;; esac
         ;;
-      *authenticating\ user\ * | *[Ii]nvalid\ user\ *) verdict=refused asked=${line#* user } && asked=${asked%% *} ;;
+      *authenticating\ user\ * | *[Ii]nvalid\ user\ *) verdict=refused asked=${line#* user } && asked=${asked% UNKNOWN port *} && asked=${asked% from} ;;
       *'Access denied for user'* | *'administratively prohibited connection'*) verdict=refused ;;
     esac
   done

@@ -280,13 +280,14 @@ record RouteSteps(
                                         Fixes.line("explain", "-i", "IDENTITY_FILE", service.name()));
             }
             if (result.isEmpty()) {
+                String accepted = " accepted a trial connection"
+                        + (SshService.of(view, service).isPresent()
+                                ? "; only a login shows whether sshd admits the Unix account"
+                                : "");
                 String udp = " accepted a trial connection, but UDP does not show whether its server is listening";
                 return datagrams
                         ? TARGET.unknown(host + udp).own("the host" + udp)
-                        : TARGET.ok(host + " accepted a trial connection"
-                                + (SshService.of(view, service).isPresent()
-                                        ? "; only a login shows whether sshd admits the Unix account"
-                                        : ""));
+                        : TARGET.ok(host + accepted).own("the host" + accepted);
             }
             String reason = RefusalText.reason(result.get().reason());
             if (result.get().router().equals(terminator.routerId())

@@ -52,7 +52,7 @@ record SshVerdicts(Path folder, Executor blocking) {
                                 attempt.right().identityId(),
                                 verdict.group(1).equals("accepted"),
                                 Optional.ofNullable(verdict.group(2)),
-                                Optional.of(verdict.group(3)).filter(SshNames::isUser)),
+                                Optional.of(verdict.group(3)).filter(user -> !user.isEmpty())),
                         MOST_RETRIES);
             } else if (left > 0) {
                 look(
