@@ -70,6 +70,9 @@ refused 'Permission denied' runuser -u partner -- ssh -o BatchMode=yes root@box.
 await 'the refusal' activity box 'refused.*sshd has refused the login as root'
 refused 'Permission denied' ssh -n -o BatchMode=yes nobody@box.ziti true
 await 'the user that was asked for' activity box 'refused.*sshd has refused the login as nobody'
+printf 'User "o%sq"\n' "'" >"$machine/root/odd"
+refused 'Permission denied' ssh -n -F /root/odd -o BatchMode=yes -o StrictHostKeyChecking=no box.ziti true
+await 'a user that no system has' activity box "refused the login as 'o'q'"
 await 'the login' activity box "accepted the login as root, key $(inside ssh-keygen -lf /etc/ziti-pekko-ssh/key | cut -d ' ' -f 2 | sed 's/+/\\+/g')"
 
 say 'an update of libc ends no session'
@@ -128,7 +131,7 @@ refused 'has not connected' env HTTPS_PROXY=http://10.9.0.1:9 ziti-pekko up --se
 allows deploy,git,root || fail 'the old users have not returned'
 if inside grep -s -e no-direct /var/lib/ziti-pekko-up/limits; then fail 'the old limits have not returned'; fi
 await 'root logs in again' logs_in root
-{ inside ziti-pekko status || true; } 2>&1 | grep 'has failed, so .* runs again as before'
+for user in root deploy; do { inside runuser -u $user -- ziti-pekko status || true; } 2>&1 | grep 'has failed, so .* runs again as before'; done
 
 say 'so is a version that does not come up'
 # shellcheck disable=SC2016 # The machine expands it.

@@ -2,6 +2,7 @@ package io.zitipekko.command;
 
 import io.zitipekko.command.local.ConnectCommand;
 import io.zitipekko.command.local.StatusScreen;
+import io.zitipekko.command.systemd.Rollback;
 import io.zitipekko.transport.system.InstalledFiles;
 import io.zitipekko.transport.text.Explanation;
 import java.nio.file.Path;
@@ -60,7 +61,9 @@ final class QuickCommands {
 
     private static OptionalInt status() {
         nameSelectors();
-        return StatusScreen.print();
+        OptionalInt code = StatusScreen.print();
+        code.ifPresent(printed -> Rollback.warn());
+        return code;
     }
 
     /** Before its first channel, the JDK would open every jar in search of another implementation than its own. */

@@ -2,6 +2,7 @@ package io.zitipekko.command.systemd;
 
 import io.zitipekko.actors.tunneler.sandbox.SignalRelay;
 import io.zitipekko.command.Invocation;
+import io.zitipekko.command.TerminalText;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.transport.system.OperatingSystem;
 import io.zitipekko.transport.text.Explanation;
@@ -15,7 +16,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
@@ -89,17 +89,20 @@ public final class Rollback implements Closeable {
         return NOTICES.resolve(unit + ".rolled-back");
     }
 
-    /** One sentence for each unit whose last change was rolled back. Its user may have lost the session meanwhile. */
-    public static List<String> notices() throws IOException {
-        List<String> notices = new ArrayList<>();
-        if (OperatingSystem.isLinux() && Files.isDirectory(NOTICES) && Files.isReadable(NOTICES)) {
-            try (DirectoryStream<Path> files = Files.newDirectoryStream(NOTICES, "ziti-pekko-*.rolled-back")) {
-                for (Path file : files) {
-                    notices.add(Files.readString(file));
-                }
-            }
+    /** Warns of each unit whose last change was rolled back. Its user may have lost the session meanwhile. */
+    public static void warn() {
+        if (!OperatingSystem.isLinux() || !Files.isReadable(NOTICES)) {
+            return;
         }
-        return notices;
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(NOTICES, "ziti-pekko-*.rolled-back")) {
+            for (Path file : files) {
+                Invocation.err()
+                        .println("warning: "
+                                + TerminalText.line(Files.readString(file).strip()));
+            }
+        } catch (IOException e) {
+            Invocation.err().println("warning: cannot tell whether a change was rolled back: " + Explanation.of(e));
+        }
     }
 
     /** Returns whether it was armed. */

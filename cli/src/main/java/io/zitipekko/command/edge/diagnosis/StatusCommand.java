@@ -19,7 +19,6 @@ import io.zitipekko.command.local.UpIdentity;
 import io.zitipekko.command.systemd.Rollback;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.transport.text.ProgramName;
-import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -49,7 +48,7 @@ public final class StatusCommand implements Callable<Integer> {
     JsonOutput json = new JsonOutput();
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() {
         if (countsConnected) {
             Invocation.out()
                     .println(LocalTunneler.ask(LocalTunneler.Request.STATUS)
@@ -57,7 +56,7 @@ public final class StatusCommand implements Callable<Integer> {
                             .orElse(0L));
             return 0;
         }
-        Rollback.notices().forEach(notice -> Invocation.err().println("warning: " + Terminal.text(notice.strip())));
+        Rollback.warn();
         Optional<JsonNode> tunneler =
                 LocalTunneler.ask(LocalTunneler.Request.STATUS).map(new ShellProxy(System.getenv())::applyTo);
         boolean administrator = SavedLogin.isChosen() || !UpIdentity.exists();
