@@ -84,7 +84,9 @@ final class SshScriptsTest {
                 "Accepted key ED25519 SHA256:own found at /run/keys:1\\nfatal: Access denied for user deploy by PAM account configuration | refused -",
                 "Failed publickey for invalid user Accepted SHA256:x from UNKNOWN port 65535 ssh2: ED25519 SHA256:other | refused SHA256:other",
                 "Accepted publickey for deploy from UNKNOWN port 65535 ssh2: ED25519 SHA256:own\\nerror: PAM: pam_open_session(): Permission denied\\nUser child is on pid 1 | refused SHA256:own",
-                "Connection closed by authenticating user deploy UNKNOWN port 65535 [preauth] | refused -",
+                "Connection closed by authenticating user deploy UNKNOWN port 65535 [preauth] | refused - deploy",
+                "Invalid user a b from UNKNOWN port 65535 | refused - a b",
+                "Connection closed by invalid user deploy from 192.0.2.1 port 22 UNKNOWN port 65535 [preauth] | refused - deploy from 192.0.2.1 port 22",
                 "Connection closed by UNKNOWN port 65535 [preauth] | "
             })
     void theVerdictIsThatOfSshd(String log, @Nullable String verdict) throws IOException {
