@@ -117,9 +117,11 @@ class Trial:
         leaders = {each["id"] for server in servers for each in self.network.call(server, "/fabric/v1/cluster/list-members") if each["leader"]}
         return len(leaders) == 1 and leaders <= {self.names[server] for server in servers}
 
-    def judge_uses(self, since: float) -> None:
+    def judge_uses(self, start: float, gateways_lost: float = 0) -> None:
         """Each use since then has worked. One that was under way then may have failed, but has not held up the next."""
         for way in WAYS:
+            # A web request ends with the gateway that is serving it. The other connections resume.
+            since = max(start, gateways_lost) if way == "a web request" else start
             uses = [use for use in self.workload.uses if use.way == way and use.began + use.seconds > since]
             failed = [use.failure for use in uses if use.failure and use.began > since]
             self.require(uses and not failed, f"{way} fails {len(failed)} of {len(uses)} times: {failed[:1]}")
@@ -168,17 +170,16 @@ class Trial:
         print(time.strftime("%X"), self.fault)
         survivor = self.spared if fault == "kill" and self.spared else self.chance.choice(SERVERS)
         victims = [server for server in SERVERS if server != survivor]
-        since = time.time()
+        since = lost = time.time()
 
         def lose_two() -> None:
-            nonlocal since
+            nonlocal lost
             for victim in victims:
                 FAULTS[fault](self.network, victim)
-            # A web request ends with the gateway that is serving it.
-            since = time.time()
+            lost = time.time()
 
         self.grant_and_end(survivor, lose_two)
-        self.judge_uses(since)
+        self.judge_uses(since, lost)
         listed = self.network.on(f"net{survivor}", "ziti-pekko edge list services", check=False)
         self.require(listed.returncode != 0 and "quorum" in listed.stderr, f"a command does not fail for the quorum: {listed.stderr}")
         status = self.network.on(f"net{survivor}", "ziti-pekko status", check=False)
