@@ -34,12 +34,15 @@ final class RefusedDials {
     void withdraw(Entry entry, CircuitEvent failed) throws SQLException {
         String dialer = Entry.dialer(failed);
         OptionalLong position = connections.find(failed.circuitId(), dialer, Records.serviceId(failed));
-        if (position.isPresent()
-                && file.sql.change(
-                                "DELETE FROM records WHERE position = ? AND ifnull(sent, 0) + ifnull(received, 0) <= ?",
-                                position.getAsLong(),
-                                HANDSHAKE_BYTES)
-                        > 0) {
+        if (position.isEmpty()) {
+            return;
+        }
+        record Counted(long sent, long received) {}
+        for (Counted before : file.sql.rows(
+                "DELETE FROM records WHERE position = ? AND ifnull(sent, 0) + ifnull(received, 0) <= ? RETURNING sent, received",
+                row -> new Counted(row.getLong(1), row.getLong(2)),
+                position.getAsLong(),
+                HANDSHAKE_BYTES)) {
             HistoryRecord record = new Records(new Entry(entry.at(), dialer, failed.asCreated(), entry.view(), null))
                     .record()
                     .position(position.getAsLong())
@@ -47,7 +50,7 @@ final class RefusedDials {
                     .build();
             withdrawn.put(
                     failed.circuitId(),
-                    new Withdrawn(record, failed.nodes().get(0).value(), 0, 0, null));
+                    new Withdrawn(record, failed.nodes().get(0).value(), before.sent(), before.received(), null));
         }
     }
 

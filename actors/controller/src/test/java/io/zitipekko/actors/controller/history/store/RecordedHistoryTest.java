@@ -403,6 +403,17 @@ class RecordedHistoryTest {
     }
 
     @Test
+    void theBytesBeforeAndAfterAHostsRefusalCountTogether() {
+        open("hostile", "laptop", "db");
+        events.publish(usage("r1", "hostile", 0, RefusedDials.HANDSHAKE_BYTES));
+        events.publish(circuit("failed", "hostile", "laptop", "db"));
+        events.publish(usage("r1", "hostile", 0, 1));
+
+        assertThat(only(query().results(Set.of(HistoryRecord.Result.OK))).received())
+                .isEqualTo(RefusedDials.HANDSHAKE_BYTES + 1);
+    }
+
+    @Test
     void aResumedConnectionIsOneRecordAlsoAcrossARestart() {
         open(FIRST, "laptop", "db");
         pass(Duration.ofSeconds(10));
