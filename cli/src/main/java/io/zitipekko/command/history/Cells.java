@@ -109,8 +109,7 @@ final class Cells {
                         verified(record).equals("yes") ? "verified" : "",
                         record.bytesDirect() > 0 ? ByteText.of(record.bytesDirect()) + " direct" : "",
                         detail,
-                        // Not anywhere in the detail, because a name could then hide the real address.
-                        address.isEmpty() || detail.endsWith(" from " + address) ? "" : "from " + address)
+                        address.isEmpty() ? "" : "from " + address)
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(", "));
     }

@@ -503,7 +503,8 @@ final class Records {
                     + Changes.quoted(event.person().name());
             return said(told(other(record, device.id()), new Fact.DeviceAdded(isInvited), what), what);
         }
-        String what = "new device" + from(event.remoteAddress());
+        // The action has the address of an author.
+        String what = "new device" + (author == null || author.source() == null ? from(event.remoteAddress()) : "");
         return said(told(record.person(named(event.person())).device(device), new Fact.NewDevice(), what), what);
     }
 
