@@ -367,14 +367,14 @@ public final class ManagementClient {
     /** The URLs of all controllers' management APIs, without {@code /edge/management/v1}. Leaves out addresses that cannot be used here. */
     public List<String> controllers() {
         try {
-            return addresses(get("controllers"), "edge-management");
+            return addresses(evenIfStale(base + "controllers"), "edge-management");
         } catch (ManagementException e) {
             if (e.status() != 401) {
                 throw e;
             }
             // Every identity may list the client APIs. If this controller has both at one address, the others likely do
             // too.
-            List<String> urls = addresses(send("GET", "/edge/client/v1/controllers", null), "edge-client");
+            List<String> urls = addresses(evenIfStale("/edge/client/v1/controllers"), "edge-client");
             return urls.contains(controllers.inTurn().get(0)) ? urls : List.of();
         }
     }
@@ -563,8 +563,7 @@ public final class ManagementClient {
         }
         List<Map.Entry<String, String>> headers = new ArrayList<>(credentials);
         headers.addAll(more.entrySet());
-        // A server's own login knows only that server, which must name the others even if it is stale.
-        if (StaleAnswers.areAllowed() || path.endsWith("/controllers")) {
+        if (StaleAnswers.areAllowed()) {
             return atAny(method, path, body, headers, tolerated, parser);
         }
         List<Map.Entry<String, String>> demanding = new ArrayList<>(headers);
@@ -583,6 +582,15 @@ public final class ManagementClient {
             }
             throw none;
         }
+    }
+
+    /** A server's own login knows only that server, which must name the others even if it is stale. */
+    private JsonNode evenIfStale(String path) {
+        List<Map.Entry<String, String>> headers = new ArrayList<>(credentials);
+        headers.add(Map.entry("Accept", "application/json"));
+        return atAny("GET", path, null, headers, status -> false, answer -> JsonText.parse(answer.body()))
+                .json()
+                .path("data");
     }
 
     private boolean learnsControllers() {
