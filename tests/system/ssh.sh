@@ -59,7 +59,7 @@ before=$(files)
 "$program" expose db1 --on db1 --ssh deploy --allow group:engineering
 "$program" expose db1-root --on db1 --ssh root --name db1.ziti --requesters group:ops --approvers '#all'
 await 'the laptop knows the service' inside grep -F db1-root /etc/ssh/ssh_config.d/ziti-pekko.conf
-refused 'does not allow SSH as deploy' "${alice[@]}" ssh deploy@db1.ziti true
+refused 'did not allow SSH as deploy' "${alice[@]}" ssh deploy@db1.ziti true
 on_db1 refused 'has no user' ziti-pekko up --service --allow-ssh=-oProxyCommand=x
 
 say 'plain ssh, and the tools that use it'
@@ -80,7 +80,7 @@ refused 'this address logs in as deploy' "${alice[@]}" ssh other@db1.ziti true
 on_db1 refused 'Permission denied' runuser -u other -- python3 -c 'import socket; socket.socket(socket.AF_UNIX).connect("/run/ziti-pekko-sshd.socket")'
 "$program" expose stray --on db1 --ssh other --allow group:engineering
 await 'the laptop knows the service' inside grep -F stray /etc/ssh/ssh_config.d/ziti-pekko.conf
-refused 'does not allow SSH as other' "${alice[@]}" ssh other@stray.ziti true
+refused 'did not allow SSH as other' "${alice[@]}" ssh other@stray.ziti true
 "$program" unexpose stray
 
 say "the machine's own sshd takes no key of ours, and is as quick"

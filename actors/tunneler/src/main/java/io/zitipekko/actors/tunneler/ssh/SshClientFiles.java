@@ -116,8 +116,8 @@ public record SshClientFiles(
         }
         String advice = machine.ask()
                 ? machine.howToAsk(needsSudo)
-                : "The machine does not allow SSH as " + machine.user()
-                        + ". Its owner can add that user to the list of --allow-ssh.";
+                : "When this device last asked, the machine did not allow SSH as " + machine.user()
+                        + ". Its owner can add that user to the list of --allow-ssh. If that has just happened, retry in a moment.";
         // The copy keeps the pipe open, because ssh kills the command as soon as that closes.
         String command = windows ? "cmd /c echo " + advice : "echo " + advice + " 3>&1";
         return match + "\n  ProxyCommand " + command + " 1>&2\n";
