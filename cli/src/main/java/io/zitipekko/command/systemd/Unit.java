@@ -136,11 +136,14 @@ public record Unit(String name, Path proxyFile) {
         }
     }
 
-    /** With the end of its log. */
+    /** Prints the end of its log first, because a failure has only one line. */
     public CommandFailure failure(String what) throws IOException {
-        return new CommandFailure(name + " " + what + ". Its log ends with:\n"
-                + SystemProgram.run("journalctl", "--unit", name, "--lines=8", "--output=cat")
-                        .output());
+        Invocation.err().println("The log of " + name + " ends with:");
+        SystemProgram.run("journalctl", "--unit", name, "--lines=8", "--output=cat")
+                .output()
+                .lines()
+                .forEach(line -> Invocation.err().println("  " + TerminalText.line(line)));
+        return new CommandFailure(name + " " + what + ". 'sudo journalctl -u " + name + "' has its log");
     }
 
     private void printRunning() {

@@ -4,6 +4,7 @@ import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.retry.LogOnce;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
@@ -102,7 +104,8 @@ final class IdentityDirectory implements AutoCloseable {
             logins.remove(file);
         }
         CompletionStage<?> login = logins.add(file).whenComplete((ziti, failure) -> {
-            if (failure != null && Files.exists(file)) {
+            // A logout cancels the login that still waits.
+            if (failure != null && !(Cause.of(failure) instanceof CancellationException) && Files.exists(file)) {
                 LOG.warn(
                         logins.willRetry(failure) ? "{} cannot log in yet: {}" : "skipping {} until it changes: {}",
                         file,
