@@ -93,7 +93,7 @@ add_compiler_options() { # JAVA-VERSION ROLE
     # The archive says which methods are hot. C1 then gets them sooner than after 128 calls, and C2 waits until the start is over.
     1:controller) add -XX:Tier0InvokeNotifyFreqLog=6 -XX:Tier2InvokeNotifyFreqLog=15 -XX:Tier2BackedgeNotifyFreqLog=19 ;;
     1:router) add -XX:Tier0InvokeNotifyFreqLog=4 -XX:Tier2InvokeNotifyFreqLog=15 -XX:Tier2BackedgeNotifyFreqLog=19 ;;
-    1:tunneler) add -XX:Tier0InvokeNotifyFreqLog=4 -XX:Tier2InvokeNotifyFreqLog=12 -XX:Tier2BackedgeNotifyFreqLog=16 ;;
+    1:tunneler) add -XX:Tier0InvokeNotifyFreqLog=4 -XX:Tier2InvokeNotifyFreqLog=14 -XX:Tier2BackedgeNotifyFreqLog=18 ;;
     # Method profiles would take 10 MiB, and these gain little from them.
     1:command | 1:quick) add -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -XX:-AOTReplayTraining ;;
   esac
