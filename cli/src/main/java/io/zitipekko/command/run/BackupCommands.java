@@ -16,6 +16,7 @@ import io.zitipekko.node.age.Recipients;
 import io.zitipekko.node.controller.NetworkBackup;
 import io.zitipekko.node.controller.NetworkRestore;
 import io.zitipekko.node.controller.StoreCopy;
+import io.zitipekko.transport.system.OperatingSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -187,6 +188,9 @@ final class BackupCommands {
                                                     : "server --home",
                                             home.folder())
                                     : command("controller run", file)));
+            if (home.exists() && OperatingSystem.isLinux() && ServerUnit.home().isEmpty()) {
+                Invocation.out().println("add --service to run it under systemd");
+            }
         }
     }
 

@@ -95,7 +95,7 @@ record ServerGuide(ServerHome home, ControllerConfig controller, List<TransportA
         if (login == Login.NONE) {
             lines.add(step("log in", "edge login -f " + quoted(home.administratorFile())));
         }
-        lines.addAll(firstSteps(named.isPresent()));
+        lines.addAll(first ? firstSteps(named.isPresent()) : List.of(step("check it", "status")));
         lines.add(step("back up", "controller backup " + quoted(home.folder()) + " backup.zip"));
         if (first && Files.exists(home.passwordFile())) {
             lines.add("");

@@ -56,7 +56,8 @@ record LimitSteps(
 
     private static String advice(String whose, String option) {
         return "Only the owner of " + whose + " machine can allow it, by restarting its tunneler or router with "
-                + option + ".";
+                + option
+                + ". That option replaces the former list, so repeat the values that 'ziti-pekko status' shows there.";
     }
 
     /** Replaces a last step that has found no host, or could not try its server, if the host's limits are the cause. */
