@@ -5,18 +5,23 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.zitipekko.actors.controller.event.access.AuthenticationEvent;
 import io.zitipekko.actors.controller.event.access.SdkEvent;
+import io.zitipekko.actors.controller.status.TerminatorStatus;
 import io.zitipekko.actors.model.entity.EdgeRouterBuilder;
 import io.zitipekko.actors.model.entity.EdgeRouterPolicy;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.Precedence;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServicePolicy;
+import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.EdgeRouterPolicyId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.ServicePolicyId;
+import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.actors.model.type.EdgeRouterPolicies;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
@@ -26,6 +31,7 @@ import io.zitipekko.api.dashboard.AccessTables.GrantRow;
 import io.zitipekko.api.dashboard.PeopleTables.Contact;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -82,6 +88,37 @@ final class ServicesAndPeopleTest {
         assertThat(network.snapshot().status(db).workedAt()).isEqualTo(NOW);
         network.workedAt = Optional.of(ExampleNetwork.META.updatedAt().minusSeconds(1));
         assertThat(network.snapshot().status(db).workedAt()).isNull();
+    }
+
+    @Test
+    void aHostThatIsSilentAtAllItsTerminatorsIsOfflineAlthoughARouterHasItsConnection() {
+        network.service("db", "any");
+        network.identity("db1");
+        IdentityId host = new IdentityId("db1-id");
+        network.fabric.online = Set.of(host);
+        for (String router : List.of("r1", "r2")) {
+            network.router(router);
+            Terminator terminator = new Terminator(
+                    new TerminatorId(router),
+                    ExampleNetwork.META,
+                    new ServiceId("db"),
+                    new RouterId(router),
+                    "edge",
+                    router,
+                    "",
+                    new byte[0],
+                    0,
+                    Precedence.DEFAULT,
+                    Map.of(),
+                    host);
+            network.fabric.soft.put(router, new TerminatorStatus(terminator, 0, true));
+        }
+        Identity identity = network.model.view().get(Identities.TYPE, host).orElseThrow();
+
+        network.fabric.silent = Set.of(new TerminatorId("r1"));
+        assertThat(network.snapshot().isOnline(identity)).isTrue();
+        network.fabric.silent = Set.of(new TerminatorId("r1"), new TerminatorId("r2"));
+        assertThat(network.snapshot().isOnline(identity)).isFalse();
     }
 
     @Test

@@ -55,6 +55,8 @@ public final class StubFabric implements FabricDirectory {
     public final List<String> orders = new java.util.concurrent.CopyOnWriteArrayList<>();
     private final java.util.Set<RouterId> quiesced = java.util.concurrent.ConcurrentHashMap.newKeySet();
     public Set<IdentityId> identities = Set.of();
+    public Set<IdentityId> online = Set.of();
+    public Set<TerminatorId> silent = Set.of();
     public List<String> differences = List.of();
     public Optional<String> refusal = Optional.empty();
     /** Answers the requests that no other method has. */
@@ -192,7 +194,12 @@ public final class StubFabric implements FabricDirectory {
 
     @Override
     public boolean isConnected(IdentityId identity) {
-        return false;
+        return online.contains(identity);
+    }
+
+    @Override
+    public Optional<Instant> silentSince(Terminator terminator) {
+        return Optional.of(Instant.EPOCH).filter(since -> silent.contains(terminator.id()));
     }
 
     @Override

@@ -50,7 +50,7 @@ final class SharedLogin {
     }
 
     /** The options that the program's system properties ask for. */
-    private static ZitiOptions options() {
+    static ZitiOptions options() {
         return ZitiOptions.DEFAULTS
                 .withRenewal(isOn("ziti.renew"))
                 .withDirectPaths(isOn("ziti.direct-paths"))

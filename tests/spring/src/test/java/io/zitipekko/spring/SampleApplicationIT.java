@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.overlay.MiniOverlay;
+import io.zitipekko.sdk.TunnelerView;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.socket.ZitiSockets;
 import java.io.IOException;
@@ -70,6 +71,7 @@ final class SampleApplicationIT {
                 "--ziti.id=" + identity,
                 "--ziti.serviceName=shop",
                 "--spring.main.cloud-platform=kubernetes",
+                "--ziti.resume-timeout=90s",
                 "--server.port=25999",
                 "--server.shutdown=graceful",
                 "--management.server.port=0",
@@ -77,7 +79,10 @@ final class SampleApplicationIT {
         assertThat(application.getEnvironment().getProperty("local.server.port", Integer.class))
                 .as("port of the machine")
                 .isZero();
-        assertThat(application.getBean(ZitiContext.class)).isNotNull();
+        assertThat(TunnelerView.of(application.getBean(ZitiContext.class))
+                        .waiting()
+                        .timeout())
+                .hasSeconds(90);
 
         assertThat(get("/hello")).isEqualTo("hello, alice");
         try (Response response = http.newCall(

@@ -260,6 +260,10 @@ public final class WaitingConnections {
         onLoss.accept(new Loss(connection.parties, connection.firstCircuit, reason));
     }
 
+    public Duration timeout() {
+        return timeout;
+    }
+
     public synchronized Counts counts() {
         return new Counts(Map.copyOf(resumed), Map.copyOf(lost));
     }
