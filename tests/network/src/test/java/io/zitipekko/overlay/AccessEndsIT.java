@@ -131,7 +131,7 @@ final class AccessEndsIT {
 
     private void defineRows() {
         row(
-                "A device is revoked, also if that is undone",
+                "A device is revoked, even for a moment",
                 SSO_DEVICE,
                 Set.of(IDENTITY_DISABLED),
                 victim -> revokeAndUndo("id:" + victim.device));
@@ -156,7 +156,7 @@ final class AccessEndsIT {
                 Set.of(LOGGED_OUT),
                 victim -> net.cli.run("revoke", "--logins", "person:" + victim.person));
         row(
-                "A person is revoked, also if that is undone",
+                "A person is revoked, even for a moment",
                 SSO_DEVICE,
                 Set.of(PERSON_REVOKED),
                 victim -> revokeAndUndo("person:" + victim.person));
@@ -186,7 +186,7 @@ final class AccessEndsIT {
                 Set.of(APPS_FORBIDDEN),
                 victim -> net.cli.run("sso", "update", victim.name, "--no-apps"));
         row(
-                "Somebody else changes the login's password",
+                "The login's password is changed from another login",
                 PASSWORD_USER,
                 Set.of(NEW_PASSWORD),
                 victim -> patch("authenticators", victim.authenticator(), "{'password': 'another long password'}"));
