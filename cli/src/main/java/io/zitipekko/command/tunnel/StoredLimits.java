@@ -62,8 +62,17 @@ public record StoredLimits(Path home) {
      * @param notStrict whether to end an earlier {@code --strict}
      */
     public AllowList update(AllowList given, boolean notStrict) {
+        AllowList before = read();
         AllowList now = with(given, notStrict);
-        if (!now.equals(read())) {
+        for (AllowList.Kind kind : AllowList.Kind.values()) {
+            List<String> lost = given.leftOut(kind, before);
+            if (!lost.isEmpty()) {
+                Invocation.err()
+                        .println("warning: " + kind.option() + " replaces the former list, which also had "
+                                + String.join(", ", lost) + ". To keep that, run the command again with all values");
+            }
+        }
+        if (!now.equals(before)) {
             PkiFolder.write(home.resolve(FILE), HEADER + String.join("\n", now.options()) + "\n", "rw-------");
         }
         return now;

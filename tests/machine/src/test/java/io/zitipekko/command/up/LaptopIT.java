@@ -317,7 +317,7 @@ final class LaptopIT {
                 .containsPattern("net +alice .* --allow-route 192.0.2.0/24")
                 .containsPattern("limits +targets localhost");
         until(user, "explain com", 1, "FAILED +address .* --allow-name");
-        until(user, "explain lan", 1, "FAILED +host .* must add --allow-target\\n");
+        until(user, "explain lan", 1, "FAILED +host .* must extend the list of --allow-target\\n");
         until(server, "explain router1 lan", 1, "FAILED +host .* --allow-target 10.0.0.1:3128");
         until(server, "explain alice net", 1, "FAILED +address .* --allow-route 192.0.2.0/24");
         until(server, "status", 1, "lan has no host");

@@ -38,7 +38,7 @@ record LimitSteps(
     /** The step for a host whose limits block the service. The identity itself learns only the option. */
     static Optional<Step> ofHost(Step.Kind kind, String host, String reason) {
         return LimitQuestion.option(reason).map(option -> kind.failed(host + " refuses: " + reason)
-                .own("the limits of the host's machine block it: its owner must add " + option)
+                .own("the limits of the host's machine block it: its owner must extend the list of " + option)
                 .fix(advice("the host's", option)));
     }
 

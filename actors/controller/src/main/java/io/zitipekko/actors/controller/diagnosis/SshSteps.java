@@ -88,7 +88,7 @@ final class SshSteps {
                 ? Optional.empty()
                 : Optional.of(Step.Kind.HOST
                         .failed(Names.quoted(view, host) + lack)
-                        .own("the host" + lack + ": its owner must add --allow-ssh " + ssh.user())
+                        .own("the host" + lack + ": its owner must add that user to the list of --allow-ssh")
                         .fix(
                                 "Only the owner of its machine can allow it, by running there:",
                                 "up --service --allow-ssh "

@@ -142,6 +142,17 @@ public record AllowList(
                 earlier.strict, kept, earlier.direct.filter(allowed -> !strict || !allowed), earlier.webUser));
     }
 
+    /** The values of an earlier run that this run's list of the same kind leaves out. None if it says {@code any} or {@code none}. */
+    public List<String> leftOut(Kind kind, AllowList earlier) {
+        List<AllowRule> now = given.getOrDefault(kind, List.of());
+        return now.isEmpty() || now.contains(AllowRule.ANY)
+                ? List.of()
+                : earlier.given.getOrDefault(kind, List.of()).stream()
+                        .filter(rule -> !rule.equals(AllowRule.ANY) && !now.contains(rule))
+                        .map(AllowRule::toString)
+                        .toList();
+    }
+
     /** Empty if the kind is open. */
     Optional<List<AllowRule>> rules(Kind kind) {
         List<AllowRule> own = given.get(kind);
