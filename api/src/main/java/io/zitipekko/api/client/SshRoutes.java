@@ -62,7 +62,7 @@ import java.util.stream.Collectors;
 
 /** What {@code up} needs for SSH, as a client and as a host. These are our own operations. */
 final class SshRoutes {
-    private static final int LONGEST_USER = 64;
+    private static final int LONGEST_USER = 128;
 
     /** All clients together ask about this often in a second, unless that would make them wait past the longest pause. */
     private static final int LISTS_PER_SECOND = 50;
@@ -220,7 +220,7 @@ final class SshRoutes {
     private static String shown(String user) {
         return SshNames.isUser(user)
                 ? user
-                : "'" + PlainText.of(user.substring(0, Math.min(user.length(), LONGEST_USER))) + "'";
+                : "'" + PlainText.of(user.length() > LONGEST_USER ? user.substring(0, LONGEST_USER) + "…" : user) + "'";
     }
 
     /** A host stops commands after a no, so only an up-to-date controller gives one. The answer is the same for every reason. */

@@ -229,6 +229,7 @@ final class SshRoutesTest {
                 .isEqualTo(400);
         data(host.post(host.client, path, verdict));
         data(host.post(host.client, path, verdict.replace("}", ", 'user': 'a b'}")));
+        data(host.post(host.client, path, verdict.replace("}", ", 'user': '" + "m".repeat(150) + "'}")));
         data(host.post(host.client, path, verdict.replace("false}", "true, 'user': 'other'}")));
 
         assertThat(told)
@@ -237,6 +238,7 @@ final class SshRoutesTest {
                 .containsExactly(
                         tuple(new IdentityId("judge"), new IdentityId("witness"), "root", false),
                         tuple(new IdentityId("judge"), new IdentityId("witness"), "'a b'", false),
+                        tuple(new IdentityId("judge"), new IdentityId("witness"), "'" + "m".repeat(128) + "…'", false),
                         tuple(new IdentityId("judge"), new IdentityId("witness"), "root", true));
     }
 }
