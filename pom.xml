@@ -61,43 +61,43 @@
     <!-- Its libsodium has AEGIS-256, but its classes need Java 21. So the module transport takes only its native files. -->
     <lazysodium.natives.version>5.2.0</lazysodium.natives.version>
     <jna.version>5.19.1</jna.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <jackson.version>2.21.9</jackson.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.8</logback.version>
+    <logback.version>1.6.10</logback.version>
     <vavr.version>0.10.6</vavr.version>
     <json.schema.version>1.5.8</json.schema.version>
-    <re2j.version>1.8</re2j.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <re2j.version>1.9</re2j.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <record.builder.version>52</record.builder.version>
-    <roaringbitmap.version>1.3.0</roaringbitmap.version>
-    <nimbus.jwt.version>10.10</nimbus.jwt.version>
-    <zxing.version>3.5.4</zxing.version>
-    <nimbus.oidc.version>11.39</nimbus.oidc.version>
+    <roaringbitmap.version>1.8.0</roaringbitmap.version>
+    <nimbus.jwt.version>10.11.1</nimbus.jwt.version>
+    <zxing.version>3.6.0</zxing.version>
+    <nimbus.oidc.version>11.39.1</nimbus.oidc.version>
     <antlr.version>4.13.2</antlr.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <acme4j.version>4.0.0</acme4j.version>
-    <snakeyaml.version>2.5</snakeyaml.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
     <spring.boot.version>3.5.16</spring.boot.version>
     <spring.boot4.version>4.2.0</spring.boot4.version>
-    <opentelemetry.version>1.68.0</opentelemetry.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
     <opentelemetry.proto.version>1.11.0-alpha</opentelemetry.proto.version>
     <okhttp.version>5.5.1</okhttp.version>
-    <sqlite.version>3.54.1.0</sqlite.version>
-    <okio.version>3.18.1</okio.version>
-    <micrometer.version>1.17.3</micrometer.version>
+    <sqlite.version>3.55.0.0</sqlite.version>
+    <okio.version>3.19.0</okio.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <jagged.version>1.0.0</jagged.version>
     <picocli.version>4.7.7</picocli.version>
-    <asm.version>9.9.1</asm.version>
+    <asm.version>9.11.1</asm.version>
     <jmh.version>1.37</jmh.version>
     <xchart.version>3.8.8</xchart.version>
     <junit.version>5.14.1</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jazzer.version>0.30.0</jazzer.version>
-    <archunit.version>1.5.0</archunit.version>
-    <jimfs.version>1.3.0</jimfs.version>
+    <archunit.version>1.5.1</archunit.version>
+    <jimfs.version>1.3.2</jimfs.version>
     <standardwebhooks.version>1.3.0</standardwebhooks.version>
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
