@@ -240,6 +240,8 @@ public final class Main {
     }
 
     private static CommandLine configured(CommandLine tree) {
+        // Picocli would warn of a single quotation mark in a list, where it is part of a name.
+        CommandLine.tracer().setLevel(CommandLine.TraceLevel.OFF);
         CommandLine line = tree
                 // '@r1' selects an entity in a policy. Picocli must not read arguments from a file 'r1' instead.
                 .setExpandAtFiles(false)
