@@ -141,8 +141,8 @@ class ChangeHistoryTest {
         commit(host, put(SshHosts.TYPE, Samples.sshHost("bob", "deploy")));
         commit(host, replace(SshHosts.TYPE, Samples.sshHost("bob", "deploy"), Samples.sshHost("bob", "root")));
 
-        String key = " SSH key " + fingerprint + " ('phone') of 'alice' from 192.0.2.7";
-        String settings = " the SSH settings of 'bob', with the host key " + fingerprint + " from 192.0.2.7";
+        String key = " SSH key " + fingerprint + " ('phone') of 'alice'";
+        String settings = " the SSH settings of 'bob', with the host key " + fingerprint;
         assertThat(records(query()))
                 .map(record -> record.person().id() + record.device().id() + " "
                         + record.action().summary())
@@ -151,6 +151,7 @@ class ChangeHistoryTest {
                         "bob created" + settings + "; users: 'deploy'",
                         "alice removed" + key,
                         "alice added" + key);
+        assertThat(addresses(query())).containsOnly("192.0.2.7");
     }
 
     @Test
@@ -558,8 +559,21 @@ class ChangeHistoryTest {
                 .name();
         assertThat(details(query().person(OF_ALICE)))
                 .containsExactly(
-                        "new certificate " + fingerprint("k1") + " of '" + laptop + "' from 192.0.2.7",
+                        "new certificate " + fingerprint("k1") + " of '" + laptop + "'",
                         "created enrollment 'e1' of '" + laptop + "'; method: 'ott'; expiresAt: 2026-11-22T09:01:00Z");
+        assertThat(addresses(query().person(OF_ALICE))).startsWith("192.0.2.7");
+    }
+
+    @Test
+    void anApostropheCannotEndANameAndPoseAsAField() {
+        commit(ROOT, put(Samples.identity("a'; admin: true; note: 'b\\")));
+
+        assertThat(details(query()))
+                .containsExactly("created identity 'a\\'; admin: true; note: \\'b\\\\'; authPolicyId: 'Default'");
+    }
+
+    private List<String> addresses(HistoryQueryBuilder query) {
+        return records(query).stream().map(record -> record.action().address()).toList();
     }
 
     @Test
@@ -570,7 +584,7 @@ class ChangeHistoryTest {
 
         assertThat(details(query())).hasSize(4);
         assertThat(details(query().withoutRoutine(true).limit(1)))
-                .containsExactly("new certificate " + fingerprint("k1") + " of 'bob' from 192.0.2.7");
+                .containsExactly("new certificate " + fingerprint("k1") + " of 'bob'");
     }
 
     @Test
@@ -601,8 +615,8 @@ class ChangeHistoryTest {
                 replace(Authenticators.TYPE, tried, with(first, new Authenticator.Password("bob", "eA==", "eQ=="))));
 
         assertThat(details(query().device(new Named("bob", ""))))
-                .containsExactly(
-                        "new password of 'bob' from 192.0.2.7", "new password of 'bob'; credential.username: 'bob'");
+                .containsExactly("new password of 'bob'", "new password of 'bob'; credential.username: 'bob'");
+        assertThat(addresses(query().device(new Named("bob", "")))).startsWith("192.0.2.7");
     }
 
     @Test
@@ -616,7 +630,8 @@ class ChangeHistoryTest {
         assertThat(details(query().device(new Named("", "job"))))
                 .containsExactly(
                         "deleted identity 'job'; authPolicyId: 'Default'",
-                        "created identity 'job' from 192.0.2.7; join rule 'deploy', subject 'repo:acme/shop'; authPolicyId: 'Default'");
+                        "created identity 'job'; join rule 'deploy', subject 'repo:acme/shop'; authPolicyId: 'Default'");
+        assertThat(addresses(query().device(new Named("", "job")))).containsExactly("", "192.0.2.7");
     }
 
     @Test

@@ -31,7 +31,8 @@ public record Value(Kind kind, String text, String upTo) {
     @Override
     public String toString() {
         return switch (kind) {
-            case NAME -> "'" + text + "'";
+            // An apostrophe would otherwise end the name, and the rest could pose as further fields.
+            case NAME -> "'" + text.replace("\\", "\\\\").replace("'", "\\'") + "'";
             case PLAIN, TIME -> text;
             case RANGE -> "(low " + text + ", high " + upTo + ")";
         };

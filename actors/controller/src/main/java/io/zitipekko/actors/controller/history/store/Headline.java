@@ -8,7 +8,6 @@ import io.zitipekko.actors.controller.history.fact.Fact;
 import io.zitipekko.actors.controller.history.fact.FieldChange;
 import io.zitipekko.actors.controller.history.fact.Value;
 import io.zitipekko.actors.controller.history.fact.Values;
-import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.Controller;
 import io.zitipekko.actors.model.entity.Device;
 import io.zitipekko.actors.model.entity.DirectMode;
@@ -44,8 +43,6 @@ record Headline(Fact fact, String text) {
     /** @param subject the name of the entity's {@link Changes#subject}; empty if it has none */
     static Headline of(EntityChangeEvent change, String subject, List<FieldChange> values, AccessChange access) {
         Entity entity = Changes.entity(change);
-        Proposal.Source source = change.author().source();
-        String origin = source == null ? "" : Records.from(source.remoteAddress());
         String owner = subject.isEmpty() ? "" : " of " + Changes.quoted(subject);
         boolean exists = change.after() != null;
         Optional<Object> credential = Changes.newCredential(change);
@@ -53,8 +50,8 @@ record Headline(Fact fact, String text) {
             return credential.get() instanceof Fingerprint fingerprint
                     ? new Headline(
                             new Fact.NewCredential(Fact.Credential.CERTIFICATE),
-                            "new " + Changes.certificate(fingerprint) + owner + origin)
-                    : new Headline(new Fact.NewCredential(Fact.Credential.PASSWORD), "new password" + owner + origin);
+                            "new " + Changes.certificate(fingerprint) + owner)
+                    : new Headline(new Fact.NewCredential(Fact.Credential.PASSWORD), "new password" + owner);
         }
         if (entity instanceof Logout) {
             return new Headline(new Fact.LoginsEnded(true), "ended all logins" + owner);
@@ -78,13 +75,13 @@ record Headline(Fact fact, String text) {
                     new Fact.SshKeyChanged(exists, Columns.clipped(key.name())),
                     (exists ? "added" : "removed") + " SSH key "
                             + SshPublicKey.parse(key.key()).fingerprint()
-                            + (key.name().isEmpty() ? "" : " (" + Changes.quoted(key.name()) + ")") + owner + origin);
+                            + (key.name().isEmpty() ? "" : " (" + Changes.quoted(key.name()) + ")") + owner);
         }
         if (entity instanceof SshHost host) {
             return new Headline(
                     new Fact.SshHostChanged(Fact.Verb.of(change.eventType())),
                     change.eventType() + " the SSH settings" + owner + ", with the host key "
-                            + SshPublicKey.parse(host.key()).fingerprint() + origin);
+                            + SshPublicKey.parse(host.key()).fingerprint());
         }
         if (entity instanceof RemovedController removed) {
             return ofMember(removed.beingAdded() ? Fact.MemberStep.ADMITTED : Fact.MemberStep.REMOVED, change);
@@ -113,7 +110,7 @@ record Headline(Fact fact, String text) {
                 edit,
                 change.eventType() + " " + edit.type() + " " + Value.name(edit.name()) + (name.isPresent() ? "" : owner)
                         + (edit.fields().isEmpty() ? "" : ": " + String.join(", ", edit.fields()))
-                        + (hasJoined ? origin : "") + text(edit.admission()) + text(edit.person()));
+                        + text(edit.admission()) + text(edit.person()));
     }
 
     private static Headline ofMember(Fact.MemberStep step, EntityChangeEvent change) {
