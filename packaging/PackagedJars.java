@@ -139,7 +139,7 @@ public final class PackagedJars {
     private static final Pattern CLASS = Pattern.compile("(?:META-INF/versions/\\d+/)?(.*)\\.class");
 
     /** Smaller entries shrink little by themselves, and much in the package's compression. More makes the download smaller and the installation larger. */
-    private static final int LARGEST_STORED = 3000;
+    private static final int LARGEST_STORED = 2600;
 
     private record Entry(String jar, String name, LocalDateTime time, byte[] content) {
         boolean isLibrary() {
