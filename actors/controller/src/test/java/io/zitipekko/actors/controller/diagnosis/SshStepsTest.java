@@ -46,7 +46,9 @@ final class SshStepsTest {
         Step step = SshSteps.host(draft.view(), ssh, host).orElseThrow();
 
         assertThat(step.commands()).containsExactly("up --service --allow-ssh deploy,root");
-        assertThat(step.redacted().text()).contains("--allow-ssh root").doesNotContain("db1", "deploy");
+        assertThat(step.redacted().text())
+                .contains("the Unix user root", "add that user to the list of --allow-ssh")
+                .doesNotContain("db1", "deploy");
         add(Samples.replace(SshHosts.TYPE, Samples.sshHost("db1", "deploy"), Samples.sshHost("db1", "root")));
         assertThat(SshSteps.host(draft.view(), ssh, host)).isEmpty();
     }
