@@ -79,6 +79,9 @@ collect client
 grep -E 'closed the connection|connection to server was lost' "$work/desk/said" || fail "a connection has outlived its grant"
 expect desk 'ziti-pekko history' 'grant +ok +bob .* expired'
 
+on server "ziti-pekko export | sed 's/#staff/#former/' >network.yml"
+expect server 'ziti-pekko plan network.yml' 'may no longer dial db \(used it '
+
 expect server 'ziti-pekko revoke alice' 'alice'
 if on laptop "PGCONNECT_TIMEOUT=5 $postgres/psql -h db.ziti -c 'select 1'"; then echo "alice still has access"; exit 1; fi
 expect nat 'ziti-pekko quickstart --once' 'SHA-256 equal'
