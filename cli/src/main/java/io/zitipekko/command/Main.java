@@ -264,6 +264,7 @@ public final class Main {
             if (helped != null) {
                 return helped;
             }
+            QuotedEntries.unquote(parsed);
             OptionalInt handedOver = Handover.runIfNeeded(parsed);
             if (handedOver.isPresent()) {
                 return handedOver.getAsInt();

@@ -90,6 +90,14 @@ class RequestsIT {
     }
 
     @Test
+    void aNameWithACommaStandsInDoubleQuotes() {
+        run("invite", "printer, first floor");
+
+        assertThat(run("expose", "spool", "--on", "router1", "--to", "9", "--allow", "\"printer, first floor\",eve"))
+                .contains("printer, first floor may dial spool");
+    }
+
+    @Test
     void aRefusedUserAsksAndAnotherPersonApproves() {
         assertThat(explain(eve)).contains("does not exist").doesNotContain("ask for");
         assertThat(explain(laptop)).contains("for up to 4h:", "request db --for 1h --reason REASON");
