@@ -27,6 +27,7 @@ final class AccessCast {
         String name = "";
         String prefix = "";
         boolean scim;
+        int scimSince;
         int loginPeriod = USUAL_PERIOD;
         /** Whether SCIM has renamed a group, so that only the stored group connects its name with its rules. */
         boolean renamedGroups;

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 
 /** Who should reach what, by the manual. It has no keys, role attributes or policies: a rule holds people and groups. */
 final class AccessModel {
+    private static final int TIME_TO_LINK = 24 * 60;
+
     final List<Person> people = new ArrayList<>();
     final List<Login> logins = new ArrayList<>();
     final Map<String, Rules> services = new TreeMap<>();
@@ -108,6 +110,13 @@ final class AccessModel {
         return !person.blocked() && (person.linked() || !person.provider.scim);
     }
 
+    /** The working devices of those whom SCIM has not linked within a day. */
+    Stream<Login> overdue() {
+        return logins.stream()
+                .filter(login -> login.purpose == Purpose.DEVICE && works(login))
+                .filter(login -> !admits(login.owner) && now >= login.owner.provider.scimSince + TIME_TO_LINK);
+    }
+
     /** With SCIM on, the groups in a token do not count. With SCIM off, a login ends the link. */
     void loggedIn(Person person, String address, Set<Group> groups) {
         person.known = true;
@@ -143,6 +152,7 @@ final class AccessModel {
 
     /** Ends what has lost its reason. It does not come back with that reason. */
     void settle() {
+        overdue().forEach(device -> device.until = now);
         logins.stream()
                 .filter(login -> login.purpose == Purpose.ADMINISTRATOR && !administers(login.owner)
                         || login.purpose != Purpose.DEVICE && login.owner.blocked())

@@ -114,6 +114,7 @@ final class AccessRun implements AutoCloseable {
         model.logins.removeIf(login -> login.ended || login.purpose != Purpose.DEVICE && model.now >= login.until);
         network.pass(minutes);
         model.now += minutes;
+        logins.logOutOverdue();
         // A timer ends idle sessions, so a jump of the clock leaves open when.
         model.logins.removeIf(login -> login.purpose == Purpose.ADMINISTRATOR && minutes >= IDLE_SESSION_MINUTES);
     }

@@ -94,7 +94,11 @@ final class LoginSteps {
     private void remove(Provider provider) {
         succeeded(network.manage("DELETE", "sso-providers/" + provider.id + "?withPeople=true", ""));
         providers.remove(provider);
-        model.people.stream().filter(person -> person.provider == provider).forEach(model::delete);
+        model.people.stream().filter(person -> person.provider == provider).forEach(person -> {
+            // Only a revocation outlives its person, so a deactivation becomes one.
+            person.revoked |= person.deactivated;
+            model.delete(person);
+        });
     }
 
     /** The rules for its groups then hold as before, and so do its revocations. */
@@ -116,9 +120,21 @@ final class LoginSteps {
         Provider provider = dice.oneOf(providers);
         int minutes = dice.oneOf(LOGIN_PERIODS.stream().filter(each -> each != provider.loginPeriod));
         story.step("set the login period of %s to %s minutes".formatted(provider, minutes));
+        setLoginPeriod(provider, minutes);
+        model.changeLoginPeriod(provider, minutes);
+    }
+
+    /** A timer finds them within a real minute, which leaves open after which step. Each write of their provider finds them at once. */
+    void logOutOverdue() {
+        model.overdue()
+                .map(device -> device.owner.provider)
+                .distinct()
+                .forEach(provider -> setLoginPeriod(provider, provider.loginPeriod));
+    }
+
+    private void setLoginPeriod(Provider provider, int minutes) {
         succeeded(
                 network.manage("PATCH", "sso-providers/" + provider.id, "{'loginPeriodSeconds':" + minutes * 60 + "}"));
-        model.changeLoginPeriod(provider, minutes);
     }
 
     private Stream<Person> accounts() {

@@ -44,6 +44,7 @@ final class ScimSteps {
                         .path("token")
                         .asText());
         provider.scim = true;
+        provider.scimSince = model.now;
     }
 
     void turnOff(Dice dice) {
