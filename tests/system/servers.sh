@@ -78,6 +78,8 @@ await 'the login' activity box "accepted the login as root, key $(inside ssh-key
 say 'an update of libc ends no session'
 beside session ours deploy@box.ziti 'until [ -e /srv/updated ]; do sleep 0.2; done; sleep 2'
 await 'the session' inside pgrep -f 'until .* /srv/updated'
+# needrestart dies of SIGPIPE if the script that notifies a user exits before it has read the text.
+rm "$machine"/etc/needrestart/notify.d/[0-9]*
 # shellcheck disable=SC2016 # The machine expands it.
 sh_inside 'libc=$(realpath /lib/*-linux-gnu/libc.so.6); cp -p $libc $libc.new; mv $libc.new $libc; needrestart -r a -l' 2>&1 | tee "$work/said"
 grep -q 'systemctl restart' "$work/said" || fail 'needrestart has restarted nothing'

@@ -114,7 +114,7 @@ printf 'Port 3128\nConnectPort 443\nLogLevel Info\n' >tinyproxy.conf
 serve proxy 'Accepting connections' on firewall "exec stdbuf -oL tinyproxy -d -c $work/tinyproxy.conf"
 proxy='export HTTPS_PROXY=http://10.0.6.1:3128 https_proxy=http://10.0.6.1:3128 LOGIN_USER=bob'
 enter server 'ziti-pekko invite branch --router'
-on office "$proxy; exec ziti-pekko up ${tokens[0]} --home router" </dev/null >router.log 2>&1 &
+on office "$proxy; exec ziti-pekko up ${tokens[-1]} --home router" </dev/null >router.log 2>&1 &
 await "the link" on server 'ziti-pekko fabric list links | grep branch'
 # A namespace has no systemd. This starts the tunneler as the unit would.
 cat >bin/systemctl <<'END'

@@ -166,7 +166,9 @@ from_conda() { # PROGRAM PACKAGE
   command -v "$1" >/dev/null && return
   command -v micromamba >/dev/null && micromamba create -y -q -p "$work/$1" -c conda-forge "$2" >"$work/conda.log" 2>&1 || return
   mkdir -p "$work/bin"
-  ln -s "$work/$1/bin/$1" "$work/bin"
+  # No link, because a script there may look for its files beside the path by which it was called.
+  printf '#!/bin/sh\nexec "%s" "$@"\n' "$work/$1/bin/$1" >"$work/bin/$1"
+  chmod +x "$work/bin/$1"
   export PATH=$work/bin:$PATH
 }
 
