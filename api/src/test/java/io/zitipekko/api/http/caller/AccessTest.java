@@ -7,12 +7,17 @@ import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.Semantic;
+import io.zitipekko.actors.model.entity.WebSecret;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.RequestPolicies;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
+import io.zitipekko.actors.model.type.web.WebSecrets;
 import io.zitipekko.actors.model.writer.Draft;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import java.util.List;
@@ -122,6 +127,21 @@ final class AccessTest {
         assertThat(others).allMatch(other -> caller(true, "identity", List.of())
                 .barredFrom(other, model.view())
                 .isEmpty());
+    }
+
+    @Test
+    void onlyAnAdministratorActsAsTheHostOfASecretHeader() {
+        Draft model = new Draft(InMemoryModel.create().view());
+        Identity host = Samples.identity("host");
+        model.add(Samples.put(host));
+        model.add(Samples.put(Samples.service("wiki")));
+        model.add(Samples.put(
+                Samples.servicePolicy("bind", PolicyType.BIND, Semantic.ANY_OF, List.of("@host"), List.of("@wiki"))));
+        WebSecret secret = new WebSecret(new ServiceId("wiki"), Samples.META, "wiki", Map.of("a", "hidden"));
+
+        assertThat(caller(false, "identity", List.of())
+                        .barredFrom(host, Draft.assuming(model.view(), Samples.put(WebSecrets.TYPE, secret))))
+                .contains("has an SSH service or a web app's secret header");
     }
 
     @Test

@@ -52,7 +52,9 @@ class SecondFactorTest {
         AuthenticatedSession partial = world.login(certificate);
 
         assertThat(partial.authQueries()).containsExactly(new AuthQuery.Totp(true));
-        assertThat(dial(partial, "a-")).isInstanceOf(DialDecision.Denied.class);
+        assertThat(dial(partial, "a-"))
+                .isInstanceOfSatisfying(DialDecision.Denied.class, denied -> assertThat(denied.text())
+                        .contains("has not completed MFA"));
         assertThat(dial(before, "a-")).as("opened before the app was enrolled").isInstanceOf(DialDecision.Denied.class);
         assertThat(get(passwords()
                         .check(

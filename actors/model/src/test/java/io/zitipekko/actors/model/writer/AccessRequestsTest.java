@@ -20,6 +20,7 @@ import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.AccessRequestId;
 import io.zitipekko.actors.model.id.GrantId;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.RequestPolicyId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Controllers;
@@ -39,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +86,39 @@ class AccessRequestsTest {
         assertThat(model.view().policies().services(new IdentityId("phone"))).containsExactly(new ServiceId("db"));
         assertThat(decidable(as("bobs"))).isEmpty();
         assertThatThrownBy(() -> approval("r1", as("root"))).hasMessageContaining("already approved by bob");
+    }
+
+    @Test
+    void aRequestWithoutADurationIsForAnHourOrForAllThatItsPolicyAllows() {
+        RequestPolicy brief = new RequestPolicy(
+                new RequestPolicyId("p2"), Samples.META, "p2", List.of("@web"), List.of("#all"), List.of("@eve"), 600);
+        commit(put(RequestPolicies.TYPE, brief), delete(AccessRequests.TYPE, "r1"));
+
+        assertThat(Stream.of("db", "web").map(service -> AccessRequests.ask(
+                                model.view(), R1, as("laptop"), service, null, "incident", now)
+                        .entity()
+                        .durationSeconds()))
+                .containsExactly(3600L, 600L);
+    }
+
+    @Test
+    void itsRequesterWithdrawsAPendingRequestByEndingIt() {
+        assertThatThrownBy(() -> AccessRequests.end(model.view(), R1, as("bobs"), now))
+                .hasMessageContaining("is not your own");
+
+        commit(AccessRequests.end(model.view(), R1, as("phone"), now));
+
+        assertThat(request().status()).isEqualTo(Status.WITHDRAWN);
+    }
+
+    @Test
+    void itsRequesterGivesBackTheGrantOfAnApprovedRequestByEndingIt() {
+        commit(approval("r1", as("bobs")));
+
+        commit(AccessRequests.end(model.view(), R1, as("laptop"), now));
+
+        assertThat(model.view().all(Grants.TYPE)).isEmpty();
+        assertThat(AccessRequests.end(model.view(), R1, as("laptop"), now)).isEmpty();
     }
 
     @Test

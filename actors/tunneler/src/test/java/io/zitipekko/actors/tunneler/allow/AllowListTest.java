@@ -218,4 +218,20 @@ final class AllowListTest {
                         .options())
                 .containsExactly("--strict", "--no-host", "--allow-name=none", "--allow-route=any");
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    --allow-target=a.test,b.test | --allow-target=b.test,c.test | a.test
+                    --allow-target=a.test        | --allow-target=a.test        | ''
+                    --allow-target=a.test        | --allow-target=any           | ''
+                    --allow-target=a.test        | --no-host                    | ''
+                    --allow-target=any           | --allow-target=a.test        | ''
+                    """)
+    void aNewListNamesTheValuesThatItDropsUnlessThatIsPlainlyMeant(String earlier, String now, String dropped) {
+        assertThat(String.join(" ", limits(now).leftOut(AllowList.Kind.TARGET, limits(earlier))))
+                .isEqualTo(dropped);
+    }
 }

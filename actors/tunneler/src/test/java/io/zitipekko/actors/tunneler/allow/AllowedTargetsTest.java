@@ -119,4 +119,17 @@ final class AllowedTargetsTest {
                 .containsExactly("x.a.test");
         assertThat(targets("").allowsLookup("a.test")).isTrue();
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--allow-name=none, true",
+        "--allow-target=a.test:22, true",
+        "--allow-target=a.test:80, false",
+        "--allow-target=192.0.2.0/24, false",
+        "--no-host, false"
+    })
+    void withoutALookupOnlyOpenLimitsOrItsNameAllowAServer(String options, boolean allowed) {
+        assertThat(AllowedTargets.names(AllowListTest.limits(options), "a.test", 22))
+                .isEqualTo(allowed);
+    }
 }

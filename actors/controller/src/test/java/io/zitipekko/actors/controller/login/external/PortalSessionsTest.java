@@ -13,9 +13,13 @@ import io.zitipekko.actors.model.SampleProviders;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.WebWorld;
 import io.zitipekko.actors.model.entity.ExternalJwtSigner;
+import io.zitipekko.actors.model.entity.Revocation;
 import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.id.ExternalJwtSignerId;
+import io.zitipekko.actors.model.id.RevocationId;
+import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
+import io.zitipekko.actors.model.type.Revocations;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.token.SignedTokens;
@@ -148,6 +152,49 @@ final class PortalSessionsTest {
         assertThat(sessions.find(token)).isEmpty();
         world.edit(People.TYPE, person -> person.withRevokedAt(null)
                 .withMeta(person.meta().touched(START.plusSeconds(1))));
+        assertThat(sessions.find(token)).isEmpty();
+    }
+
+    @Test
+    void aRevocationOfTheAuthPolicySparesALoginThatFollowsItWithinTheSameSecond() {
+        String before = open();
+        world.now = START.plusMillis(500);
+        world.change(Samples.put(
+                Revocations.TYPE,
+                new Revocation(
+                        new RevocationId(AuthPolicies.DEFAULT.value()),
+                        Samples.META,
+                        Revocation.Type.CREDENTIAL,
+                        START.plusSeconds(3600),
+                        START.plusMillis(300),
+                        null)));
+
+        assertThat(sessions.find(before)).isEmpty();
+        assertThat(sessions.find(open())).isPresent();
+    }
+
+    @Test
+    void aTotpCodeCountsForTheSessionWithoutExtendingIt() {
+        PortalSessions.Session session = sessions.find(open()).orElseThrow();
+        world.now = START.plusSeconds(60);
+
+        PortalSessions.Session completed =
+                sessions.find(sessions.withTotp(session)).orElseThrow();
+
+        assertThat(session.totp()).isFalse();
+        assertThat(completed.totp()).isTrue();
+        assertThat(completed.loginAt()).isEqualTo(START);
+    }
+
+    @Test
+    void itEndsWithTheDomainOfItsLoginEvenIfThePersonHasAnotherAddressByThen() {
+        String token = open();
+        world.edit(SsoProviders.TYPE, provider -> provider.withDomains(List.of("example.com", "other.example")));
+        world.edit(People.TYPE, person -> person.withEmail("alice@other.example"));
+        assertThat(sessions.find(token)).isPresent();
+
+        world.edit(SsoProviders.TYPE, provider -> provider.withDomains(List.of("other.example")));
+
         assertThat(sessions.find(token)).isEmpty();
     }
 

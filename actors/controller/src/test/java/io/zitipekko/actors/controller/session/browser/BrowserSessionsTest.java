@@ -15,11 +15,14 @@ import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.WebWorld;
 import io.zitipekko.actors.model.entity.AuthPolicy;
 import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Revocation;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PersonId;
+import io.zitipekko.actors.model.id.RevocationId;
 import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Revocations;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.web.KeyReplacements;
 import io.zitipekko.actors.model.type.web.KeyReplacements.Keys;
@@ -122,6 +125,24 @@ final class BrowserSessionsTest {
         assertThat(opens(cookie)).isFalse();
         assertThat(opens(elsewhere)).isTrue();
         assertThat(authors).extracting(Proposal.Author::name).containsExactly("alice");
+    }
+
+    @Test
+    void aRevocationSparesALoginThatFollowsItWithinTheSameSecond() {
+        String before = begin(alice, START, Optional.empty());
+        world.now = START.plusMillis(500);
+        world.change(Samples.put(
+                Revocations.TYPE,
+                new Revocation(
+                        new RevocationId(alice.value()),
+                        Samples.META,
+                        Revocation.Type.IDENTITY,
+                        START.plus(YEAR),
+                        START.plusMillis(300),
+                        alice)));
+
+        assertThat(sessions.ofPortal(before)).isEmpty();
+        assertThat(sessions.ofPortal(begin(alice, world.now, Optional.empty()))).isPresent();
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.ModelException;
+import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.SampleProviders;
 import io.zitipekko.actors.model.Samples;
@@ -129,6 +130,30 @@ final class DeviceInvitationsTest {
         change(Samples.replace(People.TYPE, stored, stored.withRevokedAt(NOW)));
 
         assertThat(devices()).containsExactly("phone");
+    }
+
+    @Test
+    void onlyDevicesThatCannotProveThemselvesCountAsApps() {
+        join("laptop", NOW, true);
+        join("desktop", NOW, true);
+        join("tablet", NOW, false);
+
+        assertThat(Apps.count(model.view(), COMPANY)).isOne();
+    }
+
+    @Test
+    void aPersonWhoseProviderIsGoneGetsNoDevice() {
+        ModelView withoutProviders = InMemoryModel.create().view();
+
+        assertThatThrownBy(() -> DeviceInvitations.create(withoutProviders, ALICE, INVITATION, "", NOW, NOW))
+                .hasMessageContaining("the provider of 'alice' does not exist");
+    }
+
+    @Test
+    void aDeviceThatHasLoggedInWithoutAKeyDoesNotWaitForOne() {
+        change(Devices.create(ALICE, PHONE, "phone", AuthPolicies.DEFAULT, NOW, NOW));
+
+        assertThat(DeviceInvitations.isInvited(model.view(), stored(PHONE))).isFalse();
     }
 
     @Test

@@ -98,6 +98,25 @@ final class ProviderPoliciesTest {
     }
 
     @Test
+    void aProvidersPolicyDemandsTotpOfItsDevicesButNotOfTheGateway() {
+        IdentityId browsers = new IdentityId("browsers");
+        commit(BrowserDevices.login(model.view(), ANN, COMPANY, browsers, THEN, THEN));
+        assertThat(ProviderPolicies.demandsTotp(model.view(), COMPANY)).isFalse();
+        assertThat(ProviderPolicies.demandsTotp(model.view(), laptop())).isFalse();
+
+        giveToProvider(add("totp", usual.withSecondary(TOTP)));
+
+        ModelView view = model.view();
+        assertThat(ProviderPolicies.demandsTotp(
+                        view, view.get(SsoProviders.TYPE, COMPANY.id()).orElseThrow()))
+                .isTrue();
+        assertThat(ProviderPolicies.demandsTotp(view, laptop())).isTrue();
+        assertThat(ProviderPolicies.demandsTotp(
+                        view, view.get(Identities.TYPE, browsers).orElseThrow()))
+                .isFalse();
+    }
+
+    @Test
     void aDeviceFollowsItsProviderBothWaysUnlessItHasAStricterPolicy() {
         AuthPolicy totp = add("totp", usual.withSecondary(TOTP));
         giveToProvider(totp);
