@@ -73,6 +73,9 @@ def before_call(context: Any, case: Any, kwargs: Any) -> None:
     # Most generated names are blank or taken, so that little would be created.
     if isinstance(case.body, dict) and isinstance(case.body.get("name"), str) and (choice := zlib.crc32(repr(case.body).encode())) % 4:
         case.body["name"] += str(choice)
+    # Schemathesis reuses the certificates of responses, and the tokens depend on some of them.
+    if case.path == "/retirements" and isinstance(case.body, dict) and case.body.get("force") is True:
+        case.body["force"] = False
     # The server would write wherever this says.
     if case.path == "/database/snapshot" and isinstance(case.body, dict):
         case.body = {key: os.path.abspath("snapshot") if key.lower() == "path" and isinstance(value, str) else value for key, value in case.body.items()}
