@@ -4,8 +4,15 @@
   <parent><groupId>io.zitipekko</groupId><artifactId>ziti-pekko</artifactId><version>${revision}</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>ziti-pekko-messages</artifactId>
   <name>ziti-pekko messages: the Protobuf messages of nodes</name>
-  <!-- All its code is generated. It is apart from the transport, because an application needs none of it. -->
-  <properties><analysis.phase>none</analysis.phase><module.name>io.zitipekko.messages</module.name></properties>
+  <description>The messages of OpenZiti's control connections and links. An optional dependency of the transport, which applications do not need</description>
+  <!-- All its code is generated. It is apart from the transport, because an application needs none of it. It is published, because the transport's POM names it. -->
+  <properties>
+    <analysis.phase>none</analysis.phase>
+    <module.name>io.zitipekko.messages</module.name>
+    <maven.deploy.skip>false</maven.deploy.skip>
+    <maven.source.skip>false</maven.source.skip>
+    <maven.javadoc.skip>false</maven.javadoc.skip>
+  </properties>
   <dependencies>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
   </dependencies>
