@@ -77,9 +77,11 @@ final class ScimIT {
         network.runRouter(0);
         cli = new Commands(folder);
         run("edge login " + home.apiUrl() + " -u admin -y -p " + PASSWORD);
+        // Devices join here as OpenZiti's tunnelers do, with a token that is bound to nothing.
+        String addProvider = "sso add company --no-trial --anyone --no-bound-only --apps --client-id ziti --issuer "
+                + PROVIDER.issuer();
         // It waits for all controllers' capabilities.
-        await().atMost(MiniOverlay.PATIENCE).untilAsserted(() -> assertThat(
-                        run("sso add company --no-trial --anyone --client-id ziti --issuer " + PROVIDER.issuer()))
+        await().atMost(MiniOverlay.PATIENCE).untilAsserted(() -> assertThat(run(addProvider))
                 .contains("redirect URI at the provider:\n  " + home.apiUrl() + "/dashboard/\n"));
         api.createService(SERVICE, true, SERVICE);
         api.createPolicy("service-policies", "dial", "Dial", List.of("#group:eng"), List.of("#all"));
