@@ -17,10 +17,10 @@ import io.zitipekko.api.http.answer.ApiError;
 import io.zitipekko.api.http.answer.ApiResponse;
 import io.zitipekko.api.http.caller.Access;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.thread.Background;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +58,7 @@ public final class DataIntegrityRoutes {
             throw ApiError.of("RATE_LIMITED", 429, "A data integrity check is running");
         }
         ModelView view = model.view();
-        ForkJoinPool.commonPool().execute(() -> check(view, request.now()));
+        Background.THREADS.execute(() -> check(view, request.now()));
         return ApiResponse.empty().withStatus(202);
     }
 

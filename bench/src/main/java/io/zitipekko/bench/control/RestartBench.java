@@ -10,6 +10,7 @@ import io.zitipekko.bench.process.BenchNetwork;
 import io.zitipekko.bench.process.CpuMeter;
 import io.zitipekko.bench.report.Figure;
 import io.zitipekko.bench.report.Rounds;
+import io.zitipekko.transport.thread.Background;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
@@ -56,7 +57,8 @@ public final class RestartBench implements Bench {
                                     .put("service", BenchNetwork.ENCRYPTED)
                                     .put("circuits", 1));
             long started = network.restartController();
-            CompletableFuture<Long> answering = CompletableFuture.supplyAsync(() -> awaitAnswer(control));
+            CompletableFuture<Long> answering =
+                    CompletableFuture.supplyAsync(() -> awaitAnswer(control), Background.THREADS);
             JsonNode dialed =
                     network.client().call("dial-until", Agent.arguments().put("service", BenchNetwork.ENCRYPTED));
             rounds.add("restart.rest", "s", (answering.join() - started) / 1e9);

@@ -9,6 +9,7 @@ import io.zitipekko.bench.control.Load;
 import io.zitipekko.bench.process.BenchNetwork;
 import io.zitipekko.bench.report.Figure;
 import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.transport.thread.Background;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
@@ -78,7 +79,8 @@ public final class CrowdBench implements Bench {
         try (ApiConnection admin = control.admin();
                 ApiConnection other = control.admin()) {
             CompletableFuture<Void> over = new CompletableFuture<>();
-            CompletableFuture<Double> worst = CompletableFuture.supplyAsync(() -> worstMillis(other, over));
+            CompletableFuture<Double> worst =
+                    CompletableFuture.supplyAsync(() -> worstMillis(other, over), Background.THREADS);
             long began = System.nanoTime();
             end.come(admin, id);
             setting.report().add(Figure.of(figure, "ms", (System.nanoTime() - began) / 1e6));

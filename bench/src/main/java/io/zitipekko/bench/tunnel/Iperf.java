@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.bench.BenchException;
 import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.thread.Background;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -11,8 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /**
  * TCP streams of iperf3, as its server has received them.
@@ -78,8 +77,7 @@ public record Iperf(double megabytes, double seconds) {
         line.addAll(List.of(("iperf3 " + arguments).split(" ")));
         try {
             Process process = new ProcessBuilder(line).redirectErrorStream(true).start();
-            CompletableFuture.delayedExecutor(seconds + PATIENCE_SECONDS, TimeUnit.SECONDS)
-                    .execute(process::destroyForcibly);
+            Background.after(Duration.ofSeconds(seconds + PATIENCE_SECONDS)).execute(process::destroyForcibly);
             return process;
         } catch (IOException e) {
             throw new BenchException("iperf3 cannot be run: install it (" + Cause.text(e) + ")", e);

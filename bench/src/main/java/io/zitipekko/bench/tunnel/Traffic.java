@@ -8,6 +8,7 @@ import io.zitipekko.bench.process.Agent;
 import io.zitipekko.bench.report.Figure;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.thread.Background;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
@@ -112,7 +113,7 @@ public record Traffic(Sizes sizes, Servers servers, Route route) {
                 .put("port", route.requests().getPort());
         try {
             // The task's sockets have no timeout, and a circuit may stall.
-            return CompletableFuture.supplyAsync(() -> servers.agent.call(task, arguments))
+            return CompletableFuture.supplyAsync(() -> servers.agent.call(task, arguments), Background.THREADS)
                     .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
                     .join();
         } catch (CompletionException e) {

@@ -15,6 +15,7 @@ import io.zitipekko.transport.address.ControllerUrl;
 import io.zitipekko.transport.provider.NativeCryptography;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
+import io.zitipekko.transport.thread.Background;
 import io.zitipekko.transport.tls.engine.EngineSignatures;
 import io.zitipekko.transport.tls.engine.NativeTls;
 import java.io.IOException;
@@ -141,7 +142,8 @@ public record Applications(ActorSystem<Void> system, ZitiContext ziti) {
             // The caller cancels this very stage to end the attempts.
             CompletionStage<ZitiContext> login = read.connectWhenReachable(system, credentials, options);
             if (options.renewal()) {
-                var unused = login.thenAcceptAsync(ziti -> TunnelerView.of(ziti).recordControllerIds(file, identity));
+                var unused = login.thenAcceptAsync(
+                        ziti -> TunnelerView.of(ziti).recordControllerIds(file, identity), Background.THREADS);
             }
             return login;
         };

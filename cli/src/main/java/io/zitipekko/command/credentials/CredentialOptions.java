@@ -18,6 +18,7 @@ import io.zitipekko.transport.identity.LoginNonce.Purpose;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.thread.Background;
 import io.zitipekko.transport.tls.SslContexts;
 import io.zitipekko.transport.tls.SystemRoots;
 import java.io.IOException;
@@ -111,7 +112,7 @@ public final class CredentialOptions {
         return hasCertificate || !hasToken()
                 ? Optional.empty()
                 : Optional.of(new Credentials.ExternalToken(() -> CompletableFuture.supplyAsync(
-                        () -> token(signer, url, tls, Purpose.ADMINISTER, Optional.empty()))));
+                        () -> token(signer, url, tls, Purpose.ADMINISTER, Optional.empty()), Background.THREADS)));
     }
 
     /** Gets a token that enrolls this key: from the file, by browser, or by another device. */
@@ -123,9 +124,10 @@ public final class CredentialOptions {
     public LoginOptions login(String url, SSLContext tls) {
         return LoginOptions.DEFAULTS
                 .withKind(stored ? LoginKind.LEGACY : LoginKind.AUTOMATIC)
-                .withCodes(request -> CompletableFuture.supplyAsync(() -> code(request)))
-                .withTokens(wanted -> CompletableFuture.supplyAsync(() ->
-                        token(signer.isEmpty() ? wanted.id() : signer, url, tls, Purpose.TRIAL, Optional.empty())));
+                .withCodes(request -> CompletableFuture.supplyAsync(() -> code(request), Background.THREADS))
+                .withTokens(wanted -> CompletableFuture.supplyAsync(
+                        () -> token(signer.isEmpty() ? wanted.id() : signer, url, tls, Purpose.TRIAL, Optional.empty()),
+                        Background.THREADS));
     }
 
     private static String code(OneTimeCodeRequest request) {

@@ -5,10 +5,10 @@ import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.enroll.JobEnrollment;
 import io.zitipekko.transport.identity.Identity;
+import io.zitipekko.transport.thread.Background;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -39,7 +39,7 @@ public final class JoinedJob {
                 .getNotAfter()
                 .toInstant();
         long wait = Duration.between(Instant.now(), end).toMillis();
-        CompletableFuture.delayedExecutor(wait, TimeUnit.MILLISECONDS).execute(() -> {
+        Background.after(Duration.ofMillis(wait)).execute(() -> {
             if (stopped.getCount() > 0) {
                 err.println("ziti-pekko: this job's identity expired at " + end
                         + ", and its connections are closed: a longer job needs a rule with a longer --lifetime");

@@ -23,6 +23,7 @@ import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.thread.Background;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -174,10 +175,12 @@ public final class QuickstartCommand implements Callable<Integer> {
                     return 0;
                 }
                 BackgroundTraining.startIfDue(out);
-                return Foreground.untilStopped(() -> CompletableFuture.runAsync(() -> {
-                    sample.stop();
-                    remove(folder);
-                }));
+                return Foreground.untilStopped(() -> CompletableFuture.runAsync(
+                        () -> {
+                            sample.stop();
+                            remove(folder);
+                        },
+                        Background.THREADS));
             });
         } finally {
             remove(folder);
@@ -265,7 +268,8 @@ public final class QuickstartCommand implements Callable<Integer> {
             }
             ready.set(true);
             BackgroundTraining.startIfDue(out);
-            return Foreground.untilStopped(() -> CompletableFuture.runAsync(() -> stop(nodes, applications)));
+            return Foreground.untilStopped(
+                    () -> CompletableFuture.runAsync(() -> stop(nodes, applications), Background.THREADS));
         } finally {
             besides.shutdown();
             if (once) {

@@ -13,6 +13,7 @@ import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
+import io.zitipekko.transport.thread.Background;
 import java.io.File;
 import java.io.IOException;
 import java.time.Duration;
@@ -187,7 +188,7 @@ final class CommandAccess {
                             + Explanation.of(e));
                     return;
                 }
-                CompletableFuture.runAsync(() -> {}, CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS))
+                CompletableFuture.runAsync(() -> {}, Background.after(Duration.ofSeconds(1)))
                         .join();
             }
         }

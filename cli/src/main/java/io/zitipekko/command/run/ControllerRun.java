@@ -7,11 +7,12 @@ import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.local.backup.ScheduledBackups;
 import io.zitipekko.node.HeadStart;
 import io.zitipekko.node.controller.ControllerNode;
+import io.zitipekko.transport.thread.Background;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -103,7 +104,7 @@ public final class ControllerRun {
         }
         if (config.cluster().host().isPresent()) {
             // A member may wait for its cluster without end. That must not block the boot or a package upgrade.
-            CompletableFuture.delayedExecutor(30, TimeUnit.SECONDS).execute(() -> {
+            Background.after(Duration.ofSeconds(30)).execute(() -> {
                 if (!starting.isDone()) {
                     ServiceManager.ready();
                 }

@@ -7,6 +7,7 @@ import io.zitipekko.config.RouterConfigReader;
 import io.zitipekko.node.HeadStart;
 import io.zitipekko.node.router.RouterNode;
 import io.zitipekko.transport.logging.LogLine;
+import io.zitipekko.transport.thread.Background;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -67,7 +68,7 @@ public final class RouterRun {
                             settings.id(),
                             listeners.isEmpty() ? "only dials out" : "listens at " + listeners);
             ready.accept(settings, started);
-            started.running().fleet().thenAcceptAsync(ServiceManager::showFleet);
+            started.running().fleet().thenAcceptAsync(ServiceManager::showFleet, Background.THREADS);
             CompletableFuture<?> restart = started.running().restart().toCompletableFuture();
             int code = Foreground.untilStopped(
                     this::stop, CompletableFuture.anyOf(restart, started.ended().toCompletableFuture()));

@@ -1,5 +1,6 @@
 package io.zitipekko.command.ssh;
 
+import io.zitipekko.transport.thread.Background;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -16,8 +17,6 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The key exchange of RFC 4253, up to the server's signed reply. It shows what sshd's own check cannot, such as a denial by SELinux. Blocks. */
@@ -47,8 +46,7 @@ final class SshHandshake {
     /** @param request for the script behind the socket */
     static void with(Path socket, String request) throws IOException {
         try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
-            CompletableFuture.delayedExecutor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                    .execute(() -> abort(channel));
+            Background.after(TIMEOUT).execute(() -> abort(channel));
             new SshHandshake(channel).exchange(request);
         } catch (EOFException e) {
             throw new IOException("it has closed the connection", e);

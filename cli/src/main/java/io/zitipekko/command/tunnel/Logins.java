@@ -18,6 +18,7 @@ import io.zitipekko.sdk.auth.ApiAnswers;
 import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.thread.Background;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,19 +98,25 @@ final class Logins {
     }
 
     private LoginOptions asking(Path file, LoginOptions options) {
-        return options.withCodes(request -> CompletableFuture.supplyAsync(() -> {
-            if (hasNoInput()) {
-                // The prompt may show a new TOTP secret, which must not reach a service's log.
-                throw new CommandFailure("this identity needs MFA, and a service cannot ask for the code: run the"
-                        + " command in a terminal, or use an identity without MFA");
-            }
-            synchronized (PROMPT) {
-                if (several) {
-                    Invocation.err().println("login of " + PlainText.of(file.toString()));
-                }
-                return options.codes().code(request).toCompletableFuture().join();
-            }
-        }));
+        return options.withCodes(request -> CompletableFuture.supplyAsync(
+                () -> {
+                    if (hasNoInput()) {
+                        // The prompt may show a new TOTP secret, which must not reach a service's log.
+                        throw new CommandFailure(
+                                "this identity needs MFA, and a service cannot ask for the code: run the"
+                                        + " command in a terminal, or use an identity without MFA");
+                    }
+                    synchronized (PROMPT) {
+                        if (several) {
+                            Invocation.err().println("login of " + PlainText.of(file.toString()));
+                        }
+                        return options.codes()
+                                .code(request)
+                                .toCompletableFuture()
+                                .join();
+                    }
+                },
+                Background.THREADS));
     }
 
     /** As under systemd, and in a container without a terminal. */

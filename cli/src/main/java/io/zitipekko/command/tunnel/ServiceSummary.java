@@ -5,14 +5,14 @@ import io.zitipekko.actors.tunneler.status.TunnelStatus;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.TerminalText;
+import io.zitipekko.transport.thread.Background;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 final class ServiceSummary {
     private static final int MAX_SERVICES = 10;
     /** The terminators follow the table of services by a moment. */
-    private static final Executor AFTER_HOSTING = CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS);
+    private static final Executor AFTER_HOSTING = Background.after(Duration.ofMillis(200));
 
     private ServiceSummary() {}
 

@@ -7,6 +7,7 @@ import io.zitipekko.transport.identity.IdentityConfig;
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
+import io.zitipekko.transport.thread.Background;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -133,10 +134,11 @@ public final class EndpointsFile {
     /** The router's check of controllers. This file keeps what it learns. */
     public ControllerCheck controllerCheck() {
         return ControllerCheck.of(text(), () -> {
-            var unused = CompletableFuture.runAsync(this::recordIds).exceptionally(failure -> {
-                LOG.info("cannot record that the controllers have SPIFFE ids: {}", Explanation.of(failure));
-                return null;
-            });
+            var unused = CompletableFuture.runAsync(this::recordIds, Background.THREADS)
+                    .exceptionally(failure -> {
+                        LOG.info("cannot record that the controllers have SPIFFE ids: {}", Explanation.of(failure));
+                        return null;
+                    });
         });
     }
 

@@ -14,6 +14,7 @@ import io.zitipekko.sdk.session.SessionRefresher;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.edge.EdgeErrorCode;
 import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.thread.Background;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -197,11 +198,13 @@ public final class PostureReporter implements Posture {
         }
         Set<String> programs =
                 asked.stream().flatMap(query -> query.processes().stream()).collect(Collectors.toSet());
-        return CompletableFuture.supplyAsync(() -> {
-            PostureAnswers answers = new PostureAnswers(machine.look(programs), asked);
-            latest = answers;
-            return answers;
-        });
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    PostureAnswers answers = new PostureAnswers(machine.look(programs), asked);
+                    latest = answers;
+                    return answers;
+                },
+                Background.THREADS);
     }
 
     private CompletionStage<Void> tellController(ApiSession session, PostureAnswers answers) {

@@ -15,13 +15,13 @@ import io.zitipekko.sdk.session.ServiceSession;
 import io.zitipekko.sdk.session.SessionRefresher;
 import io.zitipekko.transport.edge.EdgeErrorCode;
 import io.zitipekko.transport.edge.RetryHint;
+import io.zitipekko.transport.thread.Background;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
  */
 final class Redial {
     /** Routers receive new policies and posture data with a short delay. */
-    private static final Executor A_MOMENT_LATER = CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS);
+    private static final Executor A_MOMENT_LATER = Background.after(Duration.ofMillis(500));
 
     /** Why another attempt may succeed. */
     enum Reason {

@@ -7,6 +7,7 @@ import io.zitipekko.sdk.http.HttpAnswer;
 import io.zitipekko.sdk.http.HttpsCalls;
 import io.zitipekko.transport.staleness.StaleHeaders;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.thread.Background;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -15,7 +16,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -37,7 +37,7 @@ final class FirstAnswer {
     private final CompletableFuture<URI> stale = new CompletableFuture<>();
 
     private FirstAnswer(HttpsCalls http, List<URI> controllers, Duration headStart) {
-        this.afterHeadStart = CompletableFuture.delayedExecutor(headStart.toMillis(), TimeUnit.MILLISECONDS);
+        this.afterHeadStart = Background.after(headStart);
         this.http = http;
         this.controllers = controllers;
     }

@@ -20,6 +20,7 @@ import io.zitipekko.transport.pki.KeyPairs;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.thread.Background;
 import java.io.IOException;
 import java.security.KeyPair;
 import java.security.PrivateKey;
@@ -169,9 +170,12 @@ public final class IdentityRenewal {
      */
     private CompletionStage<Boolean> taken() {
         Identity own = identity;
-        return CompletableFuture.supplyAsync(() -> store.stored()
-                        .flatMap(IdentityRenewal::loaded)
-                        .filter(stored -> stored.token().equals(own.token()) && isOther(leaf(stored), leaf(own))))
+        return CompletableFuture.supplyAsync(
+                        () -> store.stored()
+                                .flatMap(IdentityRenewal::loaded)
+                                .filter(stored ->
+                                        stored.token().equals(own.token()) && isOther(leaf(stored), leaf(own))),
+                        Background.THREADS)
                 .thenCompose(other -> other.isEmpty()
                         ? CompletableFuture.completedStage(false)
                         : compared(other.get().withClock(clock), own))
@@ -356,7 +360,7 @@ public final class IdentityRenewal {
                                         : refused(ZitiException.unwrapped(failure))))
                 .thenCompose(settled -> settled)
                 .thenCompose(counts -> blocking(store::adopt))
-                .thenApplyAsync(adopted -> stored(fresh.identity()))
+                .thenApplyAsync(adopted -> stored(fresh.identity()), Background.THREADS)
                 .thenAccept(now -> {
                     pending = null;
                     identity = now;
@@ -409,12 +413,14 @@ public final class IdentityRenewal {
     }
 
     private static CompletionStage<Void> blocking(Work work) {
-        return CompletableFuture.runAsync(() -> {
-            try {
-                work.run();
-            } catch (IOException e) {
-                throw new ZitiException("it cannot be stored: " + Explanation.of(e), e);
-            }
-        });
+        return CompletableFuture.runAsync(
+                () -> {
+                    try {
+                        work.run();
+                    } catch (IOException e) {
+                        throw new ZitiException("it cannot be stored: " + Explanation.of(e), e);
+                    }
+                },
+                Background.THREADS);
     }
 }

@@ -12,6 +12,7 @@ import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.CertificateSubject;
 import io.zitipekko.transport.pki.Csr;
 import io.zitipekko.transport.pki.KeyPairs;
+import io.zitipekko.transport.thread.Background;
 import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
@@ -20,7 +21,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ForkJoinPool;
 
 /**
  * Gets certificates for connections to routers, for identities that log in without a certificate
@@ -32,17 +32,16 @@ record RouterCertificates(ControllerClient client, TrustAnchors anchors, Clock c
 
     /** Gets a new certificate for this API session. With its refresh token, it also counts in verified connections. */
     CompletionStage<Identity> issue(LoggedIn login) {
-        return CompletableFuture.supplyAsync(KeyPairs::p256, ForkJoinPool.commonPool())
-                .thenCompose(keys -> {
-                    Csr csr = Csr.create(CertificateSubject.commonName("api-session"), AlternativeNames.NONE, keys);
-                    ObjectNode body = JsonNodeFactory.instance.objectNode().put("csr", csr.pem());
-                    login.renewal().ifPresent(renewal -> body.put("refreshToken", renewal.token()));
-                    return client.post(
-                                    "/current-api-session/certificates",
-                                    body,
-                                    login.token().value())
-                            .thenApply(data -> identity(keys, data));
-                });
+        return CompletableFuture.supplyAsync(KeyPairs::p256, Background.THREADS).thenCompose(keys -> {
+            Csr csr = Csr.create(CertificateSubject.commonName("api-session"), AlternativeNames.NONE, keys);
+            ObjectNode body = JsonNodeFactory.instance.objectNode().put("csr", csr.pem());
+            login.renewal().ifPresent(renewal -> body.put("refreshToken", renewal.token()));
+            return client.post(
+                            "/current-api-session/certificates",
+                            body,
+                            login.token().value())
+                    .thenApply(data -> identity(keys, data));
+        });
     }
 
     private Identity identity(KeyPair keys, JsonNode data) {

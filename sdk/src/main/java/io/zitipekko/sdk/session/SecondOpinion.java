@@ -1,6 +1,7 @@
 package io.zitipekko.sdk.session;
 
 import io.zitipekko.sdk.http.HttpAnswer;
+import io.zitipekko.transport.thread.Background;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -20,8 +21,7 @@ final class SecondOpinion {
     /** For an answer, and then for each controller's version. A slow query is not repeated while its controller tells that. */
     static final Duration PATIENCE = Duration.ofMillis(250);
 
-    private static final Executor AFTER_PATIENCE =
-            CompletableFuture.delayedExecutor(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+    private static final Executor AFTER_PATIENCE = Background.after(PATIENCE);
     private static final long SEARCH_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(750);
 
     record Answered(URI controller, HttpAnswer answer) {}

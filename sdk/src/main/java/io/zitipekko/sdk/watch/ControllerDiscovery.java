@@ -4,6 +4,7 @@ import io.zitipekko.sdk.Internal;
 import io.zitipekko.sdk.auth.ApiSession;
 import io.zitipekko.sdk.edge.EdgeChannels;
 import io.zitipekko.sdk.session.ControllerClient;
+import io.zitipekko.transport.thread.Background;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -116,12 +117,15 @@ public final class ControllerDiscovery {
     }
 
     private void ask(ApiSession current) {
-        client.presentControllers(current.token()).thenAcceptAsync(present -> {
-            schedule();
-            channels.peers().controllers(client.controllers());
-            if (!present.isEmpty()) {
-                found.accept(present);
-            }
-        });
+        client.presentControllers(current.token())
+                .thenAcceptAsync(
+                        present -> {
+                            schedule();
+                            channels.peers().controllers(client.controllers());
+                            if (!present.isEmpty()) {
+                                found.accept(present);
+                            }
+                        },
+                        Background.THREADS);
     }
 }

@@ -36,6 +36,9 @@ import java.net.http.HttpClient;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -312,6 +315,19 @@ final class ArchitectureIT {
                         .anyMatch(type::isAssignableFrom)
                 || type.getName().startsWith("java") && type.isAssignableTo(IOException.class);
     }
+
+    /** On two cores, the common pool has one thread. A task that waits there, ours or an application's, would hold up all others. */
+    @ArchTest
+    static final ArchRule nothingRunsInTheCommonPool = noClasses()
+            .should()
+            .callMethod(ForkJoinPool.class, "commonPool")
+            .orShould()
+            .callMethodWhere(DescribedPredicate.describe(
+                    "a future runs a task without an Executor, such as Background.THREADS",
+                    call -> call.getTargetOwner().isAssignableTo(CompletionStage.class)
+                            && call.getName().matches(".*Async|delayedExecutor")
+                            && call.getTarget().getRawParameterTypes().stream()
+                                    .noneMatch(type -> type.isEquivalentTo(Executor.class))));
 
     /** The log and the training runs belong to the process. */
     @ArchTest

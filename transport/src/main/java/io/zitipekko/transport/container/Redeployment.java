@@ -46,25 +46,27 @@ public final class Redeployment {
                 .filter(url -> url.getPath().endsWith(".jar"));
     }
 
-    /** The JDK's thread for timeouts keeps the class loaders of whoever has caused its start. So the common pool starts it, without our code. */
+    /** The JDK's thread for timeouts keeps the class loaders of whoever has caused its start. So a thread of the JDK starts it, without our code. */
     public static void prepare() {
         if (!POSSIBLE) {
             return;
         }
         CompletableFuture<String> start = new CompletableFuture<>();
         Semaphore running = new Semaphore(0);
-        var unused = start.thenApplyAsync(Function.identity(), ForkJoinPool.commonPool()::execute)
-                .thenApplyAsync(
-                        Function.identity(),
-                        CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS, ForkJoinPool.commonPool()))
+        ForkJoinPool pool = new ForkJoinPool(1);
+        var unused = start.thenApplyAsync(Function.identity(), pool)
+                .thenApplyAsync(Function.identity(), CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS, pool))
                 .thenRun(running::release);
         start.complete("");
         try {
             if (!running.tryAcquire(1, TimeUnit.SECONDS)) {
-                LOG.debug("the common pool is busy, so the JDK may keep this application's classes");
+                LOG.debug(
+                        "the JDK's thread for timeouts has not started in time, so it may keep this application's classes");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } finally {
+            pool.shutdown();
         }
     }
 

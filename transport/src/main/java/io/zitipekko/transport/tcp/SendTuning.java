@@ -6,6 +6,7 @@ import io.zitipekko.transport.linux.Descriptors;
 import io.zitipekko.transport.linux.LibC;
 import io.zitipekko.transport.linux.TcpInfo;
 import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.thread.Background;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.CompletableFuture;
@@ -42,7 +43,7 @@ public final class SendTuning {
 
     /** Loading takes too long for the event loop. */
     static final class Linking {
-        static final CompletableFuture<Boolean> DONE = CompletableFuture.supplyAsync(LibC::link)
+        static final CompletableFuture<Boolean> DONE = CompletableFuture.supplyAsync(LibC::link, Background.THREADS)
                 .exceptionally(failure -> {
                     LOG.info(
                             "sockets keep the system's congestion control and buffers, and lost peers are noticed late, because native code cannot"

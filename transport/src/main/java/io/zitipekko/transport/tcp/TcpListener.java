@@ -5,6 +5,7 @@ import io.zitipekko.transport.eventloop.Watch;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.thread.Background;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -97,7 +98,7 @@ public final class TcpListener {
     /** Completes when the address is free. May be called again. */
     public CompletionStage<Done> close() {
         // What follows the end of a listener may block, and must not do that on the selector's thread.
-        var unused = watch.release().thenAcceptAsync(closed::complete);
+        var unused = watch.release().thenAcceptAsync(closed::complete, Background.THREADS);
         return closed;
     }
 

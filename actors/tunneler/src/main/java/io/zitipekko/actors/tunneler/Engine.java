@@ -13,6 +13,7 @@ import io.zitipekko.actors.tunneler.status.TunnelStatus;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.LimitQuestion;
 import io.zitipekko.transport.dial.TcpDialer;
+import io.zitipekko.transport.thread.Background;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -131,7 +132,9 @@ public final class Engine implements AutoCloseable {
                                 state.counts.incoming().checkCertificates(system, any -> true)),
                         (asked, checked) -> asked)
                 .thenCombineAsync(
-                        machine, (all, found) -> new StatusReport(state, state.dials.table(), cutOff, found).status());
+                        machine,
+                        (all, found) -> new StatusReport(state, state.dials.table(), cutOff, found).status(),
+                        Background.THREADS);
     }
 
     /** The limits that the machine's owner has set. */

@@ -13,12 +13,12 @@ import io.zitipekko.actors.model.writer.Draft;
 import io.zitipekko.api.http.answer.ApiError;
 import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.thread.Background;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -89,8 +89,7 @@ public final class Writes {
                     if (failure == null || backoff.failures() + 1 >= ATTEMPTS || !changedMeanwhile(failure)) {
                         return proposed;
                     }
-                    Executor later =
-                            CompletableFuture.delayedExecutor(backoff.next().toMillis(), TimeUnit.MILLISECONDS);
+                    Executor later = Background.after(backoff.next());
                     return CompletableFuture.<Void>supplyAsync(() -> null, later)
                             .thenCompose(none -> attempt(author, derive, backoff));
                 })

@@ -10,6 +10,7 @@ import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.GoDuration;
 import io.zitipekko.transport.text.ProgramName;
+import io.zitipekko.transport.thread.Background;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -93,8 +94,7 @@ public final class AgentSocket implements AutoCloseable {
                     "'" + ProgramName.typed()
                             + " agent' commands cannot reach this controller, because the agent socket cannot be created"
                             + " in the temp folder: " + Explanation.of(e));
-            CompletableFuture.delayedExecutor(tryAgain.toMillis(), TimeUnit.MILLISECONDS)
-                    .execute(this::begin);
+            Background.after(tryAgain).execute(this::begin);
         }
     }
 
@@ -110,7 +110,7 @@ public final class AgentSocket implements AutoCloseable {
     }
 
     private static void keepLater(AgentFolder folder, ServerSocketChannel socket) {
-        CompletableFuture.delayedExecutor(1, TimeUnit.HOURS).execute(() -> keep(folder, socket));
+        Background.after(Duration.ofHours(1)).execute(() -> keep(folder, socket));
     }
 
     private static void keep(AgentFolder folder, ServerSocketChannel socket) {

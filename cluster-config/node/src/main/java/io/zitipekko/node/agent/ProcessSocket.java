@@ -3,6 +3,7 @@ package io.zitipekko.node.agent;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.cluster.MemberCalls;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.thread.Background;
 import io.zitipekko.version.ProductVersion;
 import java.io.File;
 import java.io.IOException;
@@ -24,7 +25,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -100,7 +100,7 @@ public final class ProcessSocket implements AutoCloseable {
         this.socket = socket;
         this.file = file;
         this.requests = requests;
-        this.tooLate = CompletableFuture.delayedExecutor(longest.toMillis(), TimeUnit.MILLISECONDS);
+        this.tooLate = Background.after(longest);
         this.closed = closed;
     }
 
@@ -168,7 +168,7 @@ public final class ProcessSocket implements AutoCloseable {
 
     /** Many systems delete temporary files that are ten days old. They spare sockets, but not those that were moved. */
     private static void keepLater(ProcessSocket opened) {
-        CompletableFuture.delayedExecutor(1, TimeUnit.HOURS).execute(() -> {
+        Background.after(Duration.ofHours(1)).execute(() -> {
             if (!opened.socket.isOpen() || File.separatorChar != '/' || Files.isSymbolicLink(opened.file)) {
                 return;
             }

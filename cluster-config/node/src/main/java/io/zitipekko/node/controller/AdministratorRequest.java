@@ -11,6 +11,7 @@ import io.zitipekko.node.NodeException;
 import io.zitipekko.pki.FileOwner;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.thread.Background;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -76,25 +77,27 @@ final class AdministratorRequest {
      * read the request of this user, or does not answer.
      */
     CompletionStage<Void> send(Authenticator.Password password, String name) {
-        return CompletableFuture.runAsync(() -> {
-            FileOwner.refusal(waiting).ifPresent(reason -> {
-                throw new NodeException(reason);
-            });
-            try {
-                Files.deleteIfExists(refusal);
-                PkiFolder.write(
-                        request,
-                        JSON.writeValueAsString(
-                                new Wanted(name, password.username(), password.salt(), password.hash())),
-                        "rw-------");
-                awaitAnswer();
-            } catch (IOException e) {
-                throw new NodeException(
-                        "cannot send the request to the running controller through its data directory: "
-                                + Explanation.of(e),
-                        e);
-            }
-        });
+        return CompletableFuture.runAsync(
+                () -> {
+                    FileOwner.refusal(waiting).ifPresent(reason -> {
+                        throw new NodeException(reason);
+                    });
+                    try {
+                        Files.deleteIfExists(refusal);
+                        PkiFolder.write(
+                                request,
+                                JSON.writeValueAsString(
+                                        new Wanted(name, password.username(), password.salt(), password.hash())),
+                                "rw-------");
+                        awaitAnswer();
+                    } catch (IOException e) {
+                        throw new NodeException(
+                                "cannot send the request to the running controller through its data directory: "
+                                        + Explanation.of(e),
+                                e);
+                    }
+                },
+                Background.THREADS);
     }
 
     private void awaitAnswer() throws IOException {

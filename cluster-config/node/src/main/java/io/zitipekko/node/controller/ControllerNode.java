@@ -24,6 +24,7 @@ import io.zitipekko.node.cluster.MemberHello;
 import io.zitipekko.node.cluster.PreferredLeader;
 import io.zitipekko.node.cluster.RunningMember;
 import io.zitipekko.transport.address.HostPort;
+import io.zitipekko.transport.thread.Background;
 import io.zitipekko.transport.tls.engine.NativeTls;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;
 import java.nio.file.Path;
@@ -36,7 +37,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
@@ -51,7 +51,7 @@ public final class ControllerNode {
     /** Short, because a machine without a battery may get the right time only after the start. */
     private static final Duration LOOK_AT_CERTIFICATES_EVERY = Duration.ofMinutes(1);
 
-    private static final Executor AFTER_LAST_ANSWERS = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
+    private static final Executor AFTER_LAST_ANSWERS = Background.after(Duration.ofSeconds(1));
 
     private final ControllerConfig file;
     private final ControllerSystem controller;

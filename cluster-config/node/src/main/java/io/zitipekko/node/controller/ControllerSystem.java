@@ -33,6 +33,7 @@ import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.ReloadingIdentity;
 import io.zitipekko.transport.identity.ServerChain;
 import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.thread.Background;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
@@ -43,7 +44,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -133,7 +133,7 @@ final class ControllerSystem {
         }
         try {
             // The cluster port opens before the model does.
-            file.settings().retirements().keepIn(file.dataDir().resolve("retired-keys"), ForkJoinPool.commonPool());
+            file.settings().retirements().keepIn(file.dataDir().resolve("retired-keys"), Background.THREADS);
         } catch (IOException e) {
             return CompletableFuture.failedFuture(new NodeException(Cause.text(e), e));
         }
@@ -147,9 +147,10 @@ final class ControllerSystem {
                 certificates.read(),
                 certificates.changedAt(),
                 clock,
-                all -> CompletableFuture.runAsync(() -> certificates.keep(all)).exceptionally(failure -> {
-                    throw new AssertionError("every failure is logged where it happens", failure);
-                }));
+                all -> CompletableFuture.runAsync(() -> certificates.keep(all), Background.THREADS)
+                        .exceptionally(failure -> {
+                            throw new AssertionError("every failure is logged where it happens", failure);
+                        }));
         if (serving(file) instanceof ReloadingIdentity files) {
             files.onChange(identity -> signingKeys.refresh());
         }
@@ -352,7 +353,7 @@ final class ControllerSystem {
 
     /** Stops everything. Completes when the store is closed and the shutdown has finished. */
     CompletionStage<Done> stop() {
-        return CompletableFuture.runAsync(model::close)
+        return CompletableFuture.runAsync(model::close, Background.THREADS)
                 .handle((done, failure) -> done)
                 .thenCompose(v -> shutDown(system, file));
     }

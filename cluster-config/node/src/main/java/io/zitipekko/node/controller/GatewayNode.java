@@ -16,6 +16,7 @@ import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.transport.dial.OwnRouters;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.thread.Background;
 import io.zitipekko.transport.tls.GatewayTunnel;
 import io.zitipekko.transport.tls.TlsPeer;
 import io.zitipekko.transport.tls.listener.ClientAuth;
@@ -204,7 +205,8 @@ final class GatewayNode {
 
     CompletionStage<Done> stop() {
         subscription.close();
-        return CompletableFuture.supplyAsync(this::terminate).thenCompose(ended -> ended);
+        return CompletableFuture.supplyAsync(this::terminate, Background.THREADS)
+                .thenCompose(ended -> ended);
     }
 
     private synchronized CompletionStage<Done> terminate() {

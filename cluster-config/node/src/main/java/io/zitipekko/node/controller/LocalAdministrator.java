@@ -27,6 +27,7 @@ import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.CertificateAuthority;
 import io.zitipekko.transport.pki.CertificateSubject;
 import io.zitipekko.transport.pki.KeyPairs;
+import io.zitipekko.transport.thread.Background;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -139,7 +140,7 @@ public record LocalAdministrator(ControllerConfig config, Path file) {
         return controller
                 .model()
                 .propose(new Proposal(changes, Proposal.Author.CONTROLLER))
-                .thenRunAsync(() -> PkiFolder.write(file, identity, "rw-------"));
+                .thenRunAsync(() -> PkiFolder.write(file, identity, "rw-------"), Background.THREADS);
     }
 
     private boolean isCurrent(Authenticator authenticator, Instant now) {

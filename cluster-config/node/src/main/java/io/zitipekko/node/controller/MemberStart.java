@@ -21,6 +21,7 @@ import io.zitipekko.node.cluster.MemberHello;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
+import io.zitipekko.transport.thread.Background;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -222,14 +223,16 @@ final class MemberStart implements MemberCalls {
     private synchronized CompletionStage<Void> begin(ControllerSystem.Beginning beginning) {
         if (begun == null) {
             joining = beginning == ControllerSystem.Beginning.JOINING;
-            begun = CompletableFuture.runAsync(() -> ControllerSystem.start(file, clock, beginning, former, aborted)
-                    .whenComplete((controller, failure) -> {
-                        if (failure == null) {
-                            system.complete(controller);
-                        } else {
-                            system.completeExceptionally(failure);
-                        }
-                    }));
+            begun = CompletableFuture.runAsync(
+                    () -> ControllerSystem.start(file, clock, beginning, former, aborted)
+                            .whenComplete((controller, failure) -> {
+                                if (failure == null) {
+                                    system.complete(controller);
+                                } else {
+                                    system.completeExceptionally(failure);
+                                }
+                            }),
+                    Background.THREADS);
             // An actor system that cannot start throws.
             begun.exceptionally(failure -> {
                 system.completeExceptionally(failure);

@@ -1,6 +1,7 @@
 package io.zitipekko.node.controller;
 
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.thread.Background;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
@@ -60,7 +61,7 @@ final class NodeParts {
     }
 
     private static CompletionStage<Done> after(CompletionStage<Done> earlier, Supplier<CompletionStage<?>> stop) {
-        return earlier.thenComposeAsync(done -> stop.get().thenApply(ended -> done))
+        return earlier.thenComposeAsync(done -> stop.get().thenApply(ended -> done), Background.THREADS)
                 .exceptionally(failure -> {
                     LOG.warn("a part of this node did not stop cleanly: {}", Explanation.of(failure));
                     return Done.done();

@@ -7,6 +7,7 @@ import io.zitipekko.node.cluster.MemberEndpoint;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.thread.Background;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -111,8 +112,7 @@ final class OtherControllers {
                         asked.hostAndPort(),
                         reason);
             }
-            CompletableFuture.delayedExecutor(PAUSE.toMillis(), TimeUnit.MILLISECONDS)
-                    .execute(() -> join(over, asking, next + 1));
+            Background.after(PAUSE).execute(() -> join(over, asking, next + 1));
         });
     }
 }

@@ -9,6 +9,7 @@ import io.zitipekko.transport.identity.ReloadingIdentity;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.identity.pem.WholeFile;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.thread.Background;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -142,12 +143,14 @@ final class RouterCertificateFiles implements CertificateFiles {
     }
 
     private static CompletionStage<Void> blocking(Work work) {
-        return CompletableFuture.runAsync(() -> {
-            try {
-                work.run();
-            } catch (IOException e) {
-                throw new NodeException("they cannot be stored: " + Explanation.of(e), e);
-            }
-        });
+        return CompletableFuture.runAsync(
+                () -> {
+                    try {
+                        work.run();
+                    } catch (IOException e) {
+                        throw new NodeException("they cannot be stored: " + Explanation.of(e), e);
+                    }
+                },
+                Background.THREADS);
     }
 }

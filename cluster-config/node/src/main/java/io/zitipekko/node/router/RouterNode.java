@@ -18,6 +18,7 @@ import io.zitipekko.transport.dial.OwnRouters;
 import io.zitipekko.transport.identity.ReloadingIdentity;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.thread.Background;
 import io.zitipekko.transport.tls.engine.NativeTls;
 import io.zitipekko.version.ProductVersion;
 import java.io.IOException;
@@ -26,7 +27,6 @@ import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ForkJoinPool;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
@@ -73,7 +73,7 @@ public final class RouterNode {
                     .get()
                     .anchors()
                     .retirements()
-                    .keepIn(Path.of(settings.controllers().endpointsFile() + ".retired"), ForkJoinPool.commonPool());
+                    .keepIn(Path.of(settings.controllers().endpointsFile() + ".retired"), Background.THREADS);
         } catch (IOException e) {
             return CompletableFuture.failedFuture(new NodeException(Cause.text(e), e));
         }
@@ -88,7 +88,8 @@ public final class RouterNode {
                                 new RouterGuardian.Start(
                                         settings,
                                         controllers,
-                                        addresses -> CompletableFuture.runAsync(() -> endpoints.write(addresses))
+                                        addresses -> CompletableFuture.runAsync(
+                                                        () -> endpoints.write(addresses), Background.THREADS)
                                                 .exceptionally(failure -> {
                                                     LOG.warn("{}", Explanation.of(failure));
                                                     return null;

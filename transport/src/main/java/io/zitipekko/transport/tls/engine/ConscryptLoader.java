@@ -81,9 +81,11 @@ final class ConscryptLoader {
                         ClassLoader.getPlatformClassLoader()));
         // A thread that joins the future might run the task itself.
         Semaphore done = new Semaphore(0);
-        CompletableFuture<?> loader = CompletableFuture.supplyAsync(constructor, ForkJoinPool.commonPool()::execute)
-                .whenComplete((made, failure) -> done.release());
+        ForkJoinPool pool = new ForkJoinPool(1);
+        CompletableFuture<?> loader =
+                CompletableFuture.supplyAsync(constructor, pool).whenComplete((made, failure) -> done.release());
         done.acquireUninterruptibly();
+        pool.shutdown();
         return loader.join();
     }
 }

@@ -12,6 +12,7 @@ import io.zitipekko.transport.tcp.SendTuning;
 import io.zitipekko.transport.tcp.SocketStage;
 import io.zitipekko.transport.tcp.TcpListener;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.thread.Background;
 import io.zitipekko.transport.tls.ServerChainChoice;
 import io.zitipekko.transport.tls.SslEngines;
 import io.zitipekko.transport.tls.TlsPeer;
@@ -103,7 +104,8 @@ public final class SharedTlsListener {
             HelloAcceptor acceptor = new HelloAcceptor(
                     at, limits, (channel, remote, received, hello) -> take(channel, remote, received, protocols));
             this.address = acceptor.address();
-            this.unbind = () -> CompletableFuture.runAsync(acceptor::close).thenApply(closed -> Done.getInstance());
+            this.unbind = () -> CompletableFuture.runAsync(acceptor::close, Background.THREADS)
+                    .thenApply(closed -> Done.getInstance());
             acceptor.start();
             system.classicSystem().registerOnTermination((Runnable) acceptor::close);
         } else {

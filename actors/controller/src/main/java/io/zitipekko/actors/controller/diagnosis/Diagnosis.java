@@ -58,6 +58,7 @@ import io.zitipekko.bodies.HealthBody;
 import io.zitipekko.bodies.ServicePath;
 import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.refusal.PlainText;
+import io.zitipekko.transport.thread.Background;
 import io.zitipekko.transport.tls.stage.NegotiatedTls;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Duration;
@@ -72,7 +73,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -149,8 +149,7 @@ public final class Diagnosis {
                 .or(() -> backups.get().problem())
                 .or(() -> this.fabric.absence().map(RouterHealth::outside)));
         this.providers = new ProviderHealth(externalTokens::discover, clock);
-        this.webResults =
-                new WebResults(model::view, cluster, CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS), clock);
+        this.webResults = new WebResults(model::view, cluster, Background.after(Duration.ofSeconds(1)), clock);
         events.subscribe(WebRequest.class, webResults::on);
         events.subscribe(CircuitEvent.class, dials::on);
         events.subscribe(SdkEvent.class, dials::on);
@@ -244,9 +243,9 @@ public final class Diagnosis {
                         .thenCompose(SpareServers::tryAll)
                         .whenComplete((done, failure) -> quota.finished())
                 : CompletableFuture.completedStage(null);
-        return tried.thenComposeAsync(done -> servers.ask(model.view(), true))
+        return tried.thenComposeAsync(done -> servers.ask(model.view(), true), Background.THREADS)
                 .thenCombine(machines.ask(model.view()), (hosts, limits) -> hosts)
-                .thenCombineAsync(providers.ask(model.view()), (hosts, sso) -> health(limit));
+                .thenCombineAsync(providers.ask(model.view()), (hosts, sso) -> health(limit), Background.THREADS);
     }
 
     /** What is down, after the servers whose last dial has failed were tried again. */
@@ -254,12 +253,14 @@ public final class Diagnosis {
         ModelView view = model.view();
         return new SpareServers(view, fabric, trials, trialTokens, dials)
                 .retry(new Lookout(view, fabric, dials, clock.instant()).suspects())
-                .thenApplyAsync(tried -> new Lookout(model.view(), fabric, dials, clock.instant())
-                        .condition(
-                                health(Integer.MAX_VALUE, false),
-                                cluster.members().stream()
-                                        .map(ClusterMember::id)
-                                        .collect(Collectors.toSet())));
+                .thenApplyAsync(
+                        tried -> new Lookout(model.view(), fabric, dials, clock.instant())
+                                .condition(
+                                        health(Integer.MAX_VALUE, false),
+                                        cluster.members().stream()
+                                                .map(ClusterMember::id)
+                                                .collect(Collectors.toSet())),
+                        Background.THREADS);
     }
 
     /** The routers that wait for a restart with a new release. */

@@ -5,6 +5,7 @@ import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.type.web.WebApp;
 import io.zitipekko.transport.control.WebQuestion;
+import io.zitipekko.transport.thread.Background;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -42,6 +43,6 @@ public record WebTrials(ModelView view, FabricDirectory fabric) {
                         ? CompletableFuture.completedStage(answer)
                         : new CompletableFuture<String>()
                                 .completeOnTimeout("", PAUSE.toMillis(), TimeUnit.MILLISECONDS)
-                                .thenComposeAsync(paused -> ask(app, question, end)));
+                                .thenComposeAsync(paused -> ask(app, question, end), Background.THREADS));
     }
 }

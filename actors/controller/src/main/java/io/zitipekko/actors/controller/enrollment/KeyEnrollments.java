@@ -21,6 +21,7 @@ import io.zitipekko.actors.model.type.Ephemeral;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.trust.OwnEnds;
 import io.zitipekko.transport.retry.Backoff;
+import io.zitipekko.transport.thread.Background;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -35,7 +36,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
@@ -122,10 +122,12 @@ public final class KeyEnrollments {
             return CompletableFuture.failedFuture(new BoundedWork.Overloaded("enrollment with keys"));
         }
         CompletableFuture<Void> over = new CompletableFuture<>();
-        return last.getAndSet(over).thenComposeAsync(turn -> work.get()).whenComplete((done, failure) -> {
-            places.release();
-            over.complete(null);
-        });
+        return last.getAndSet(over)
+                .thenComposeAsync(turn -> work.get(), Background.THREADS)
+                .whenComplete((done, failure) -> {
+                    places.release();
+                    over.complete(null);
+                });
     }
 
     /** Tries again if another controller has counted a use meanwhile. */
@@ -153,10 +155,7 @@ public final class KeyEnrollments {
                     if (backoff.failures() + 1 >= ATTEMPTS) {
                         return CompletableFuture.failedFuture(new BoundedWork.Overloaded("enrollment with keys"));
                     }
-                    return CompletableFuture.runAsync(
-                                    () -> {},
-                                    CompletableFuture.delayedExecutor(
-                                            backoff.next().toMillis(), TimeUnit.MILLISECONDS))
+                    return CompletableFuture.runAsync(() -> {}, Background.after(backoff.next()))
                             .thenCompose(later -> store(secret, host, signed, own, source, backoff));
                 });
     }

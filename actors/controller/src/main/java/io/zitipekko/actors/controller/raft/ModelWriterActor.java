@@ -298,7 +298,7 @@ public final class ModelWriterActor extends AbstractBehavior<ModelWriterActor.Co
 
     private void expireLater(int number) {
         ActorRef<Command> self = getContext().getSelf();
-        // Pekko's scheduler is not exact enough. On two cores, the common pool would start a thread for each task.
+        // Pekko's scheduler is not exact enough. The timer's own thread sends the message, which saves a thread switch.
         CompletableFuture.delayedExecutor(windowTime.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
                 .execute(() -> self.tell(new WindowExpired(number)));
     }

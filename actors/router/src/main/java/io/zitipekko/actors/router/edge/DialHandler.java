@@ -227,7 +227,7 @@ final class DialHandler {
                     if (delay.isEmpty()) {
                         return CompletableFuture.failedFuture(failure);
                     }
-                    // On the timer's own thread, because on two cores the common pool starts a thread for each task.
+                    // Asking does not block, so the timer's own thread does it.
                     Executor later = CompletableFuture.delayedExecutor(
                             delay.get().toNanos(), TimeUnit.NANOSECONDS, Runnable::run);
                     return CompletableFuture.supplyAsync(

@@ -19,6 +19,7 @@ import io.zitipekko.transport.control.LimitQuestion;
 import io.zitipekko.transport.control.StackDump;
 import io.zitipekko.transport.control.proto.LinkConn;
 import io.zitipekko.transport.control.proto.LinkConnState;
+import io.zitipekko.transport.thread.Background;
 import io.zitipekko.transport.tls.TlsPeer;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -64,7 +65,7 @@ public final class RouterInspections {
                 .on("router-circuits", () -> circuits().toString())
                 .onEach("circuit:", id -> circuit(id))
                 .onEach("circuitAndStacks:", id -> circuit(id))
-                .onLater("stackdump", () -> CompletableFuture.supplyAsync(StackDump::ofProcess))
+                .onLater("stackdump", () -> CompletableFuture.supplyAsync(StackDump::ofProcess, Background.THREADS))
                 .on("router-edge-circuits", () -> edgeCircuits().toString())
                 .onLater("router-sdk-circuits", () -> new SdkCircuits(forwarder)
                         .ask(edge.map(EdgeSide::channels).orElse(List.of())))

@@ -5,15 +5,15 @@ import io.zitipekko.transport.identity.pem.WholeFile;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
+import io.zitipekko.transport.thread.Background;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -61,7 +61,7 @@ final class AddressFile {
 
     void changed() {
         if (pending.compareAndSet(false, true)) {
-            CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(this::flush);
+            Background.after(Duration.ofSeconds(1)).execute(this::flush);
         }
     }
 

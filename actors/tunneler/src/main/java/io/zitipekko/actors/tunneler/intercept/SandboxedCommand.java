@@ -12,6 +12,7 @@ import io.zitipekko.actors.tunneler.port.PortSettings;
 import io.zitipekko.actors.tunneler.sandbox.CommandExit;
 import io.zitipekko.actors.tunneler.sandbox.Job;
 import io.zitipekko.actors.tunneler.sandbox.Sandbox;
+import io.zitipekko.transport.thread.Background;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -32,7 +33,7 @@ import org.apache.pekko.util.ByteString;
 /** A command in a {@link Sandbox} that reaches an engine's services and nothing else. No other name exists for it. */
 public final class SandboxedCommand implements AutoCloseable {
     /** What a command sends just before its exit may still be in the kernel. */
-    private static final Executor AFTER_A_MOMENT = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);
+    private static final Executor AFTER_A_MOMENT = Background.after(Duration.ofMillis(100));
 
     private static final Duration LONGEST_DRAIN = Duration.ofSeconds(10);
 

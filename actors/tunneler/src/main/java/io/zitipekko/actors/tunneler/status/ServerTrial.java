@@ -2,6 +2,7 @@ package io.zitipekko.actors.tunneler.status;
 
 import io.zitipekko.actors.tunneler.overlay.Circuit;
 import io.zitipekko.transport.text.RefusalCode;
+import io.zitipekko.transport.thread.Background;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -70,27 +71,29 @@ public final class ServerTrial {
                 .via(connection)
                 .via(end.flow())
                 // The handshake must not hold up the event loop.
-                .mapAsync(1, data -> CompletableFuture.supplyAsync(() -> trial.onData(data)))
+                .mapAsync(1, data -> CompletableFuture.supplyAsync(() -> trial.onData(data), Background.THREADS))
                 .toMat(Sink.queue(), Keep.both())
                 .withAttributes(Circuit.EVENT_LOOP)
                 .run(system);
         trial.pump(ends.second(), ends.first());
-        CompletableFuture.delayedExecutor(silence.toMillis(), TimeUnit.MILLISECONDS)
-                .execute(() -> send(trial.onSilence(tlsName), ends.first()));
+        Background.after(silence).execute(() -> send(trial.onSilence(tlsName), ends.first()));
         return trial.result
                 .completeOnTimeout(Result.OPEN, silence.plus(HANDSHAKE).toMillis(), TimeUnit.MILLISECONDS)
                 .whenComplete((done, never) -> end.shutdown());
     }
 
     private void pump(SinkQueueWithCancel<ByteString> replies, BoundedSourceQueue<ByteString> out) {
-        replies.pull().whenCompleteAsync((reply, failure) -> {
-            if (failure != null || reply.isEmpty()) {
-                onEnd();
-            } else {
-                send(reply.get(), out);
-                pump(replies, out);
-            }
-        });
+        replies.pull()
+                .whenCompleteAsync(
+                        (reply, failure) -> {
+                            if (failure != null || reply.isEmpty()) {
+                                onEnd();
+                            } else {
+                                send(reply.get(), out);
+                                pump(replies, out);
+                            }
+                        },
+                        Background.THREADS);
     }
 
     private static void send(ByteString data, BoundedSourceQueue<ByteString> out) {

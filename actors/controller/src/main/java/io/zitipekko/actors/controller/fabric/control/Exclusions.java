@@ -17,6 +17,7 @@ import io.zitipekko.transport.control.proto.InspectResponse;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.thread.Background;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -46,9 +47,7 @@ public record Exclusions(Model model) {
     void tell(ConnectedRouter router, Fingerprint certificate, String reason) {
         router.dismiss(ControlContentType.DATA_STATE_CHANGE_SET, Routers.disabled(router.id()));
         CompletionStage<Boolean> answer = CompletableFuture.completedFuture(router)
-                .thenComposeAsync(
-                        Exclusions::hasStopped,
-                        CompletableFuture.delayedExecutor(READS_WITHIN_MILLIS, TimeUnit.MILLISECONDS))
+                .thenComposeAsync(Exclusions::hasStopped, Background.after(Duration.ofMillis(READS_WITHIN_MILLIS)))
                 .orTimeout(ANSWERS_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
         answer.whenComplete((stopped, failure) -> {
             router.close(reason);
@@ -77,7 +76,7 @@ public record Exclusions(Model model) {
                         Lane.HIGH,
                         Message.of(ControlContentType.INSPECT_REQUEST, Headers.EMPTY, inspection),
                         ANSWERS_WITHIN)
-                .thenApplyAsync(Exclusions::showsNoOpenCircuit);
+                .thenApplyAsync(Exclusions::showsNoOpenCircuit, Background.THREADS);
     }
 
     private static boolean showsNoOpenCircuit(Message answer) {
@@ -125,7 +124,7 @@ public record Exclusions(Model model) {
                                 failure -> attempts > 1
                                         ? settle(router, certificate, attempts - 1)
                                         : CompletableFuture.failedStage(failure),
-                                CompletableFuture.delayedExecutor(READS_WITHIN_MILLIS, TimeUnit.MILLISECONDS)))
+                                Background.after(Duration.ofMillis(READS_WITHIN_MILLIS))))
                 .orElseGet(() -> CompletableFuture.completedStage(null));
     }
 }

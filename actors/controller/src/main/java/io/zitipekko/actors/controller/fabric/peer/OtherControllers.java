@@ -4,6 +4,7 @@ import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.fabric.PeerView;
 import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.transport.thread.Background;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;
@@ -14,7 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.Done;
 
 /**
@@ -29,7 +29,7 @@ public final class OtherControllers implements PeerView {
     /** A controller that has lacked changes for longer is still catching up. */
     private static final Duration A_MOMENT = Duration.ofMillis(500);
 
-    private static final Executor LATER = CompletableFuture.delayedExecutor(SURE_AFTER_MILLIS, TimeUnit.MILLISECONDS);
+    private static final Executor LATER = Background.after(Duration.ofMillis(SURE_AFTER_MILLIS));
 
     private final ControllerCluster cluster;
     /** The routers by the controller that has told of them. */

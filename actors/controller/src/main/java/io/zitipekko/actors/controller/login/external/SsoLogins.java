@@ -30,6 +30,7 @@ import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Reason;
+import io.zitipekko.transport.thread.Background;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,7 +42,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -162,8 +162,7 @@ public final class SsoLogins {
                             || backoff.failures() + 1 >= ATTEMPTS) {
                         return CompletableFuture.failedStage(failure);
                     }
-                    Executor later =
-                            CompletableFuture.delayedExecutor(backoff.next().toMillis(), TimeUnit.MILLISECONDS);
+                    Executor later = Background.after(backoff.next());
                     return CompletableFuture.runAsync(() -> {}, later)
                             .thenCompose(waited -> attempt(id, token, source, purpose, backoff));
                 });

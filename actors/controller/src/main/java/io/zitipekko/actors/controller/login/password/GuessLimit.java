@@ -5,6 +5,7 @@ import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.IpLiteral;
 import io.zitipekko.transport.refusal.AddressQuota;
+import io.zitipekko.transport.thread.Background;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -16,7 +17,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -57,9 +57,7 @@ public final class GuessLimit {
                     Duration wait = turn(target, result instanceof LoginCheck.Failed);
                     return wait.isZero()
                             ? CompletableFuture.completedStage(result)
-                            : CompletableFuture.supplyAsync(
-                                    () -> result,
-                                    CompletableFuture.delayedExecutor(wait.toMillis(), TimeUnit.MILLISECONDS));
+                            : CompletableFuture.supplyAsync(() -> result, Background.after(wait));
                 });
     }
 

@@ -20,13 +20,13 @@ import io.zitipekko.actors.token.oidc.OidcClaims;
 import io.zitipekko.actors.token.oidc.OidcTokens;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
+import io.zitipekko.transport.thread.Background;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 
 /** Checks the tokens that clients exchange for new ones (protocol/05 section 6.4). */
 record PresentedTokens(Model model, OidcTokens tokens, InstantSource clock) {
@@ -127,7 +127,7 @@ record PresentedTokens(Model model, OidcTokens tokens, InstantSource clock) {
                             revokedBefore(login);
                             return later;
                         },
-                        CompletableFuture.delayedExecutor(wait, TimeUnit.MILLISECONDS));
+                        Background.after(Duration.ofMillis(wait)));
     }
 
     /** The newest revocation before the log-in. @throws OidcException if there is a later one */

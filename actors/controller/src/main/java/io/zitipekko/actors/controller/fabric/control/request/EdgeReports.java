@@ -19,13 +19,13 @@ import io.zitipekko.transport.control.proto.edge.ClientHello;
 import io.zitipekko.transport.control.proto.edge.ConnectEvents;
 import io.zitipekko.transport.control.proto.edge.SubscribeToDataModelRequest;
 import io.zitipekko.transport.control.proto.edge.ValidateSessionsRequest;
+import io.zitipekko.transport.thread.Background;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Handles edge routers' requests and reports: their hello, sessions in use, SDK connections, the data model
@@ -35,7 +35,7 @@ public final class EdgeReports implements ControlRequests.Subject {
     /** A leader brings a controller up to date within so many seconds. */
     private static final int CATCHES_UP_WITHIN = 10;
 
-    private static final Executor IN_A_SECOND = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
+    private static final Executor IN_A_SECOND = Background.after(Duration.ofSeconds(1));
 
     private final ControlContext state;
     private final PeerView others;

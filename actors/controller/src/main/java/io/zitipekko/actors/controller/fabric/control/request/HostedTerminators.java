@@ -43,12 +43,11 @@ import io.zitipekko.transport.control.proto.edge.UpdateTunnelTerminatorRequest;
 import io.zitipekko.transport.edge.EdgeErrorCode;
 import io.zitipekko.transport.edge.RetryHint;
 import io.zitipekko.transport.logging.LogLine;
+import io.zitipekko.transport.thread.Background;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +71,7 @@ public record HostedTerminators(ControlContext state, DialAuthorizer authorizer,
     /** A router that has restarted announces its terminators earlier, and an OpenZiti router repeats them later. */
     private static final Duration ANNOUNCES_WITHIN = Duration.ofSeconds(8);
 
-    private static final Executor LATER = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);
+    private static final Executor LATER = Background.after(Duration.ofMillis(100));
 
     private record Refusal(EdgeErrorCode code, RetryHint hint, String text) {
         /** A refusal that no retry changes. */
