@@ -85,7 +85,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The recipes of docs/guides/revocation.md, on a cluster of three servers with a verified connection that stays open throughout. */
+/** The recipes of docs/guides/revocation.md, on a cluster of three servers with a verified connection that stays open meanwhile. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
 final class StolenKeysIT {
@@ -300,6 +300,12 @@ final class StolenKeysIT {
 
         run("ops", "cluster", "remove", stolen.nodeId(), "--without-history");
         run("edge", "delete", "edge-router", "router" + stolen.nodeId().substring("ctrl".length()));
+        // A removal closes the connections whose token that controller has signed, and any controller may have answered
+        // a refresh.
+        // So the connection that must outlive the CA begins once the remaining nodes have confirmed a later change.
+        assertThat(cli.attempt("revoke", stolen.nodeId() + "-admin").out())
+                .contains("Routers: 2 of ", "Controllers: 2 of 2");
+        Echo kept = dial(client);
         run("edge", "delete", "identity", stolen.nodeId() + "-admin");
         String certificate = rotate(2);
         run("pki", "retire", certificate, "--renew");
@@ -308,7 +314,7 @@ final class StolenKeysIT {
                 .containsPattern("Locked out:\\s+KIND +NAME\\s+identity +away");
 
         assertEverybodyLearns("key " + Retirements.hash(ca.certificate().getPublicKey()), 2);
-        open.answering();
+        kept.answering();
         assertThat(passesVerifyPeer(session)).isFalse();
         assertThat(entersClusterPort(forged)).isFalse();
         assertClientsRefuse(forged, "was retired");
