@@ -300,9 +300,9 @@ final class StolenKeysIT {
 
         run("ops", "cluster", "remove", stolen.nodeId(), "--without-history");
         run("edge", "delete", "edge-router", "router" + stolen.nodeId().substring("ctrl".length()));
-        // A removal closes the connections whose token that controller has signed, and any controller may have answered
-        // a refresh.
-        // So the connection that must outlive the CA begins once the remaining nodes have confirmed a later change.
+        // A removal closes the connections whose token that controller has signed, and any controller may have
+        // answered a refresh. So the connection that must outlive the CA begins once the remaining nodes have
+        // confirmed a later change.
         assertThat(cli.attempt("revoke", stolen.nodeId() + "-admin").out())
                 .contains("Routers: 2 of ", "Controllers: 2 of 2");
         Echo kept = dial(client);
