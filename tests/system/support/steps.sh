@@ -8,7 +8,10 @@ program=${ZITI_PEKKO_PROGRAM:-$root/ziti-pekko}
 declare -A pid=() probes=()
 networks=()
 
-say() { printf '\n=== %s (%s, minute %d)\n' "$1" "$(date +%T)" $((SECONDS / 60)); }
+say() {
+  last_said=$1
+  printf '\n=== %s (%s, minute %d)\n' "$1" "$(date +%T)" $((SECONDS / 60))
+}
 
 fail() { say "$1"; exit 1; }
 
@@ -45,9 +48,16 @@ finish() { # STATUS LAST-COMMAND
   [ "$1" = 0 ] || find "$work" -maxdepth 1 -type f -size +0 \( -name '*.log' -o -name 'log.*' \) -exec tail -v -n 30 {} +
   # shellcheck disable=SC2046 # One word for each process.
   end_processes $(descendants "$shell")
-  if [ "$1" = 0 ]; then rm -rf "$work"; else say "${0##*/} FAILED at: $2; the logs are in $work"; fi
+  # The logs have buried the step or the reason, and a CI service may show only the last lines.
+  if [ "$1" = 0 ]; then rm -rf "$work"; else say "${last_said:-the start}"$'\n'"${0##*/} FAILED at: $2; the logs are in $work"; fi
 }
 trap 'finish $? "$BASH_COMMAND"' EXIT
+
+# Runs another of these scripts, and keeps its output in NAME.out. If it fails, the reason is what it printed before and after its logs.
+run_script() { # NAME COMMAND...
+  local output=$work/$1.out
+  "${@:2}" 2>&1 | tee "$output" || fail "$1 has failed:"$'\n'"$({ sed '/^==> .* <==$/Q' "$output" | tail -n 15; tail -n 2 "$output"; } | cut -c -300)"
+}
 
 # Repeats a command until it succeeds, for 'patience' seconds. Fails at once if a process in 'pid' exits. The last output is in await.out.
 await() { # WHAT COMMAND...
