@@ -401,7 +401,7 @@ class AccessTokenTest {
         JsonNode mfa = nobody.get("/current-identity/mfa", bearer).data();
         AuthenticatorApp app =
                 AuthenticatorApp.reading(mfa.get("provisioningUrl").asText());
-        assertThat(nobody.post("/current-identity/mfa/verify", "{\"code\":\"" + app.code(-1) + "\"}", bearer)
+        assertThat(nobody.post("/current-identity/mfa/verify", "{\"code\":\"" + app.code() + "\"}", bearer)
                         .status())
                 .isEqualTo(200);
 
@@ -411,8 +411,8 @@ class AccessTokenTest {
                                 bearer)
                         .code())
                 .isEqualTo("MFA_INVALID_TOKEN");
-        JsonNode given =
-                nobody.post(path, "{\"code\":\"" + app.code(0) + "\"}", bearer).data();
+        JsonNode given = nobody.post(path, "{\"code\":\"" + app.nextCode() + "\"}", bearer)
+                .data();
 
         JWTClaimsSet said = SignedJWT.parse(given.get("token").asText()).getJWTClaimsSet();
         assertThat(said.getStringClaim("z_asid"))
@@ -428,7 +428,7 @@ class AccessTokenTest {
         nobody.post("/current-identity/mfa", "", bearer);
         JsonNode mfa = nobody.get("/current-identity/mfa", bearer).data();
         String code = "{\"code\":\""
-                + AuthenticatorApp.reading(mfa.get("provisioningUrl").asText()).code(0) + "\"}";
+                + AuthenticatorApp.reading(mfa.get("provisioningUrl").asText()).code() + "\"}";
         assertThat(nobody.post("/current-identity/mfa/verify", code, bearer).status())
                 .isEqualTo(200);
         String path = "/current-api-session/totp-token";

@@ -57,7 +57,7 @@ class MfaApiTest {
         AuthenticatorApp app =
                 AuthenticatorApp.reading(open.get("provisioningUrl").asText());
         assertThat(client.post(MFA + "/verify", code("000000")).code()).isEqualTo("MFA_INVALID_TOKEN");
-        assertThat(client.post(MFA + "/verify", code(app.code(0))).status()).isEqualTo(200);
+        assertThat(client.post(MFA + "/verify", code(app.code())).status()).isEqualTo(200);
 
         JsonNode verified = client.get(MFA).data();
         assertThat(verified.get("isVerified").asBoolean()).isTrue();
@@ -75,7 +75,7 @@ class MfaApiTest {
         JsonNode open = client.get(MFA).data();
         AuthenticatorApp app =
                 AuthenticatorApp.reading(open.get("provisioningUrl").asText());
-        client.post(MFA + "/verify", code(app.code(-1)));
+        client.post(MFA + "/verify", code(app.code()));
         assertThat(client.get("/services").status())
                 .as("the session that verified")
                 .isEqualTo(200);
@@ -94,15 +94,16 @@ class MfaApiTest {
             assertThat(client.get(path).status()).as(path).isEqualTo(401);
         }
         assertThat(client.delete(MFA).status()).isEqualTo(401);
-        assertThat(client.post("/authenticate/mfa", code(app.code(-1))).status())
+        assertThat(client.post("/authenticate/mfa", code(app.code())).status())
                 .as("the app still shows the code that verified it")
                 .isEqualTo(200);
         client.loggedIn();
-        assertThat(client.post("/authenticate/mfa", code(app.code(-1))).status())
+        assertThat(client.post("/authenticate/mfa", code(app.code())).status())
                 .as("a second log-in with the certificate")
                 .isEqualTo(200);
         client.loggedIn();
-        assertThat(client.post("/authenticate/mfa", code(app.code(0))).status()).isEqualTo(200);
+        assertThat(client.post("/authenticate/mfa", code(app.nextCode())).status())
+                .isEqualTo(200);
         assertThat(client.get("/services").status()).isEqualTo(200);
         assertThat(client.get("/current-api-session").data().get("authQueries")).isEmpty();
         assertThat(client.post("/authenticate/mfa", "{}").causeField()).isEqualTo("code");
@@ -115,14 +116,14 @@ class MfaApiTest {
         JsonNode open = client.get(MFA).data();
         AuthenticatorApp app =
                 AuthenticatorApp.reading(open.get("provisioningUrl").asText());
-        assertThat(client.get(MFA + "/recovery-codes", "mfa-validation-code", app.code(0))
+        assertThat(client.get(MFA + "/recovery-codes", "mfa-validation-code", app.nextCode())
                         .status())
                 .as("not verified")
                 .isEqualTo(404);
-        client.post(MFA + "/verify", code(app.code(-1)));
+        client.post(MFA + "/verify", code(app.code()));
 
         assertThat(client.get(MFA + "/recovery-codes").code()).isEqualTo("MFA_INVALID_TOKEN");
-        assertThat(client.get(MFA + "/recovery-codes", "mfa-validation-code", app.code(0))
+        assertThat(client.get(MFA + "/recovery-codes", "mfa-validation-code", app.nextCode())
                         .data()
                         .get("recoveryCodes"))
                 .isEqualTo(open.get("recoveryCodes"));
@@ -134,7 +135,7 @@ class MfaApiTest {
                         .code())
                 .isEqualTo("MFA_INVALID_TOKEN");
         assertThat(client.delete(MFA).code()).isEqualTo("MFA_INVALID_TOKEN");
-        assertThat(client.call("DELETE", "/edge/client/v1" + MFA, "", "mfa-validation-code", app.code(1))
+        assertThat(client.call("DELETE", "/edge/client/v1" + MFA, "", "mfa-validation-code", app.nextCode())
                         .status())
                 .isEqualTo(200);
         assertThat(client.loggedIn().get("/services").status()).isEqualTo(200);
@@ -146,7 +147,7 @@ class MfaApiTest {
         client.post(MFA, "");
         AuthenticatorApp app = AuthenticatorApp.reading(
                 client.get(MFA).data().get("provisioningUrl").asText());
-        client.post(MFA + "/verify", code(app.code(-1)));
+        client.post(MFA + "/verify", code(app.code()));
         client.loggedIn();
         List<String> told = new CopyOnWriteArrayList<>();
         try (EventBus.Subscription listening =
@@ -155,7 +156,7 @@ class MfaApiTest {
                 client.post("/authenticate/mfa", code("wrong1"));
             }
 
-            assertThat(client.post("/authenticate/mfa", code(app.code(0)))
+            assertThat(client.post("/authenticate/mfa", code(app.nextCode()))
                             .response()
                             .body())
                     .contains("MFA_INVALID_TOKEN", "5 wrong codes in a row");
@@ -177,10 +178,10 @@ class MfaApiTest {
             assertThat(client.post(MFA, "").status()).isEqualTo(201);
             AuthenticatorApp app = AuthenticatorApp.reading(
                     client.get(MFA).data().get("provisioningUrl").asText());
-            assertThat(client.post("/authenticate/mfa", code(app.code(0))).code())
+            assertThat(client.post("/authenticate/mfa", code(app.code())).code())
                     .as("not verified")
                     .isEqualTo("MFA_INVALID_TOKEN");
-            assertThat(client.post(MFA + "/verify", code(app.code(0))).status()).isEqualTo(200);
+            assertThat(client.post(MFA + "/verify", code(app.code())).status()).isEqualTo(200);
             assertThat(client.get("/services").status()).isEqualTo(200);
         } finally {
             world.put(new Change.Put<>(AuthPolicies.TYPE, before, strict));
