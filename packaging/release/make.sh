@@ -53,6 +53,8 @@ commit_release() {
   ./ziti-pekko --version
   packaging/release/sdk-baseline.sh
   packaging/release/data-fixture.sh
+  # The build above has not seen the new fixture, which every later release must open.
+  "$(root=$PWD maven)" -B -ntp -q test -pl cluster-config/node -am -Dtest=ReleasedDataFoldersTest
   sed -i "s/^$heading\$/## $version ($(date -u +%F))/" CHANGELOG.md
   git add --all
   git commit -q -m "release: make $version" -m "Date the changelog. Later builds are checked against this release's SDK and data directory."

@@ -133,6 +133,22 @@ class ReleaseScriptTest {
     }
 
     @Test
+    void aFixtureThatFailsItsTestIsNotReleased() throws Exception {
+        tree.write(
+                "bin/mvn",
+                """
+                #!/bin/sh
+                echo Apache Maven 3.9.9
+                case $* in *-Dtest=ReleasedDataFoldersTest*) [ ! -f fixture ] || exit 7 ;; esac
+                """);
+        String before = tree.commit();
+
+        assertThat(tree.attempt(RELEASE + " --skip-tests").code()).isEqualTo(7);
+
+        assertThat(tree.run("git rev-parse --short=8 HEAD; git tag")).isEqualTo(before);
+    }
+
+    @Test
     void aFailedBuildLeavesTheCloneAsItWas() throws Exception {
         tree.write("ziti-pekko", "#!/bin/sh\n[ \"$1\" != package ] || exit 7\n");
         String before = tree.commit();

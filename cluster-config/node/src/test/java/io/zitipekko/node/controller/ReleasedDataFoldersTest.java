@@ -62,7 +62,9 @@ import io.zitipekko.actors.model.type.Enrollments;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.Fleets;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Logouts;
 import io.zitipekko.actors.model.type.Mfas;
+import io.zitipekko.actors.model.type.Outages;
 import io.zitipekko.actors.model.type.PostureChecks;
 import io.zitipekko.actors.model.type.RemovedControllers;
 import io.zitipekko.actors.model.type.Revocations;
@@ -86,6 +88,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,6 +98,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.assertj.core.groups.Tuple;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -140,8 +144,8 @@ class ReleasedDataFoldersTest {
                     assertEachFieldIsKnown(view, type);
                 }
             }
-            assertServices(view);
-            assertIdentities(view);
+            assertServices(view, writer);
+            assertIdentities(view, writer);
             assertLogins(view);
             assertPolicies(view);
             assertRouters(view);
@@ -278,12 +282,18 @@ class ReleasedDataFoldersTest {
         }
     }
 
-    private static void assertServices(ModelView view) {
+    private static void assertServices(ModelView view, Controller writer) {
+        List<Tuple> expected =
+                new ArrayList<>(List.of(tuple("web", true), tuple("database", false), tuple("after-snapshot", true)));
+        if (writer.has(Outages.TYPE.since())) {
+            // The stored outage needs a service whose host is absent.
+            expected.add(tuple("unhosted", true));
+        }
         assertThat(view.all(Services.TYPE))
                 .as("the log after the snapshot renames one and deletes one")
                 .filteredOn(service -> WebApps.of(view, service).isEmpty())
                 .extracting(Service::name, Service::encryptionRequired)
-                .containsExactlyInAnyOrder(tuple("web", true), tuple("database", false), tuple("after-snapshot", true));
+                .containsExactlyInAnyOrderElementsOf(expected);
         Service web = service(view, "web");
         assertThat(web.terminatorStrategy()).isEqualTo("weighted");
         assertThat(web.maxIdleTimeMillis()).isEqualTo(3_600_000);
@@ -295,15 +305,18 @@ class ReleasedDataFoldersTest {
                 .contains("web.v1");
     }
 
-    private static void assertIdentities(ModelView view) {
+    private static void assertIdentities(ModelView view, Controller writer) {
         Identity alice = identity(view, "alice");
         assertThat(alice.externalId()).isEqualTo("alice@example.net");
         assertThat(alice.appData()).isEqualTo(Map.of("floor", "3"));
         assertThat(alice.admin()).isFalse();
         assertThat(identity(view, "Default Admin").admin()).isTrue();
         assertThat(identity(view, "bob").disabledAt()).isNotNull();
-        assertThat(only(view, Enrollments.TYPE).identityId())
-                .isEqualTo(identity(view, "bob").id());
+        List<String> invited = writer.has(Logouts.TYPE.since()) ? List.of("bob", "logged-out") : List.of("bob");
+        assertThat(view.all(Enrollments.TYPE))
+                .extracting(enrollment -> enrollment.identityId())
+                .containsExactlyInAnyOrderElementsOf(
+                        invited.stream().map(name -> identity(view, name).id()).toList());
         assertThat(identity(view, "server").serviceHostingPrecedences())
                 .isEqualTo(Map.of(service(view, "web").id().value(), Precedence.REQUIRED));
     }
