@@ -253,7 +253,8 @@ public final class WaitingConnections {
             lost.merge(reason, 1L, Long::sum);
         }
         String service = connection.parties.service();
-        told.tell(service, text, more -> LogLine.warn(LOG)
+        // The end of access is an administrator's decision, and no fault.
+        told.tell(service, text, more -> (reason == Lost.ACCESS_LOST ? LogLine.info(LOG) : LogLine.warn(LOG))
                 .serviceName(service)
                 .circuit(connection.firstCircuit)
                 .log("service {}: a connection was lost: {}{}", service, text, more));

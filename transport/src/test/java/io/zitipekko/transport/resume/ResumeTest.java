@@ -9,12 +9,17 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import io.zitipekko.transport.resume.SimulatedNetwork.Connection;
 import io.zitipekko.transport.secret.KeyExchange;
 import io.zitipekko.transport.text.RefusalCode;
 import io.zitipekko.transport.xgress.PathNotice;
 import io.zitipekko.transport.xgress.end.PathCondition;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -24,6 +29,7 @@ import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 final class ResumeTest {
     private final SimulatedNetwork network = new SimulatedNetwork();
@@ -302,6 +308,34 @@ final class ResumeTest {
 
         assertThat(connection.hosting().closed).isNotNull();
         assertThat(network.host.waiting().counts().lost()).isEqualTo(Map.of(Lost.ACCESS_LOST, 1L));
+    }
+
+    @Test
+    void lostAccessIsLoggedWithoutAWarning() {
+        Connection connection = opened();
+        List<Level> levels = new ArrayList<>();
+        Thread own = Thread.currentThread();
+        AppenderBase<ILoggingEvent> lines = new AppenderBase<>() {
+            @Override
+            protected void append(ILoggingEvent line) {
+                // Other tests write to this logger at the same time.
+                if (Thread.currentThread().equals(own)) {
+                    levels.add(line.getLevel());
+                }
+            }
+        };
+        Logger log = (Logger) LoggerFactory.getLogger(WaitingConnections.class);
+        lines.start();
+        log.addAppender(lines);
+        log.setLevel(Level.INFO);
+        try {
+            connection.first().atHost.tell(PathNotice.ACCESS_LOST);
+        } finally {
+            log.setLevel(null);
+            log.detachAppender(lines);
+        }
+
+        assertThat(levels).containsExactly(Level.INFO);
     }
 
     @Test
