@@ -484,6 +484,16 @@ final class ActivityPageTest {
     }
 
     @Test
+    void theFirstLoginOfAPreparedPersonIsTheirJoining() {
+        add(change(updated("person", "bob", "subject", "loginGroups").replaced("subject", Values.NONE, names("b-1")))
+                .person(BOB)
+                .device(Named.NONE)
+                .otherPerson(BOB));
+
+        assertThat(sentences()).containsExactly("bob joined by SSO");
+    }
+
+    @Test
     void aDeviceThatComesOrGoesIsItsOwners() {
         for (Fact fact : List.of(
                 new Fact.DeviceAdded(true),

@@ -198,6 +198,13 @@ final class ChangeWords {
             say(Words.of(byLogin ? "joined by SSO" : invited ? "invited {}" : "added {}", person)
                     .with(" as a member of {}", joined));
         } else {
+            // The first login of a prepared person gives them their subject.
+            if (byLogin
+                    && edit.fact().values().stream()
+                            .anyMatch(field -> field.path().equals("subject")
+                                    && field.before().count() == 0)) {
+                say("joined by SSO");
+            }
             if (!joined.equals(Words.NONE)) {
                 clauses.add(new Clause(author, Words.of("added {} to {}", person, joined)));
             }
