@@ -5,11 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
-import com.nimbusds.jose.crypto.ECDSASigner;
-import com.nimbusds.jose.jwk.Curve;
-import com.nimbusds.jose.jwk.ECKey;
+import com.nimbusds.jose.crypto.RSASSASigner;
 import com.nimbusds.jose.jwk.JWKSet;
-import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
+import com.nimbusds.jose.jwk.RSAKey;
+import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
 import com.nimbusds.jose.util.Base64URL;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
@@ -42,8 +41,8 @@ final class ExampleProvider implements AutoCloseable {
     private record Login(Account account, String nonce, String challenge) {}
 
     private final LoopbackSite site = new LoopbackSite();
-    private final ECKey key =
-            new ECKeyGenerator(Curve.P_256).keyIDFromThumbprint(true).generate();
+    private final RSAKey key =
+            new RSAKeyGenerator(2048).keyIDFromThumbprint(true).generate();
     private final String redirect;
     /** By their codes. Guarded by this. */
     private final Map<String, Login> logins = new LinkedHashMap<>();
@@ -59,7 +58,8 @@ final class ExampleProvider implements AutoCloseable {
                         JSON,
                         """
         {"issuer": "%s", "authorization_endpoint": "%1$s/auth", "token_endpoint": "%1$s/token", "jwks_uri": "%1$s/keys",
-         "response_types_supported": ["code"], "subject_types_supported": ["public"], "id_token_signing_alg_values_supported": ["ES256"]}
+         "response_types_supported": ["code"], "subject_types_supported": ["public"], "id_token_signing_alg_values_supported": ["RS256"],
+         "code_challenge_methods_supported": ["S256"], "token_endpoint_auth_methods_supported": ["none"]}
         """
                                 .formatted(issuer())));
         site.on("/keys", exchange -> LoopbackSite.reply(exchange, 200, JSON, new JWKSet(key).toString()));
@@ -72,12 +72,21 @@ final class ExampleProvider implements AutoCloseable {
     }
 
     private void authorize(HttpExchange exchange, List<String> tour) throws IOException {
-        Map<String, String> asked =
-                form(Objects.requireNonNullElse(exchange.getRequestURI().getRawQuery(), ""));
+        Map<String, String> asked = form(exchange);
         // Another site can lead its own name to loopback.
-        if (!redirect.equals(asked.get("redirect_uri"))
+        if (!isOwnClient(asked)
                 || !site.address().equals(exchange.getRequestHeaders().getFirst("Host"))) {
-            LoopbackSite.reply(exchange, 400, "text/plain", "This login serves only " + redirect);
+            LoopbackSite.reply(
+                    exchange, 400, "text/plain", "This login serves only the client " + CLIENT + " at " + redirect);
+            return;
+        }
+        if (!"code".equals(asked.get("response_type"))) {
+            sendBack(exchange, asked, "error=unsupported_response_type");
+            return;
+        }
+        // This provider keeps no session, so each login needs its page.
+        if ("none".equals(asked.get("prompt"))) {
+            sendBack(exchange, asked, "error=login_required");
             return;
         }
         Optional<Account> chosen = Account.ALL.stream()
@@ -102,8 +111,17 @@ final class ExampleProvider implements AutoCloseable {
         }
         String code = remember(
                 new Login(chosen.get(), asked.getOrDefault("nonce", ""), asked.getOrDefault("code_challenge", "")));
+        sendBack(exchange, asked, "code=" + code);
+    }
+
+    private boolean isOwnClient(Map<String, String> asked) {
+        return CLIENT.equals(asked.get("client_id")) && redirect.equals(asked.get("redirect_uri"));
+    }
+
+    private void sendBack(HttpExchange exchange, Map<String, String> asked, String result) throws IOException {
+        String state = asked.get("state");
         exchange.getResponseHeaders()
-                .set("Location", redirect + "?code=" + code + "&state=" + encoded(asked.getOrDefault("state", "")));
+                .set("Location", redirect + "?" + result + (state == null ? "" : "&state=" + encoded(state)));
         exchange.sendResponseHeaders(302, -1);
     }
 
@@ -121,13 +139,17 @@ final class ExampleProvider implements AutoCloseable {
     }
 
     private void redeem(HttpExchange exchange) throws IOException {
-        Map<String, String> asked = form(new String(exchange.getRequestBody().readNBytes(LONGEST_FORM), UTF_8));
+        Map<String, String> asked = form(exchange);
+        if (!"authorization_code".equals(asked.get("grant_type"))) {
+            LoopbackSite.reply(exchange, 400, JSON, "{\"error\": \"unsupported_grant_type\"}");
+            return;
+        }
         try {
             String challenge = Base64URL.encode(MessageDigest.getInstance("SHA-256")
                             .digest(asked.getOrDefault("code_verifier", "").getBytes(UTF_8)))
                     .toString();
             Optional<Login> login = take(asked.getOrDefault("code", ""))
-                    .filter(open -> open.challenge().equals(challenge));
+                    .filter(open -> isOwnClient(asked) && open.challenge().equals(challenge));
             LoopbackSite.reply(
                     exchange,
                     login.isPresent() ? 200 : 400,
@@ -145,23 +167,27 @@ final class ExampleProvider implements AutoCloseable {
     String idToken(Account account, String nonce) throws JOSEException {
         Instant now = Instant.now();
         SignedJWT token = new SignedJWT(
-                new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(key.getKeyID()).build(),
+                new JWSHeader.Builder(JWSAlgorithm.RS256).keyID(key.getKeyID()).build(),
                 new JWTClaimsSet.Builder()
                         .issuer(issuer())
                         .audience(CLIENT)
                         .subject(account.name())
                         .issueTime(Date.from(now))
                         .expirationTime(Date.from(now.plus(TOKEN_LIFE)))
+                        .claim("auth_time", now.getEpochSecond())
                         .claim("nonce", nonce)
                         .claim("email", account.address())
                         .claim("email_verified", true)
                         .claim("groups", account.groups())
                         .build());
-        token.sign(new ECDSASigner(key));
+        token.sign(new RSASSASigner(key));
         return token.serialize();
     }
 
-    private static Map<String, String> form(String text) {
+    private static Map<String, String> form(HttpExchange exchange) throws IOException {
+        String text = exchange.getRequestMethod().equals("POST")
+                ? new String(exchange.getRequestBody().readNBytes(LONGEST_FORM), UTF_8)
+                : Objects.requireNonNullElse(exchange.getRequestURI().getRawQuery(), "");
         return Stream.of(text.split("&", -1))
                 .map(pair -> pair.split("=", 2))
                 .filter(pair -> pair.length == 2)
