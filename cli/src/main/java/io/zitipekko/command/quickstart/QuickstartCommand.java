@@ -10,6 +10,7 @@ import io.zitipekko.command.Passwords;
 import io.zitipekko.command.WithoutLogin;
 import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.command.quickstart.company.SampleCompany;
+import io.zitipekko.command.quickstart.company.StopSignal;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
@@ -160,30 +161,22 @@ public final class QuickstartCommand implements Callable<Integer> {
                         .anyMatch(List.of(option.names())::contains))
                 .findFirst()
                 .ifPresent(option -> {
-                    throw new CommandFailure(option.names()[option.names()[0].length() > 2 ? 0 : 1]
-                            + " does not work with --company, whose login needs no password: leave one of them out");
+                    throw new CommandFailure(
+                            option.names()[option.names()[0].length() > 2 ? 0 : 1]
+                                    + " does not work with --company, which takes only --port-base and --once: leave one of them out");
                 });
         int port = portBase == 0 ? freePorts() : portBase;
         FreePorts.obstacle(port).ifPresent(obstacle -> {
             throw new CommandFailure("port " + port + " is unavailable (choose another with --port-base): " + obstacle);
         });
-        Path folder = folder();
-        SampleCompany sample = new SampleCompany(folder, port);
-        try {
-            return sample.run(() -> {
-                if (once) {
-                    return 0;
-                }
-                BackgroundTraining.startIfDue(out);
-                return Foreground.untilStopped(() -> CompletableFuture.runAsync(
-                        () -> {
-                            sample.stop();
-                            remove(folder);
-                        },
-                        Background.THREADS));
-            });
-        } finally {
-            remove(folder);
+        try (StopSignal stop = new StopSignal(out)) {
+            Path folder = folder();
+            try {
+                new SampleCompany(folder, port, stop).run(once, () -> BackgroundTraining.startIfDue(out));
+            } finally {
+                remove(folder);
+            }
+            return stop.exitCode();
         }
     }
 

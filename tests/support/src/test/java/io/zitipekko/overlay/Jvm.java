@@ -1,9 +1,12 @@
 package io.zitipekko.overlay;
 
 import io.zitipekko.command.Main;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Command lines of further JVMs. */
 public final class Jvm {
@@ -21,6 +24,14 @@ public final class Jvm {
     public static List<String> program() {
         List<String> command = of(Main.class);
         command.add(1, "-Dlogback.configurationFile=logback.xml");
+        // Pekko's test kit has another version, of which Pekko would warn in the program's log.
+        int classPath = command.indexOf("-cp") + 1;
+        command.set(
+                classPath,
+                Stream.of(command.get(classPath).split(File.pathSeparator))
+                        .filter(entry ->
+                                !Path.of(entry).getFileName().toString().matches("pekko-.*testkit.*"))
+                        .collect(Collectors.joining(File.pathSeparator)));
         return command;
     }
 

@@ -45,7 +45,7 @@ final class OwnCommands implements AutoCloseable {
         running.push(thread);
         thread.start();
         LocalNetwork.awaitUntil(
-                "'" + line + "' has started",
+                "'" + name(line) + "' has started",
                 PATIENCE,
                 () -> !thread.isAlive() || said.toString(UTF_8).contains(ready));
         if (!thread.isAlive()) {
@@ -56,7 +56,9 @@ final class OwnCommands implements AutoCloseable {
     /** Repeats a command that succeeds once an earlier one has taken effect. */
     void await(String line, Object... values) {
         LocalNetwork.awaitUntil(
-                "'" + line + "' succeeds", PATIENCE, () -> execute(new ByteArrayOutputStream(), line, values) == 0);
+                "'" + name(line) + "' succeeds",
+                PATIENCE,
+                () -> execute(new ByteArrayOutputStream(), line, values) == 0);
     }
 
     private int execute(ByteArrayOutputStream said, String line, Object... values) {
@@ -69,8 +71,13 @@ final class OwnCommands implements AutoCloseable {
                         .toArray(String[]::new));
     }
 
+    /** The command without its values, which may be secret. */
+    private static String name(String line) {
+        return line.replaceFirst(" [-%].*", "");
+    }
+
     private static CommandFailure failure(String line, ByteArrayOutputStream said) {
-        return new CommandFailure("the sample company cannot be set up, because '" + line + "' has failed: "
+        return new CommandFailure("the sample company cannot be set up, because '" + name(line) + "' has failed: "
                 + said.toString(UTF_8).strip());
     }
 

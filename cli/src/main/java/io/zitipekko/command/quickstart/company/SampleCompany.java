@@ -36,7 +36,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -57,54 +56,76 @@ public final class SampleCompany {
     private final int port;
     private final String url;
     private final OwnCommands commands;
+    private final StopSignal stop;
     private final PrintStream out = Invocation.out();
 
     /** @param folder is empty */
-    public SampleCompany(Path folder, int port) {
+    public SampleCompany(Path folder, int port, StopSignal stop) {
+        this.stop = stop;
         this.folder = folder;
         this.port = port;
         this.url = "https://" + NAME + ":" + port;
         this.commands = new OwnCommands(folder.resolve("logins"));
     }
 
-    /** @param meanwhile runs while the company does, and returns the exit code */
-    public int run(IntSupplier meanwhile) {
+    /**
+     * Returns when the company has stopped. A signal during the start takes effect after the current step.
+     *
+     * @param once whether to stop right after the start
+     * @param ready runs when the company waits for its visitor
+     */
+    public void run(boolean once, Runnable ready) {
         try (ExampleProvider login = new ExampleProvider(url + "/dashboard/", tour());
                 LoopbackSite wiki = SampleWiki.start();
                 LoopbackSite reports = new LoopbackSite();
                 commands) {
             reports.on("/", exchange -> LoopbackSite.reply(exchange, 200, "text/plain", "All is well.\n"));
-            out.println("Starting a sample company, which is gone when you stop it:");
+            out.println("Starting a sample company in " + folder + ". It is gone when you stop it.");
             startServer();
-            out.println("  a server");
+            if (!goesOnAfter("a server")) {
+                return;
+            }
             addPeople(login);
-            out.println("  four people in groups, with a trial login");
+            if (!goesOnAfter("four people in groups, with a trial login")) {
+                return;
+            }
             addServices(wiki.address(), reports.address());
-            out.println("  the machine 'office', with the TCP service 'reports' and the web app 'wiki'");
+            if (!goesOnAfter("the machine 'office', with the TCP service 'reports' and the web app 'wiki'")) {
+                return;
+            }
             monitor();
             askAsDave(login);
-            out.println("  a connection from the machine 'monitor', and a request from dave");
+            if (!goesOnAfter("a connection from the machine 'monitor', and a request from dave")) {
+                return;
+            }
+            if (once) {
+                out.println("The company has started, and stops now. For the tour, leave out --once.");
+                return;
+            }
             invite();
-            return meanwhile.getAsInt();
+            ready.run();
+            stop.await();
         } catch (IOException | JOSEException e) {
             throw new CommandFailure("the sample company cannot be set up: " + Explanation.of(e), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return 0;
         }
     }
 
-    /** Stops its nodes. */
-    public void stop() {
-        commands.close();
+    private boolean goesOnAfter(String step) {
+        if (stop.hasCome()) {
+            return false;
+        }
+        out.println("  " + step);
+        return true;
     }
 
     private List<String> tour() {
         return List.of(
-                "Log in to the dashboard as alice. A request from dave is waiting.",
+                "In the dashboard, click 'Log in with example', and choose alice. A request from dave is waiting.",
                 "In a second tab, log in to " + url + "/portal/ as bob, and ask for the wiki.",
-                "In the dashboard, approve that under 'Requests and grants'.",
-                "In the portal, open the wiki. It holds a live connection.",
+                "In the dashboard, approve bob's request under 'Requests and grants'.",
+                "In the portal, open the wiki under 'Services'. It holds a live connection.",
                 "In the dashboard, end bob's grant, and watch that connection close.",
                 "Find each of these steps under 'Activity'.");
     }
@@ -221,11 +242,14 @@ public final class SampleCompany {
 
     private void invite() {
         out.printf("%nOpen %s/dashboard/%n", url);
-        out.println(
-                "The certificate was made just now, so your browser asks you to accept it, and again for the wiki.");
+        out.println("No public CA signs a certificate for localhost, so your browser warns, and again for the wiki.");
+        out.println("Click 'Advanced' there, and go on to the site. Both sites are on this machine.");
         out.println();
         List<String> steps = tour();
         IntStream.range(0, steps.size()).forEach(step -> out.println("  " + (step + 1) + ". " + steps.get(step)));
-        out.printf("%nCtrl-C stops the company.%n");
+        out.printf(
+                "%nThe sample is for the browser alone. No device can join, and 'office' hosts only its two services.%n");
+        out.println("To try commands or your own services, run the quickstart without --company.");
+        out.println("Ctrl-C stops the company.");
     }
 }

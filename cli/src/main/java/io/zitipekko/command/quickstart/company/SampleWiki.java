@@ -22,11 +22,16 @@ final class SampleWiki {
                         """
         <p>This app runs on the machine <b>office</b>, and has no login of its own.</p>
         <p id="live" role="status">Connecting …</p>
-        <p>Keep this tab open, and end your grant in the dashboard.</p>
+        <p id="next">Keep this tab open, and end this person's access in the dashboard.</p>
         <script>
           const events = new EventSource('/live');
           events.onmessage = (event) => { live.textContent = `The live connection has been open for ${event.data} s.`; };
-          events.onerror = () => { events.close(); live.textContent = 'The live connection has closed.'; };
+          events.onerror = () => {
+            events.close();
+            live.textContent = 'The live connection has closed.';
+            live.style.fontWeight = 'bold';
+            next.textContent = "The dashboard's 'Activity' shows what has happened.";
+          };
         </script>
         """));
         site.on("/live", SampleWiki::tick);

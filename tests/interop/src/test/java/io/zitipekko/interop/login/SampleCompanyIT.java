@@ -28,7 +28,7 @@ final class SampleCompanyIT {
                 Commands.Background company = new Commands(folder)
                         .start("quickstart", "--company", "--port-base", "" + port)
                         .awaitOutput("Ctrl-C")) {
-            assertThat(company.out()).contains("Open " + url + "/dashboard/");
+            assertThat(company.out()).contains("Open " + url + "/dashboard/", "click 'Log in with example'");
             logIn(browser, url + "/portal/", "bob", "wiki");
             click(browser, "Ask for wiki", "For how long");
             browser.fill("[name=reason]", "the tour" + Browser.ENTER);
@@ -55,6 +55,7 @@ final class SampleCompanyIT {
                 confirm(browser, "End");
                 browser.run("location.hash = '#/activity'");
                 browser.sees(
+                        "bob@example.com joined by SSO",
                         "bob@example.com asked for wiki",
                         "alice@example.com approved the request of bob@example.com",
                         "bob@example.com on browser connected to wiki",
@@ -68,7 +69,7 @@ final class SampleCompanyIT {
     @Test
     void theTrialLoginIsNotForOtherMachines() {
         assertThat(new Commands(folder).refusal("quickstart", "--company", "--address", "192.0.2.1"))
-                .contains("--address does not work with --company");
+                .contains("--address does not work with --company, which takes only --port-base and --once");
     }
 
     private static void logIn(Browser browser, String page, String account, String then) {
