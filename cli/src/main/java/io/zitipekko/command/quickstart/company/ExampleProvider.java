@@ -12,9 +12,12 @@ import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
 import com.nimbusds.jose.util.Base64URL;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import com.nimbusds.oauth2.sdk.ParseException;
+import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
+import com.nimbusds.oauth2.sdk.util.URLUtils;
+import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
-import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -28,7 +31,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** An OIDC provider at which a visitor picks an {@link Account}, without a password. So it listens only on loopback, and serves one redirect URI. */
 final class ExampleProvider implements AutoCloseable {
@@ -47,8 +49,8 @@ final class ExampleProvider implements AutoCloseable {
     /** By their codes. Guarded by this. */
     private final Map<String, Login> logins = new LinkedHashMap<>();
 
-    /** @param tour the steps that the page shows below the accounts */
-    ExampleProvider(String redirect, List<String> tour) throws IOException, JOSEException {
+    /** Its page shows the steps of the tour and the sample's limits below the accounts. */
+    ExampleProvider(String redirect, List<String> tour, String limits) throws IOException, JOSEException {
         this.redirect = redirect;
         site.on(
                 "/.well-known/openid-configuration",
@@ -59,11 +61,11 @@ final class ExampleProvider implements AutoCloseable {
                         """
         {"issuer": "%s", "authorization_endpoint": "%1$s/auth", "token_endpoint": "%1$s/token", "jwks_uri": "%1$s/keys",
          "response_types_supported": ["code"], "subject_types_supported": ["public"], "id_token_signing_alg_values_supported": ["RS256"],
-         "code_challenge_methods_supported": ["S256"], "token_endpoint_auth_methods_supported": ["none"]}
+         "code_challenge_methods_supported": ["S256"], "token_endpoint_auth_methods_supported": ["none"], "request_uri_parameter_supported": false}
         """
                                 .formatted(issuer())));
         site.on("/keys", exchange -> LoopbackSite.reply(exchange, 200, JSON, new JWKSet(key).toString()));
-        site.on("/auth", exchange -> authorize(exchange, tour));
+        site.on("/auth", exchange -> authorize(exchange, tour, limits));
         site.on("/token", this::redeem);
     }
 
@@ -71,8 +73,8 @@ final class ExampleProvider implements AutoCloseable {
         return "http://" + site.address();
     }
 
-    private void authorize(HttpExchange exchange, List<String> tour) throws IOException {
-        Map<String, String> asked = form(exchange);
+    private void authorize(HttpExchange exchange, List<String> tour, String limits) throws IOException {
+        Map<String, List<String>> asked = form(exchange);
         // Another site can lead its own name to loopback.
         if (!isOwnClient(asked)
                 || !site.address().equals(exchange.getRequestHeaders().getFirst("Host"))) {
@@ -80,48 +82,72 @@ final class ExampleProvider implements AutoCloseable {
                     exchange, 400, "text/plain", "This login serves only the client " + CLIENT + " at " + redirect);
             return;
         }
-        if (!"code".equals(asked.get("response_type"))) {
-            sendBack(exchange, asked, "error=unsupported_response_type");
-            return;
+        Optional<String> error = errorOf(asked);
+        Optional<Account> chosen = Account.ALL.stream()
+                .filter(account -> account.name().equals(value(asked, "account")))
+                .findFirst();
+        if (error.isPresent()) {
+            sendBack(exchange, asked, "error=" + error.get());
+        } else if (chosen.isPresent()) {
+            Login login = new Login(chosen.get(), value(asked, "nonce"), value(asked, "code_challenge"));
+            sendBack(exchange, asked, "code=" + remember(login));
+        } else {
+            offerAccounts(exchange, asked, tour, limits);
+        }
+    }
+
+    /** The error code for a request that this provider cannot serve. */
+    private static Optional<String> errorOf(Map<String, List<String>> asked) {
+        if (!value(asked, "request").isEmpty()) {
+            return Optional.of("request_not_supported");
+        }
+        if (!value(asked, "request_uri").isEmpty()) {
+            return Optional.of("request_uri_not_supported");
+        }
+        if (!value(asked, "response_type").equals("code")) {
+            return Optional.of("unsupported_response_type");
+        }
+        AuthenticationRequest request;
+        try {
+            request = AuthenticationRequest.parse(asked);
+        } catch (ParseException e) {
+            return Optional.of("invalid_request");
+        }
+        if (request.getCodeChallenge() == null || !CodeChallengeMethod.S256.equals(request.getCodeChallengeMethod())) {
+            return Optional.of("invalid_request");
         }
         // This provider keeps no session, so each login needs its page.
-        if ("none".equals(asked.get("prompt"))) {
-            sendBack(exchange, asked, "error=login_required");
-            return;
-        }
-        Optional<Account> chosen = Account.ALL.stream()
-                .filter(account -> account.name().equals(asked.get("account")))
-                .findFirst();
-        if (chosen.isEmpty()) {
-            String query = asked.entrySet().stream()
-                    .map(each -> encoded(each.getKey()) + "=" + encoded(each.getValue()))
-                    .collect(Collectors.joining("&amp;"));
-            LoopbackSite.page(
-                    exchange,
-                    "Trial login",
-                    "<p>A real network sends you to your company's login. Here you choose an example account:</p><ul>"
-                            + Account.ALL.stream()
-                                    .map(account -> "<li><a id=%s href='?%s&amp;account=%1$s'>%1$s</a> %s.</li>"
-                                            .formatted(account.name(), query, account.role()))
-                                    .collect(Collectors.joining())
-                            + "</ul><h2>The tour</h2><ol>"
-                            + tour.stream().map(step -> "<li>" + step + "</li>").collect(Collectors.joining())
-                            + "</ol>");
-            return;
-        }
-        String code = remember(
-                new Login(chosen.get(), asked.getOrDefault("nonce", ""), asked.getOrDefault("code_challenge", "")));
-        sendBack(exchange, asked, "code=" + code);
+        return value(asked, "prompt").equals("none") ? Optional.of("login_required") : Optional.empty();
     }
 
-    private boolean isOwnClient(Map<String, String> asked) {
-        return CLIENT.equals(asked.get("client_id")) && redirect.equals(asked.get("redirect_uri"));
+    private static void offerAccounts(
+            HttpExchange exchange, Map<String, List<String>> asked, List<String> tour, String limits)
+            throws IOException {
+        String query = asked.keySet().stream()
+                .filter(name -> !name.equals("account"))
+                .map(name -> encoded(name) + "=" + encoded(value(asked, name)))
+                .collect(Collectors.joining("&amp;"));
+        LoopbackSite.page(
+                exchange,
+                "Trial login",
+                "<p>A real network sends you to your company's login. Here you choose an example account:</p><ul>"
+                        + Account.ALL.stream()
+                                .map(account -> "<li><a id=%s href='?%s&amp;account=%1$s'>%1$s</a> %s.</li>"
+                                        .formatted(account.name(), query, account.role()))
+                                .collect(Collectors.joining())
+                        + "</ul><h2>The tour</h2><ol>"
+                        + tour.stream().map(step -> "<li>" + step + "</li>").collect(Collectors.joining())
+                        + "</ol><p>" + limits + "</p>");
     }
 
-    private void sendBack(HttpExchange exchange, Map<String, String> asked, String result) throws IOException {
-        String state = asked.get("state");
+    private boolean isOwnClient(Map<String, List<String>> asked) {
+        return CLIENT.equals(value(asked, "client_id")) && redirect.equals(value(asked, "redirect_uri"));
+    }
+
+    private void sendBack(HttpExchange exchange, Map<String, List<String>> asked, String result) throws IOException {
+        String state = value(asked, "state");
         exchange.getResponseHeaders()
-                .set("Location", redirect + "?" + result + (state == null ? "" : "&state=" + encoded(state)));
+                .set("Location", redirect + "?" + result + (state.isEmpty() ? "" : "&state=" + encoded(state)));
         exchange.sendResponseHeaders(302, -1);
     }
 
@@ -139,16 +165,16 @@ final class ExampleProvider implements AutoCloseable {
     }
 
     private void redeem(HttpExchange exchange) throws IOException {
-        Map<String, String> asked = form(exchange);
-        if (!"authorization_code".equals(asked.get("grant_type"))) {
+        Map<String, List<String>> asked = form(exchange);
+        if (!"authorization_code".equals(value(asked, "grant_type"))) {
             LoopbackSite.reply(exchange, 400, JSON, "{\"error\": \"unsupported_grant_type\"}");
             return;
         }
         try {
             String challenge = Base64URL.encode(MessageDigest.getInstance("SHA-256")
-                            .digest(asked.getOrDefault("code_verifier", "").getBytes(UTF_8)))
+                            .digest(value(asked, "code_verifier").getBytes(UTF_8)))
                     .toString();
-            Optional<Login> login = take(asked.getOrDefault("code", ""))
+            Optional<Login> login = take(value(asked, "code"))
                     .filter(open -> isOwnClient(asked) && open.challenge().equals(challenge));
             LoopbackSite.reply(
                     exchange,
@@ -175,7 +201,7 @@ final class ExampleProvider implements AutoCloseable {
                         .issueTime(Date.from(now))
                         .expirationTime(Date.from(now.plus(TOKEN_LIFE)))
                         .claim("auth_time", now.getEpochSecond())
-                        .claim("nonce", nonce)
+                        .claim("nonce", nonce.isEmpty() ? null : nonce)
                         .claim("email", account.address())
                         .claim("email_verified", true)
                         .claim("groups", account.groups())
@@ -184,17 +210,22 @@ final class ExampleProvider implements AutoCloseable {
         return token.serialize();
     }
 
-    private static Map<String, String> form(HttpExchange exchange) throws IOException {
+    /** A form that cannot be decoded names no client, and so is refused. */
+    private static Map<String, List<String>> form(HttpExchange exchange) throws IOException {
         String text = exchange.getRequestMethod().equals("POST")
                 ? new String(exchange.getRequestBody().readNBytes(LONGEST_FORM), UTF_8)
                 : Objects.requireNonNullElse(exchange.getRequestURI().getRawQuery(), "");
-        return Stream.of(text.split("&", -1))
-                .map(pair -> pair.split("=", 2))
-                .filter(pair -> pair.length == 2)
-                .collect(Collectors.toMap(
-                        pair -> URLDecoder.decode(pair[0], UTF_8),
-                        pair -> URLDecoder.decode(pair[1], UTF_8),
-                        (first, later) -> later));
+        try {
+            return URLUtils.parseParameters(text);
+        } catch (IllegalArgumentException e) {
+            return Map.of();
+        }
+    }
+
+    /** Empty unless the parameter occurs exactly once. */
+    private static String value(Map<String, List<String>> asked, String name) {
+        List<String> values = asked.getOrDefault(name, List.of());
+        return values.size() == 1 ? values.get(0) : "";
     }
 
     private static String encoded(String text) {

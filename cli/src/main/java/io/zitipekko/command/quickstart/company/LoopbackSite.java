@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
@@ -29,7 +30,12 @@ final class LoopbackSite implements AutoCloseable {
     void on(String path, HttpHandler handler) {
         server.createContext(path, exchange -> {
             try (exchange) {
-                handler.handle(exchange);
+                if (List.of("GET", "POST").contains(exchange.getRequestMethod())) {
+                    handler.handle(exchange);
+                } else {
+                    exchange.getResponseHeaders().set("Allow", "GET, POST");
+                    exchange.sendResponseHeaders(405, -1);
+                }
             }
         });
     }

@@ -48,6 +48,8 @@ public final class SampleCompany {
     /** Browsers take every name below localhost for loopback. */
     private static final String NAME = "company.localhost";
 
+    private static final String LIMITS =
+            "The sample is for the browser alone. No device can join, and 'office' hosts only its two services.";
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int LARGEST_RESPONSE = 1 << 20;
     private static final Pattern TOKEN = Pattern.compile("eyJ[\\w.-]+");
@@ -75,7 +77,7 @@ public final class SampleCompany {
      * @param ready runs when the company waits for its visitor
      */
     public void run(boolean once, Runnable ready) {
-        try (ExampleProvider login = new ExampleProvider(url + "/dashboard/", tour());
+        try (ExampleProvider login = new ExampleProvider(url + "/dashboard/", tour(), LIMITS);
                 LoopbackSite wiki = SampleWiki.start();
                 LoopbackSite reports = new LoopbackSite();
                 commands) {
@@ -247,8 +249,8 @@ public final class SampleCompany {
         out.println();
         List<String> steps = tour();
         IntStream.range(0, steps.size()).forEach(step -> out.println("  " + (step + 1) + ". " + steps.get(step)));
-        out.printf(
-                "%nThe sample is for the browser alone. No device can join, and 'office' hosts only its two services.%n");
+        out.println();
+        out.println(LIMITS);
         out.println("To try commands or your own services, run the quickstart without --company.");
         out.println("Ctrl-C stops the company.");
     }
