@@ -98,6 +98,9 @@ final class ExampleProvider implements AutoCloseable {
 
     /** The error code for a request that this provider cannot serve. */
     private static Optional<String> errorOf(Map<String, List<String>> asked) {
+        if (asked.values().stream().anyMatch(values -> values.size() > 1)) {
+            return Optional.of("invalid_request");
+        }
         if (!value(asked, "request").isEmpty()) {
             return Optional.of("request_not_supported");
         }

@@ -82,6 +82,7 @@ final class ExampleProviderTest {
         "code_challenge_method=plain, error=invalid_request",
         "scope=email, error=invalid_request",
         "nonce=a&nonce=b, error=invalid_request",
+        "state=s&state=s, error=invalid_request",
         "request=a.b.c, error=request_not_supported",
         "request_uri=https://other.example/, error=request_uri_not_supported"
     })
