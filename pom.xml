@@ -24,7 +24,7 @@
     <module>bom</module>
     <module>transport/messages</module>
     <module>transport</module>
-    <module>api/bodies</module>
+    <module>transport/bodies</module>
     <module>actors</module>
     <module>api</module>
     <module>api/client</module>

@@ -24,7 +24,7 @@
               <compileSourceRoots>
                 <root>${project.basedir}/../../transport/src/main/java</root>
                 <root>${project.basedir}/../../actors/model/src/main/java</root>
-                <root>${project.basedir}/../../api/bodies/src/main/java</root>
+                <root>${project.basedir}/../../transport/bodies/src/main/java</root>
                 <root>${project.basedir}/../../actors/fleet/src/main/java</root>
                 <root>${project.basedir}/../../actors/controller/src/main/java</root>
                 <root>${project.basedir}/../../actors/tunneler/src/main/java</root>

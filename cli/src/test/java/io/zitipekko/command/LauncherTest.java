@@ -51,7 +51,7 @@ class LauncherTest {
                 "actors/tunneler",
                 "actors/router",
                 "api",
-                "api/bodies",
+                "transport/bodies",
                 "api/client",
                 "sdk",
                 "gateway",
