@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.bodies.json.Bodies;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
@@ -11,6 +12,7 @@ import io.zitipekko.command.Launcher;
 import io.zitipekko.command.NetworkText;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.TerminalText;
+import io.zitipekko.command.local.TunnelerStatus.Port;
 import io.zitipekko.transport.refusal.NetworkName;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -64,10 +66,10 @@ public final class ForwardCommand implements Callable<Integer> {
                     JsonNodeFactory.instance.objectNode().put("forward", port).put("wait", waits);
             if (remove) {
                 LocalTunneler.require(LocalTunneler.Request.REMOVE_FORWARD, request)
-                        .forEach(row -> tell(changed, row, removed(row)));
+                        .forEach(row -> tell(changed, row, removed(Bodies.read(row, Port.class))));
             } else {
                 JsonNode row = LocalTunneler.require(LocalTunneler.Request.ADD_FORWARD, request);
-                tell(changed, row, added(row));
+                tell(changed, row, added(Bodies.read(row, Port.class)));
             }
         }
         if (json.isRequested()) {
@@ -84,19 +86,19 @@ public final class ForwardCommand implements Callable<Integer> {
         }
     }
 
-    private static String added(JsonNode row) {
+    private static String added(Port row) {
         String end = isKept(row) ? "" : " It lasts until the tunneler stops.";
-        if (!row.path("state").asText().equals(OPEN)) {
+        if (!row.state().equals(OPEN)) {
             return local(row) + " will lead to " + target(row) + ", and opens once you may use that." + end;
         }
         return local(row) + " leads to " + target(row) + "."
-                + (row.has("users")
-                        ? " It serves " + row.path("users").asText().replace("; --", "; up --") + "."
-                        : " Every user of this machine can use it.")
+                + row.users()
+                        .map(users -> " It serves " + users.replace("; --", "; up --") + ".")
+                        .orElse(" Every user of this machine can use it.")
                 + end;
     }
 
-    private static String removed(JsonNode row) {
+    private static String removed(Port row) {
         return local(row) + " no longer leads to " + target(row) + ".";
     }
 
@@ -109,17 +111,19 @@ public final class ForwardCommand implements Callable<Integer> {
                             "There are no local ports. To add one, run: " + Launcher.typed() + " forward SERVICE:PORT");
         } else {
             Table table = new Table(HEAD.toArray(String[]::new));
-            rows.forEach(row -> table.add(row(row).stream().map(NetworkText::of).toArray(String[]::new)));
+            Bodies.readAll(rows, Port.class)
+                    .forEach(row ->
+                            table.add(row(row).stream().map(NetworkText::of).toArray(String[]::new)));
             table.print(Invocation.out());
         }
     }
 
-    static List<String> row(JsonNode row) {
-        String state = row.path("state").asText();
+    static List<String> row(Port row) {
+        String state = row.state();
         return List.of(
                 local(row),
                 target(row),
-                switch (row.path("lasts").asText()) {
+                switch (row.lasts()) {
                     case "kept" -> "until removed";
                     case "command" -> "for one command";
                     default -> "for this run";
@@ -127,27 +131,25 @@ public final class ForwardCommand implements Callable<Integer> {
                 state.equals(OPEN)
                         ? OPEN
                         : (state.equals("refused") ? "refuses connections: " : "closed: ")
-                                + row.path("problem").asText()
-                                + (state.equals("waiting")
-                                                && row.path("service").asText().isEmpty()
+                                + row.problem()
+                                + (state.equals("waiting") && row.service().isEmpty()
                                         ? ". A grant from 'request' opens it too"
                                         : ""));
     }
 
-    private static boolean isKept(JsonNode row) {
-        return row.path("lasts").asText().equals("kept");
+    private static boolean isKept(Port row) {
+        return row.lasts().equals("kept");
     }
 
-    private static String local(JsonNode row) {
-        return (row.path("protocol").asText().equals("udp") ? "udp:" : "")
-                + row.path("local").asText();
+    private static String local(Port row) {
+        return (row.protocol().equals("udp") ? "udp:" : "") + row.local();
     }
 
-    private static String target(JsonNode row) {
-        String given = row.path("target").asText();
-        String service = row.path("service").asText();
+    private static String target(Port row) {
+        String given = row.target();
+        String service = row.service();
         // Somebody who has left out the machine's port must see which one they have got.
-        String destination = row.path("destination").asText();
+        String destination = row.destination();
         String target = !service.equals(given) && destination.startsWith(given + ":") ? destination : given;
         return NetworkName.of(target)
                 + (service.isEmpty() || service.equals(target) ? "" : " (service " + NetworkName.of(service) + ")");

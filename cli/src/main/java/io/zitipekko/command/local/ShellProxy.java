@@ -2,6 +2,9 @@ package io.zitipekko.command.local;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.tunneler.socks.LocalProxy;
+import io.zitipekko.actors.tunneler.status.TunnelStatus;
+import io.zitipekko.bodies.json.Bodies;
 import io.zitipekko.transport.address.AddressRange;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.tls.TlsPorts;
@@ -41,10 +44,9 @@ public record ShellProxy(Map<String, String> environment) {
      * @param status of the tunneler
      * @param address as {@code --address} has it; empty for all of the service's
      */
-    public Optional<Detour> detour(JsonNode status, String service, String address) {
-        Optional<JsonNode> row = rows(status)
-                .filter(each -> each.path("service").asText().equals(service))
-                .findFirst();
+    public Optional<Detour> detour(TunnelerStatus status, String service, String address) {
+        Optional<TunnelStatus.Dialed> row =
+                status.dialed().filter(each -> each.service().equals(service)).findFirst();
         if (address.isEmpty()) {
             return row.flatMap(dialed -> detour(status, dialed));
         }
@@ -52,34 +54,40 @@ public record ShellProxy(Map<String, String> environment) {
                 .flatMap(to -> detourAt(status, to.host(), Integer.toString(to.port())));
     }
 
-    /** Takes the confirmation from each service that this shell's programs may miss, and adds the reasons as {@code shell}. */
-    public JsonNode applyTo(JsonNode status) {
-        rows(status).forEach(dialed -> detour(status, dialed).ifPresent(detour -> {
-            ((ObjectNode) dialed).put("confirmed", false);
-            ((ObjectNode) status).withArray("shell").add(detour.text() + ". " + detour.advice());
-        }));
-        return status;
+    /**
+     * Takes the confirmation from each service that this shell's programs may miss, and adds the reasons as {@code shell}. It changes the
+     * JSON, so that {@code -j} keeps the fields of a newer tunneler.
+     */
+    public JsonNode applyTo(JsonNode json) {
+        if (!isSet()) {
+            return json;
+        }
+        TunnelerStatus status = TunnelerStatus.read(json);
+        for (JsonNode identity : json.path("identities")) {
+            for (JsonNode row : identity.path("dialed")) {
+                detour(status, Bodies.read(row, TunnelStatus.Dialed.class)).ifPresent(detour -> {
+                    ((ObjectNode) row).put("confirmed", false);
+                    ((ObjectNode) json).withArray("shell").add(detour.text() + ". " + detour.advice());
+                });
+            }
+        }
+        return json;
     }
 
-    private static Stream<JsonNode> rows(JsonNode status) {
-        return status.path("identities").valueStream().flatMap(identity -> identity.path("dialed")
-                .valueStream());
-    }
-
-    private Optional<Detour> detour(JsonNode status, JsonNode dialed) {
-        if (!isSet() || texts(dialed.path("protocols")).noneMatch("tcp"::equals)) {
+    private Optional<Detour> detour(TunnelerStatus status, TunnelStatus.Dialed dialed) {
+        if (!isSet() || !dialed.protocols().contains("tcp")) {
             return Optional.empty();
         }
-        return texts(dialed.path("addresses"))
-                .flatMap(host -> texts(dialed.path("ports")).flatMap(ports -> detourAt(status, host, ports).stream()))
+        return dialed.addresses().stream()
+                .flatMap(host -> dialed.ports().stream().flatMap(ports -> detourAt(status, host, ports).stream()))
                 .findFirst();
     }
 
     /** @param ports one, or a range */
-    private Optional<Detour> detourAt(JsonNode status, String host, String ports) {
+    private Optional<Detour> detourAt(TunnelerStatus status, String host, String ports) {
         List<String> variables = variables(ports);
-        String own = status.path("proxy").path("address").asText();
-        boolean intercepts = status.has("interception");
+        String own = status.proxy().map(LocalProxy.Listening::address).orElse("");
+        boolean intercepts = status.interception().isPresent();
         if (isExempt(host)) {
             return !intercepts && variables.stream().anyMatch(name -> isAt(name, own))
                     ? Optional.of(new Detour(
@@ -138,9 +146,5 @@ public record ShellProxy(Map<String, String> environment) {
                         .filter(inner ->
                                 outer.contains(inner.address()) && outer.prefixLength() <= inner.prefixLength()))
                 .isPresent();
-    }
-
-    private static Stream<String> texts(JsonNode list) {
-        return list.valueStream().map(JsonNode::asText);
     }
 }

@@ -41,9 +41,9 @@ public final class StatusScreen {
         if (!request.startsWith(REQUEST)) {
             return Optional.empty();
         }
-        JsonNode now = status.get();
+        TunnelerStatus now = TunnelerStatus.read(status.get());
         // Without an identity, the command tells how to log in.
-        if (now.path("identities").isEmpty()) {
+        if (now.engine().identities().isEmpty()) {
             return Optional.empty();
         }
         ByteArrayOutputStream text = new ByteArrayOutputStream();

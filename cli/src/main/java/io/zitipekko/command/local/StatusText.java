@@ -1,6 +1,7 @@
 package io.zitipekko.command.local;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.actors.tunneler.intercept.InterceptionStatus;
+import io.zitipekko.actors.tunneler.status.TunnelStatus;
 import io.zitipekko.command.ByteText;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.NetworkText;
@@ -9,24 +10,23 @@ import io.zitipekko.command.TerminalText;
 import io.zitipekko.transport.refusal.NetworkName;
 import io.zitipekko.transport.text.RefusalCode;
 import java.io.PrintStream;
-import java.util.ArrayList;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /**
- * The JSON of a tunneler's status, for a terminal.
+ * A tunneler's status, for a terminal.
  *
  * @param limit rows of each table; the largest int also lifts the limit on values in a cell
  */
-public record StatusText(JsonNode status, int limit, PrintStream out) {
+public record StatusText(TunnelerStatus status, int limit, PrintStream out) {
     /** The usual limit. */
     public static final int ROWS = 20;
 
@@ -48,31 +48,32 @@ public record StatusText(JsonNode status, int limit, PrintStream out) {
     }
 
     /** The number of identities that their networks serve. */
-    public static long connected(JsonNode status) {
-        return each(status.path("identities"))
+    public static long connected(TunnelerStatus status) {
+        return status.engine().identities().stream()
                 .filter(identity -> problem(identity).isEmpty())
                 .count();
     }
 
     /** Why the network does not serve each identity, by its file. The text is empty for one that is connected. */
-    public static Map<String, String> problemsOfIdentities(JsonNode status) {
-        return each(status.path("identities"))
+    public static Map<String, String> problemsOfIdentities(TunnelerStatus status) {
+        return status.engine().identities().stream()
                 .collect(Collectors.toMap(
-                        identity -> TerminalText.line(text(identity, "key")),
+                        identity -> TerminalText.line(identity.key()),
                         StatusText::problem,
                         String::concat,
                         TreeMap::new));
     }
 
     /** Whether the tunneler knows of no problem. */
-    public static boolean isHealthy(JsonNode status) {
-        return status.path("problems").isEmpty()
-                && each(status.path("logins")).noneMatch(StatusText::isRefused)
-                && each(status.path("identities"))
-                        .flatMap(identity -> Stream.of(
-                                Stream.of(identity), each(identity.path("dialed")), each(identity.path("hosted"))))
-                        .flatMap(Function.identity())
-                        .allMatch(row -> problem(row).isEmpty());
+    public static boolean isHealthy(TunnelerStatus status) {
+        return status.engine().problems().isEmpty()
+                && status.eachLogin().noneMatch(TunnelerStatus.Login::refused)
+                && status.engine().identities().stream()
+                        .allMatch(identity -> problem(identity).isEmpty()
+                                && identity.dialed().stream()
+                                        .allMatch(service -> problem(service).isEmpty())
+                                && identity.hosted().stream()
+                                        .allMatch(service -> problem(service).isEmpty()));
     }
 
     public void print() {
@@ -81,149 +82,144 @@ public record StatusText(JsonNode status, int limit, PrintStream out) {
 
     /** @param program the first word of the commands that it advises */
     void print(String program) {
-        out.println("tunneler, process " + status.path("pid").asLong());
+        out.println("tunneler, process " + status.pid());
+        printTables();
+        out.println();
+        status.eachLogin().forEach(login -> line("login", login.text()));
+        printCounters();
+        status.interception().ifPresent(this::printInterception);
+        printProblems(program);
+        printRefusals();
+    }
+
+    private void printTables() {
         table(
                 List.of("IDENTITY", "FILE", "STATE"),
-                each(status.path("identities"))
-                        .map(identity -> List.of(shown(identity), text(identity, "key"), state(identity))));
+                identities().map(identity -> List.of(shown(identity), identity.key(), state(identity))));
         table(
                 List.of("SERVICE", "IDENTITY", "ADDRESSES", "PORTS", "STATE"),
-                rows(
-                        "dialed",
-                        service -> List.of(
-                                some(each(service.path("addresses")).map(this::withIp)),
+                identities().flatMap(identity -> identity.dialed().stream()
+                        .map(service -> List.of(
+                                NetworkName.of(service.service()),
+                                shown(identity),
+                                some(service.addresses().stream().map(this::withIp)),
                                 ports(service),
-                                state(service, service.path("confirmed").asBoolean()))));
-        table(ForwardCommand.HEAD, each(status.path("forwards")).map(ForwardCommand::row));
+                                state(problem(service), service.confirmed())))));
+        table(ForwardCommand.HEAD, each(status.forwards()).map(ForwardCommand::row));
         table(
                 List.of("HOSTED", "IDENTITY", "SERVER", "STATE"),
-                rows(
-                        "hosted",
-                        service -> List.of(
-                                text(service, "server"),
-                                state(service, service.path("confirmed").asBoolean()))));
+                identities().flatMap(identity -> identity.hosted().stream()
+                        .map(service -> List.of(
+                                NetworkName.of(service.service()),
+                                shown(identity),
+                                service.server(),
+                                state(problem(service), service.confirmed())))));
         table(
                 List.of("PATH OF", "PEER", "OPEN", "DIRECT", "ROUTED", "NOW"),
-                each(status.path("paths"))
-                        .sorted(Comparator.comparing(path -> path.path("open").asInt() == 0))
+                status.paths().stream()
+                        .sorted(Comparator.comparing(path -> path.open() == 0))
                         .map(path -> List.of(
-                                NetworkName.of(text(path, "service"))
-                                        + (path.path("hosted").asBoolean() ? " (hosted)" : ""),
-                                NetworkName.ofIdentity(text(path, "peer")),
-                                text(path, "open"),
-                                ByteText.of(path.path("directBytes")),
-                                ByteText.of(path.path("routedBytes")),
-                                text(path, "text"))));
-        out.println();
-        each(status.path("logins")).forEach(login -> line("login", text(login, "text")));
-        printCounters();
-        texts(status.path("problems")).limit(limit).forEach(problem -> line("PROBLEM", problem));
-        each(status.path("identities"))
+                                NetworkName.of(path.service()) + (path.hosted() ? " (hosted)" : ""),
+                                NetworkName.ofIdentity(path.peer()),
+                                Integer.toString(path.open()),
+                                ByteText.of(path.directBytes()),
+                                ByteText.of(path.routedBytes()),
+                                path.text())));
+    }
+
+    private void printProblems(String program) {
+        status.engine().problems().stream().limit(limit).forEach(problem -> line("PROBLEM", problem));
+        identities()
                 .flatMap(identity -> hint(problem(identity)).stream())
                 .findFirst()
                 .ifPresent(hint -> line("hint", hint));
-        texts(status.path("warnings")).forEach(warning -> line("WARNING", warning));
-        texts(status.path("shell")).distinct().limit(MAX_VALUES).forEach(detour -> line("WARNING", detour));
-        if (each(status.path("identities"))
-                .flatMap(identity -> each(identity.path("dialed")))
-                .anyMatch(service ->
-                        state(service, service.path("confirmed").asBoolean()).equals(UNCHECKED))) {
+        each(status.warnings()).forEach(warning -> line("WARNING", warning));
+        each(status.shell()).distinct().limit(MAX_VALUES).forEach(detour -> line("WARNING", detour));
+        if (status.dialed().anyMatch(service -> problem(service).isEmpty() && !service.confirmed())) {
             line(UNCHECKED, "no recent dial confirms these services: '" + program + " explain SERVICE' tries one");
         }
-        List<JsonNode> refusals = new ArrayList<>(each(status.path("refusals")).toList());
-        refusals.sort(Comparator.comparing((JsonNode refusal) -> text(refusal, "time"))
-                .reversed());
+    }
+
+    private void printRefusals() {
         table(
                 List.of("REFUSED AT", "TIMES", "SERVICE", "CLIENT", "REASON"),
-                refusals.stream()
+                status.engine().refusals().stream()
+                        .sorted(Comparator.comparing(TunnelStatus.Refusal::time).reversed())
                         .map(refusal -> List.of(
-                                text(refusal, "time").replaceFirst("\\.\\d+", ""),
-                                text(refusal, "count"),
-                                NetworkName.of(text(refusal, "service")),
-                                NetworkName.ofIdentity(text(refusal, "client")),
-                                text(refusal, "reason"))));
+                                seconds(refusal.time()),
+                                Long.toString(refusal.count()),
+                                NetworkName.of(refusal.service()),
+                                NetworkName.ofIdentity(refusal.client()),
+                                refusal.reason())));
     }
 
     private void printCounters() {
-        JsonNode counters = status.path("counters");
-        JsonNode interception = status.path("interception");
-        JsonNode dns = interception.path("counters");
+        TunnelStatus.Counters counters = status.engine().counters();
         line(
                 "connections",
-                counts(counters, "open", "dialed", "hosted", "refused") + " (" + text(counters, "overLimit")
-                        + " by a limit)");
-        printResuming(status.path("resuming"));
-        line(
-                "datagrams",
-                (counters.path("droppedDatagrams").asLong()
-                                + dns.path("droppedDatagrams").asLong()) + " dropped");
-        String verified = some(each(status.path("identities"))
-                .flatMap(identity -> texts(identity.path("verified")))
+                counters.open() + " open, " + counters.dialed() + " dialed, " + counters.hosted() + " hosted, "
+                        + counters.refused() + " refused (" + counters.overLimit() + " by a limit)");
+        printResuming(status.engine().resuming());
+        long droppedByKernel = status.interception()
+                .map(running -> running.counters().droppedDatagrams())
+                .orElse(0L);
+        line("datagrams", (counters.droppedDatagrams() + droppedByKernel) + " dropped");
+        String verified = some(identities()
+                .flatMap(identity -> identity.verified().stream())
                 .map(NetworkName::of)
                 .distinct());
         if (!verified.isEmpty()) {
             line("verified", "required for " + verified);
         }
-        if (status.has("limits")) {
-            line("limits", text(status, "limits"));
-        }
-        if (status.has("portUsers")) {
-            line("local ports", "serve " + text(status, "portUsers"));
-        }
-        if (status.has("proxy")) {
-            line("proxy", text(status.path("proxy"), "address") + ", PAC file " + text(status.path("proxy"), "pacUrl"));
-        }
-        if (interception.isMissingNode()) {
-            return;
-        }
+        status.limits().ifPresent(limits -> line("limits", limits));
+        status.portUsers().ifPresent(users -> line("local ports", "serve " + users));
+        status.proxy().ifPresent(proxy -> line("proxy", proxy.address() + ", PAC file " + proxy.pacUrl()));
+    }
+
+    private void printInterception(InterceptionStatus interception) {
+        InterceptionStatus.Counters dns = interception.counters();
         line(
                 "name server",
-                some(texts(interception.path("nameServers"))) + "; queries refused by a limit: "
-                        + text(dns, "refusedQueries"));
+                some(interception.nameServers().stream()) + "; queries refused by a limit: " + dns.refusedQueries());
         line(
                 "names",
-                text(dns, "names") + " in " + some(texts(interception.path("pools"))) + "; refused by a limit: "
-                        + text(dns, "refusedNames"));
-        JsonNode resolver = interception.path("resolver");
-        String method = text(resolver, "method");
+                dns.names() + " in " + some(interception.pools().stream()) + "; refused by a limit: "
+                        + dns.refusedNames());
+        InterceptionStatus.Resolver resolver = interception.resolver();
         line(
                 "resolver",
-                switch (text(resolver, "check")) {
+                switch (resolver.check()) {
                             case "PASSED" -> "the system asks our name server";
                             case "FAILED" -> "the system does NOT ask our name server";
                             default -> "not checked yet";
                         }
-                        + (method.isEmpty() ? "" : " (" + method + ")"));
-        texts(interception.path("notices")).limit(limit).forEach(notice -> line("direct", notice));
+                        + (resolver.method().isEmpty() ? "" : " (" + resolver.method() + ")"));
+        interception.notices().stream().limit(limit).forEach(notice -> line("direct", notice));
     }
 
-    private void printResuming(JsonNode resuming) {
-        each(resuming.path("reconnecting"))
+    private void printResuming(TunnelStatus.Resuming resuming) {
+        resuming.reconnecting().stream()
                 .limit(limit)
                 .forEach(waiting -> line(
                         "reconnecting",
-                        NetworkName.of(text(waiting, "service")) + ": " + text(waiting, "connections")
-                                + (waiting.path("hosted").asBoolean() ? " hosted" : " dialed") + ", since "
-                                + text(waiting, "since").replaceFirst("\\.\\d+", "")));
-        for (String outcome : List.of("resumed", "lost")) {
-            JsonNode reasons = resuming.path(outcome);
-            if (!reasons.isEmpty()) {
-                line(
-                        outcome,
-                        counts(
-                                reasons,
-                                reasons.propertyStream().map(Map.Entry::getKey).toArray(String[]::new)));
-            }
+                        NetworkName.of(waiting.service()) + ": " + waiting.connections()
+                                + (waiting.hosted() ? " hosted" : " dialed") + ", since " + seconds(waiting.since())));
+        printReasons("resumed", resuming.resumed());
+        printReasons("lost", resuming.lost());
+    }
+
+    private void printReasons(String outcome, Map<String, Long> counts) {
+        if (!counts.isEmpty()) {
+            line(
+                    outcome,
+                    counts.entrySet().stream()
+                            .map(reason -> reason.getValue() + " " + reason.getKey())
+                            .collect(Collectors.joining(", ")));
         }
     }
 
-    /** One row for each service of each identity. */
-    private Stream<List<String>> rows(String kind, Function<JsonNode, List<String>> cells) {
-        return each(status.path("identities"))
-                .flatMap(identity -> each(identity.path(kind)).map(service -> Stream.concat(
-                                Stream.of(NetworkName.of(text(service, "service")), shown(identity)),
-                                cells.apply(service).stream())
-                        .toList()));
+    private Stream<TunnelStatus.Identity> identities() {
+        return status.engine().identities().stream();
     }
 
     /** Rows with a problem come first, so that the limit hides none of a few. Any cell may have the network's text. */
@@ -245,15 +241,17 @@ public record StatusText(JsonNode status, int limit, PrintStream out) {
         }
     }
 
-    private String withIp(JsonNode address) {
-        JsonNode ips = status.path("interception").path("addresses").path(address.asText());
-        return address.asText() + (ips.isEmpty() ? "" : " (" + some(texts(ips)) + ")");
+    private String withIp(String address) {
+        List<String> ips = status.interception()
+                .map(running -> running.addresses().get(address))
+                .orElse(List.of());
+        return address + (ips.isEmpty() ? "" : " (" + some(ips.stream()) + ")");
     }
 
-    private String ports(JsonNode service) {
-        String protocols = texts(service.path("protocols")).collect(Collectors.joining("+"));
+    private String ports(TunnelStatus.Dialed service) {
+        String protocols = String.join("+", service.protocols());
         return some(Stream.concat(
-                texts(service.path("ports")).map(port -> protocols + ":" + port), texts(service.path("listening"))));
+                service.ports().stream().map(port -> protocols + ":" + port), service.listening().stream()));
     }
 
     private String some(Stream<String> values) {
@@ -267,47 +265,41 @@ public record StatusText(JsonNode status, int limit, PrintStream out) {
         out.println(label + " ".repeat(13 - label.length()) + TerminalText.line(text));
     }
 
-    private static String counts(JsonNode counters, String... names) {
-        return Stream.of(names).map(name -> text(counters, name) + " " + name).collect(Collectors.joining(", "));
-    }
-
     /** The line of a refused login has the reason and the way out. */
-    private String state(JsonNode identity) {
-        return each(status.path("logins"))
-                .filter(login -> isRefused(login) && text(login, "file").equals(text(identity, "key")))
-                .map(login -> login.path("expired").asBoolean() ? "its login has expired" : "its login is refused")
+    private String state(TunnelStatus.Identity identity) {
+        return status.eachLogin()
+                .filter(login -> login.refused() && login.file().equals(identity.key()))
+                .map(login -> login.expired() ? "its login has expired" : "its login is refused")
                 .findAny()
-                .orElseGet(() -> state(identity, true));
+                .orElseGet(() -> state(problem(identity), true));
     }
 
-    /** A tunneler of 0.4.0 knows only of expired logins. */
-    private static boolean isRefused(JsonNode login) {
-        return login.path("refused").asBoolean(login.path("expired").asBoolean());
-    }
-
-    private static String state(JsonNode row, boolean confirmed) {
-        String problem = problem(row);
+    private static String state(String problem, boolean confirmed) {
         return !problem.isEmpty() ? problem : confirmed ? OK : UNCHECKED;
     }
 
     /** A tunneler of 0.3.0 tells only the name. */
-    private static String shown(JsonNode identity) {
-        return NetworkName.ofIdentity(identity.path("displayName").asText(text(identity, "name")));
+    private static String shown(TunnelStatus.Identity identity) {
+        return NetworkName.ofIdentity(identity.displayName().isEmpty() ? identity.name() : identity.displayName());
     }
 
-    private static String problem(JsonNode row) {
-        return NetworkText.of(text(row, "problem") + " " + text(row, "failedCheck"));
+    private static String problem(TunnelStatus.Identity identity) {
+        return NetworkText.of(identity.problem());
     }
 
-    private static String text(JsonNode object, String field) {
-        return object.path(field).asText();
+    private static String problem(TunnelStatus.Dialed service) {
+        return NetworkText.of(service.problem());
     }
 
-    private static Stream<String> texts(JsonNode list) {
-        return each(list).map(JsonNode::asText);
+    private static String problem(TunnelStatus.Hosted service) {
+        return NetworkText.of(service.problem() + " " + service.failedCheck());
     }
 
-    private static Stream<JsonNode> each(JsonNode list) {
-        return StreamSupport.stream(list.spliterator(), false);
+    private static String seconds(Instant time) {
+        return time.truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+
+    private static <T> Stream<T> each(Optional<List<T>> list) {
+        return list.stream().flatMap(List::stream);
     }
 }

@@ -12,6 +12,7 @@ import io.zitipekko.command.Launcher;
 import io.zitipekko.command.NetworkText;
 import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.local.LocalTunneler;
+import io.zitipekko.command.local.TunnelerStatus;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
@@ -147,10 +148,9 @@ final class CommandAccess {
 
     /** The tunneler hears of the grant a moment after this process, and then still has to set up the service's name. */
     private void awaitTunneler(String service) {
-        await(Duration.ofSeconds(20), () -> LocalTunneler.ask(LocalTunneler.Request.STATUS).stream()
-                .flatMap(status -> status.path("identities").valueStream())
-                .flatMap(identity -> identity.path("dialed").valueStream())
-                .anyMatch(row -> row.path("service").asText().equals(service)));
+        await(Duration.ofSeconds(20), () -> TunnelerStatus.ask().stream()
+                .flatMap(TunnelerStatus::dialed)
+                .anyMatch(row -> row.service().equals(service)));
         await(Duration.ofSeconds(2), () -> LocalTunneler.ask(LocalTunneler.Request.MACHINE, service, "").stream()
                 .noneMatch(steps -> steps.findValuesAsText("result").contains("failed")));
     }

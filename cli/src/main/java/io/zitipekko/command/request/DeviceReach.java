@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.local.LocalTunneler;
+import io.zitipekko.command.local.TunnelerStatus;
 import io.zitipekko.command.local.UpIdentity;
 import io.zitipekko.transport.address.IpLiteral;
 import io.zitipekko.transport.system.OperatingSystem;
@@ -40,8 +41,8 @@ enum DeviceReach {
             return AS_IS;
         }
         if (!about.get().has("intercepts")) {
-            return LocalTunneler.ask(LocalTunneler.Request.STATUS)
-                            .filter(status -> status.has("interception"))
+            return TunnelerStatus.ask()
+                            .filter(status -> status.interception().isPresent())
                             .isPresent()
                     ? INTERCEPTED
                     : OLDER_TUNNELER;

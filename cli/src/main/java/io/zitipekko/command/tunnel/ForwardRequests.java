@@ -3,12 +3,13 @@ package io.zitipekko.command.tunnel;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.tunneler.Engine;
 import io.zitipekko.actors.tunneler.port.Forward;
 import io.zitipekko.actors.tunneler.port.ForwardState;
+import io.zitipekko.bodies.json.Bodies;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.NetworkText;
+import io.zitipekko.command.local.TunnelerStatus.Port;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.node.agent.TunnelerSocket.Sender;
 import io.zitipekko.transport.address.HostPort;
@@ -59,32 +60,28 @@ final class ForwardRequests {
     }
 
     /** @param refusal why the identity of a service cannot log in. Its port stays, so that no other program takes it meanwhile */
-    JsonNode list(Function<String, Optional<String>> refusal) {
-        ArrayNode all = JsonNodeFactory.instance.arrayNode();
-        for (ForwardState state : engine.forwards()) {
-            ObjectNode row = json(state);
-            if (state.kind() == ForwardState.Kind.OPEN) {
-                refusal.apply(state.service())
-                        .ifPresent(reason -> row.put("state", "refused").put("problem", reason));
-            }
-            all.add(row);
-        }
-        return all;
+    List<Port> list(Function<String, Optional<String>> refusal) {
+        return engine.forwards().stream()
+                .map(state -> row(
+                        state,
+                        state.kind() == ForwardState.Kind.OPEN ? refusal.apply(state.service()) : Optional.empty(),
+                        Optional.empty()))
+                .toList();
     }
 
-    private ObjectNode json(ForwardState state) {
+    private Port row(ForwardState state, Optional<String> refusal, Optional<String> users) {
         Forward forward = state.forward();
-        return JsonNodeFactory.instance
-                .objectNode()
-                .put("forward", forward.toString())
-                .put("protocol", forward.bind().type())
-                .put("local", forward.bind().hostAndPort())
-                .put("target", forward.target())
-                .put("service", state.service())
-                .put("destination", state.destination().map(HostPort::toString).orElse(""))
-                .put("state", state.kind().name().toLowerCase(Locale.ROOT))
-                .put("problem", state.problem())
-                .put("lasts", ofProcesses.containsKey(forward) ? "command" : stored.contains(forward) ? "kept" : "run");
+        return new Port(
+                forward.toString(),
+                forward.bind().type(),
+                forward.bind().hostAndPort(),
+                forward.target(),
+                state.service(),
+                state.destination().map(HostPort::toString).orElse(""),
+                refusal.isPresent() ? "refused" : state.kind().name().toLowerCase(Locale.ROOT),
+                refusal.orElse(state.problem()),
+                ofProcesses.containsKey(forward) ? "command" : stored.contains(forward) ? "kept" : "run",
+                users);
     }
 
     /** With {@code pid}, the port ends with that process, and may be at another {@code loopback} address. */
@@ -122,9 +119,7 @@ final class ForwardRequests {
                 store(forward, true);
             }
             added = true;
-            ObjectNode json = json(state);
-            engine.portUsers(state.service()::equals).ifPresent(users -> json.put("users", users));
-            return json;
+            return Bodies.json(row(state, Optional.empty(), engine.portUsers(state.service()::equals)));
         } finally {
             if (isNew && !added) {
                 Foreground.await(engine.unforward(forward));
@@ -238,7 +233,7 @@ final class ForwardRequests {
                 .orElseThrow(() -> new CommandFailure("there is no local port '" + text + "': 'forward' lists them"));
         ArrayNode removed = JsonNodeFactory.instance.arrayNode();
         for (ForwardState state : found) {
-            removed.add(json(state));
+            removed.add(Bodies.json(row(state, Optional.empty(), Optional.empty())));
             store(state.forward(), false);
             ofProcesses.remove(state.forward());
             Foreground.await(engine.unforward(state.forward()));

@@ -78,7 +78,7 @@ final class InterceptCommand implements Callable<Integer> {
             return started.join()::close;
         });
         Interception interception = started.join();
-        tunnel.status().add(interception);
+        tunnel.status().show(interception);
         LocalRequests.serve(tunnel, options.home, Optional.empty());
         CompletableFuture<Void> failed = new CompletableFuture<>();
         var unusedEnd = interception.ended().thenRun(() -> failed.complete(null));

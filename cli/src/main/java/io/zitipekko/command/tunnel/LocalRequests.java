@@ -16,6 +16,7 @@ import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
 import io.zitipekko.actors.tunneler.status.LastDials;
 import io.zitipekko.actors.tunneler.status.MachineProblems;
 import io.zitipekko.bodies.destination.Target;
+import io.zitipekko.bodies.json.Bodies;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.NetworkText;
@@ -26,6 +27,7 @@ import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.OwnServices;
 import io.zitipekko.command.local.ProxyClient;
 import io.zitipekko.command.local.StatusScreen;
+import io.zitipekko.command.local.TunnelerStatus;
 import io.zitipekko.command.local.UpFolder;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.command.ssh.UpSsh;
@@ -88,13 +90,13 @@ final class LocalRequests {
     static void serve(RunningTunnel tunnel, Optional<Path> home, Optional<ProxyClient> proxy) {
         LocalRequests requests = new LocalRequests(tunnel, home, proxy);
         UpgradeNotice upgrade = new UpgradeNotice(ProductVersion.OWN, requests::downloads, InstantSource.system());
-        home.ifPresent(folder -> tunnel.status().add("warnings", () -> Stream.of(
+        home.ifPresent(folder -> tunnel.status().showWarnings(() -> Stream.of(
                         new UpFolder(folder).writeWarning().stream(),
                         upgrade.text().stream(),
                         requests.ssh.stream().flatMap(UpSsh::warnings))
                 .flatMap(texts -> texts)
                 .toList()));
-        tunnel.status().add("forwards", requests::ports);
+        tunnel.status().showForwards(requests::ports);
         TunnelerSocket.open(proxy.isEmpty(), requests.owner(), requests::answer)
                 .ifPresent(
                         socket -> tunnel.system().getWhenTerminated().whenComplete((done, failure) -> socket.close()));
@@ -147,7 +149,7 @@ final class LocalRequests {
                                 logins.orElseThrow())
                         .answer(kind, request, sender.owns());
             case ABOUT -> about();
-            case FORWARDS -> ports();
+            case FORWARDS -> Bodies.json(ports());
             case ADD_FORWARD -> forwards.add(request, sender);
             case REMOVE_FORWARD -> forwards.remove(request, sender);
             case WAY -> way(service);
@@ -170,7 +172,7 @@ final class LocalRequests {
 
     /** Who uses a hosted service is not every local user's business. */
     private JsonNode status() {
-        ObjectNode status = tunnel.status().json().without("refusals");
+        ObjectNode status = Bodies.json(tunnel.status().now()).without("refusals");
         for (JsonNode path : status.path("paths")) {
             if (path.path("hosted").asBoolean()) {
                 ((ObjectNode) path).put("peer", "");
@@ -253,7 +255,7 @@ final class LocalRequests {
         return table().identities();
     }
 
-    private JsonNode ports() {
+    private List<TunnelerStatus.Port> ports() {
         return forwards.list(service -> table().named(service)
                 .flatMap(dialed -> refused(dialed.identity()))
                 .map(login -> login.expired() ? "your login has expired" : "your login is refused"));
@@ -274,7 +276,7 @@ final class LocalRequests {
         return about;
     }
 
-    private Optional<LoginReminder.State> refused(ServedIdentity identity) {
+    private Optional<TunnelerStatus.Login> refused(ServedIdentity identity) {
         return logins.flatMap(reminder -> reminder.refused()
                 .filter(state -> state.file().equals(identity.key()))
                 .findAny());
@@ -285,7 +287,7 @@ final class LocalRequests {
         return serviceAt(address)
                 .map(service -> refused(service.identity()))
                 .orElseGet(() -> logins.flatMap(reminder -> reminder.refused().findFirst()))
-                .map(LoginReminder.State::text);
+                .map(TunnelerStatus.Login::text);
     }
 
     private static Optional<String> problem(ServedIdentity identity) {
@@ -299,7 +301,7 @@ final class LocalRequests {
                 .context(identity.key())
                 .filter(any -> problem.isEmpty())
                 .orElseThrow(() -> new CommandFailure(refused(identity)
-                        .map(LoginReminder.State::text)
+                        .map(TunnelerStatus.Login::text)
                         .or(() -> problem.map(NetworkText::of))
                         .orElse("not logged in")));
     }

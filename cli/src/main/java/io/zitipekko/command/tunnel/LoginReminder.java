@@ -4,6 +4,7 @@ import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.credentials.LoginState;
 import io.zitipekko.command.credentials.PersonLogin;
+import io.zitipekko.command.local.TunnelerStatus.Login;
 import io.zitipekko.command.local.UpFolder;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.sdk.TunnelerView;
@@ -43,10 +44,6 @@ public final class LoginReminder {
     /** The part of it that an open connection gets. The rest is left for a new one. */
     private static final Duration SHORT_PATIENCE = Duration.ofMillis(500);
 
-    /** A row of the status. */
-    record State(
-            String file, String person, Optional<Instant> expiresAt, boolean expired, boolean refused, String text) {}
-
     private record Known(FileTime written, Instant askAgain, LoginState state, LogOnce warning) {}
 
     private final UpFolder home;
@@ -72,7 +69,7 @@ public final class LoginReminder {
         var unused = reminder.timer.scheduleWithFixedDelay(() -> reminder.look(false), 0, 2, TimeUnit.SECONDS);
         var unusedEnd =
                 tunnel.system().getWhenTerminated().whenComplete((done, failure) -> reminder.timer.shutdownNow());
-        tunnel.status().add("logins", reminder::states);
+        tunnel.status().showLogins(reminder::states);
         return reminder;
     }
 
@@ -163,8 +160,8 @@ public final class LoginReminder {
     }
 
     /** The identities that cannot log in. Blocks. */
-    Stream<State> refused() {
-        return states().stream().filter(State::refused);
+    Stream<Login> refused() {
+        return states().stream().filter(Login::refused);
     }
 
     private synchronized CompletableFuture<Void> ask() {
@@ -175,7 +172,7 @@ public final class LoginReminder {
     }
 
     /** Blocks. A shorter period also counts for the logins before it, so a remembered end may be wrong. */
-    private List<State> states() {
+    private List<Login> states() {
         Foreground.await(ask());
         Instant now = Instant.now();
         return known.entrySet().stream()
@@ -183,12 +180,12 @@ public final class LoginReminder {
                 .toList();
     }
 
-    private Optional<State> row(Path file, LoginState state, Instant now) {
+    private Optional<Login> row(Path file, LoginState state, Instant now) {
         return state.describe(now, command(home.path()), file)
-                .map(text -> new State(
+                .map(text -> new Login(
                         file.toAbsolutePath().normalize().toString(),
                         state.login().map(PersonLogin::person).orElse(""),
-                        state.login().map(PersonLogin::expiresAt),
+                        state.login().map(login -> login.expiresAt().toString()).orElse(""),
                         state.isExpired(now),
                         state.isRefused(now),
                         text));

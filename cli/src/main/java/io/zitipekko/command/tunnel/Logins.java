@@ -11,6 +11,7 @@ import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.credentials.LoginState;
 import io.zitipekko.command.edge.diagnosis.PathText;
+import io.zitipekko.command.local.TunnelerStatus;
 import io.zitipekko.node.tunnel.SdkOverlay;
 import io.zitipekko.sdk.TunnelerView;
 import io.zitipekko.sdk.ZitiContext;
@@ -191,7 +192,7 @@ final class Logins {
     }
 
     /** How the connections of all identities travel. */
-    List<PathText.Row> paths() {
+    List<TunnelerStatus.Paths> paths() {
         return logins.keySet().stream()
                 .sorted()
                 .flatMap(key -> context(key).stream())

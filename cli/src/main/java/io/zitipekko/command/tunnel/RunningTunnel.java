@@ -53,8 +53,7 @@ record RunningTunnel(
         try {
             close = frontEnd.start(system, engine);
             ReadyPort.startIfWanted(system, engine);
-            StatusSocket status = StatusSocket.open(system, engine);
-            status.add("paths", logins::paths);
+            StatusSocket status = StatusSocket.open(system, engine, logins::paths);
             List<CompletionStage<?>> named = new ArrayList<>();
             files.forEach(file -> named.add(logins.add(file)));
             RunningTunnel tunnel = new RunningTunnel(

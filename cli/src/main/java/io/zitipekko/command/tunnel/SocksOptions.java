@@ -51,7 +51,7 @@ final class SocksOptions {
                     .or(() -> LocalProxy.knowsUsers() ? Optional.empty() : Optional.of(state.resolve("proxy-password")))
                     .map(Path::toAbsolutePath);
             LocalProxy.Listening proxy = listen(tunnel, file.map(SocksOptions::password));
-            tunnel.status().add("proxy", () -> proxy);
+            tunnel.status().show(proxy);
             ProxyClient client = new ProxyClient(HostPort.parse(proxy.address()).port(), file);
             return new Opened(client, new ProxyGuide(Shell.usual(), Launcher.anywhere(), ofUp).text(proxy, client));
         } catch (RuntimeException e) {

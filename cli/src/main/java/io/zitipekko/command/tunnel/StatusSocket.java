@@ -1,22 +1,18 @@
 package io.zitipekko.command.tunnel;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.ser.std.StdDelegatingSerializer;
-import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
-import com.fasterxml.jackson.databind.util.StdConverter;
 import io.zitipekko.actors.tunneler.Engine;
 import io.zitipekko.actors.tunneler.intercept.Interception;
+import io.zitipekko.actors.tunneler.socks.LocalProxy;
 import io.zitipekko.actors.tunneler.status.MachineProblems;
+import io.zitipekko.bodies.json.Bodies;
+import io.zitipekko.command.local.TunnelerStatus;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.node.agent.ProcessSocket;
-import java.time.Instant;
-import java.util.Map;
+import io.zitipekko.sdk.json.JsonText;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.jspecify.annotations.Nullable;
@@ -24,29 +20,45 @@ import org.jspecify.annotations.Nullable;
 /** Answers {@code tunnel status} with the state of an engine and its front ends, until the actor system ends. */
 final class StatusSocket {
     private final Engine engine;
-    private final Map<String, Supplier<?>> frontEnds = new ConcurrentSkipListMap<>();
+    private final Supplier<List<TunnelerStatus.Paths>> paths;
 
+    // The front ends start after the socket.
     private volatile @Nullable Interception interception;
+    private volatile Optional<LocalProxy.Listening> proxy = Optional.empty();
+    private volatile Optional<Supplier<List<TunnelerStatus.Port>>> forwards = Optional.empty();
+    private volatile Optional<Supplier<List<TunnelerStatus.Login>>> logins = Optional.empty();
+    private volatile Optional<Supplier<List<String>>> warnings = Optional.empty();
 
-    private StatusSocket(Engine engine) {
+    private StatusSocket(Engine engine, Supplier<List<TunnelerStatus.Paths>> paths) {
         this.engine = engine;
+        this.paths = paths;
     }
 
-    static StatusSocket open(ActorSystem<?> system, Engine engine) {
-        StatusSocket status = new StatusSocket(engine);
-        ProcessSocket.ofTunneler(() -> status.json().toString())
+    static StatusSocket open(ActorSystem<?> system, Engine engine, Supplier<List<TunnelerStatus.Paths>> paths) {
+        StatusSocket status = new StatusSocket(engine, paths);
+        ProcessSocket.ofTunneler(() -> JsonText.of(Bodies.json(status.now())))
                 .ifPresent(socket -> system.getWhenTerminated().whenComplete((done, failure) -> socket.close()));
         return status;
     }
 
-    /** @param state gives a record, which appears under this key */
-    void add(String key, Supplier<?> state) {
-        frontEnds.put(key, state);
+    void show(Interception started) {
+        interception = started;
     }
 
-    void add(Interception started) {
-        interception = started;
-        add("interception", started::status);
+    void show(LocalProxy.Listening listening) {
+        proxy = Optional.of(listening);
+    }
+
+    void showForwards(Supplier<List<TunnelerStatus.Port>> now) {
+        forwards = Optional.of(now);
+    }
+
+    void showLogins(Supplier<List<TunnelerStatus.Login>> now) {
+        logins = Optional.of(now);
+    }
+
+    void showWarnings(Supplier<List<String>> now) {
+        warnings = Optional.of(now);
     }
 
     boolean intercepts() {
@@ -64,28 +76,18 @@ final class StatusSocket {
     }
 
     /** Blocks for some seconds if the network does not respond. */
-    ObjectNode json() {
-        ObjectNode json = Json.MAPPER.valueToTree(Foreground.await(engine.checked(machine(""))));
-        json.put("pid", ProcessHandle.current().pid());
-        json.put("limits", engine.allowed().toString());
-        engine.portUsers(service -> true).ifPresent(users -> json.put("portUsers", users));
-        frontEnds.forEach((key, state) -> json.set(key, Json.MAPPER.valueToTree(state.get())));
-        return json;
-    }
-
-    /** Made at the first request. A mapper for each would study every record again. */
-    private static final class Json {
-        static final ObjectMapper MAPPER = new ObjectMapper()
-                .registerModule(new SimpleModule()
-                        .addSerializer(Instant.class, ToStringSerializer.instance)
-                        .addSerializer(Optional.class, new StdDelegatingSerializer(new AsText())));
-    }
-
-    /** Like the other texts of a status, it is empty where there is nothing to say. */
-    private static final class AsText extends StdConverter<Optional<?>, String> {
-        @Override
-        public String convert(Optional<?> value) {
-            return value.map(Object::toString).orElse("");
-        }
+    TunnelerStatus now() {
+        return new TunnelerStatus(
+                Foreground.await(engine.checked(machine(""))),
+                ProcessHandle.current().pid(),
+                Optional.of(engine.allowed().toString()),
+                engine.portUsers(service -> true),
+                forwards.map(Supplier::get),
+                Optional.ofNullable(interception).map(Interception::status),
+                logins.map(Supplier::get),
+                paths.get(),
+                proxy,
+                warnings.map(Supplier::get),
+                Optional.empty());
     }
 }

@@ -9,6 +9,7 @@ import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.ShellProxy;
 import io.zitipekko.command.local.StatusText;
+import io.zitipekko.command.local.TunnelerStatus;
 import io.zitipekko.node.agent.AgentProcess;
 import java.io.IOException;
 import java.time.Duration;
@@ -60,8 +61,9 @@ final class TunnelStatusCommand implements Callable<Integer> {
         }
         boolean healthy = true;
         String gap = "";
-        for (JsonNode status : found) {
-            healthy &= StatusText.isHealthy(new ShellProxy(System.getenv()).applyTo(status));
+        for (JsonNode each : found) {
+            TunnelerStatus status = TunnelerStatus.read(new ShellProxy(System.getenv()).applyTo(each));
+            healthy &= StatusText.isHealthy(status);
             if (!json) {
                 Invocation.out().print(gap);
                 new StatusText(status, all ? Integer.MAX_VALUE : StatusText.ROWS, Invocation.out()).print();

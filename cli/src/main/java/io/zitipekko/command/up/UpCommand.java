@@ -10,8 +10,8 @@ import io.zitipekko.command.Launcher;
 import io.zitipekko.command.autostart.Autostart;
 import io.zitipekko.command.autostart.LoginPrompt;
 import io.zitipekko.command.job.JoinOptions;
-import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.ServiceLogins;
+import io.zitipekko.command.local.TunnelerStatus;
 import io.zitipekko.command.local.UpFolder;
 import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.command.run.LimitOptions;
@@ -306,8 +306,8 @@ public final class UpCommand implements Callable<Integer> {
         }
         boolean hasLogin = UpService.TUNNEL.isActive()
                 && (!service || UpService.isCurrent())
-                && url.map(login::hasJoined).orElseGet(() -> LocalTunneler.ask(LocalTunneler.Request.STATUS)
-                        .filter(status -> !status.path("logins").isEmpty())
+                && url.map(login::hasJoined).orElseGet(() -> TunnelerStatus.ask()
+                        .filter(status -> status.eachLogin().findAny().isPresent())
                         .isPresent());
         if (hasLogin) {
             new UpService(Unit.requirePossible("up"), false)

@@ -8,6 +8,7 @@ import io.zitipekko.command.autostart.ReminderTimer;
 import io.zitipekko.command.credentials.SystemBrowser;
 import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.StatusText;
+import io.zitipekko.command.local.TunnelerStatus;
 import io.zitipekko.command.posture.PostureSetup;
 import io.zitipekko.command.ssh.SshClientSetup;
 import io.zitipekko.command.ssh.SshHostSetup;
@@ -180,9 +181,7 @@ record UpService(String script, boolean router) {
     }
 
     private static Map<String, String> problems() {
-        return LocalTunneler.ask(LocalTunneler.Request.STATUS)
-                .map(StatusText::problemsOfIdentities)
-                .orElse(Map.of());
+        return TunnelerStatus.ask().map(StatusText::problemsOfIdentities).orElse(Map.of());
     }
 
     private static Map<String, String> problemOfRouter() {
@@ -196,9 +195,7 @@ record UpService(String script, boolean router) {
     /** The identities of the running tunneler that their networks serve. */
     private static long connected() {
         try {
-            return LocalTunneler.ask(LocalTunneler.Request.STATUS)
-                    .map(StatusText::connected)
-                    .orElse(0L);
+            return TunnelerStatus.ask().map(StatusText::connected).orElse(0L);
         } catch (NodeException | CommandFailure silent) {
             return 0;
         }

@@ -8,6 +8,7 @@ import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.autostart.Autostart;
 import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.StatusText;
+import io.zitipekko.command.local.TunnelerStatus;
 import io.zitipekko.command.local.UpFolder;
 import io.zitipekko.command.tunnel.KeptForwards;
 import io.zitipekko.pki.PkiFolder;
@@ -164,9 +165,7 @@ record UserService(UpHome home) {
 
     private Map<String, String> problems() {
         return responds()
-                ? LocalTunneler.ask(LocalTunneler.Request.STATUS)
-                        .map(StatusText::problemsOfIdentities)
-                        .orElse(Map.of())
+                ? TunnelerStatus.ask().map(StatusText::problemsOfIdentities).orElse(Map.of())
                 : Map.of();
     }
 

@@ -54,7 +54,7 @@ class ShellProxyTest {
     void namesTheVariableThatKeepsWebProgramsFromAService(
             String variables, String host, String port, boolean intercepts, @Nullable String advice) {
         assertThat(shell(variables)
-                        .detour(status(host, port, intercepts), "web", "")
+                        .detour(TunnelerStatus.read(status(host, port, intercepts)), "web", "")
                         .map(ShellProxy.Detour::advice))
                 .isEqualTo(Optional.ofNullable(advice));
     }
@@ -62,7 +62,7 @@ class ShellProxyTest {
     @Test
     void aChosenAddressCountsInPlaceOfTheSubnet() {
         ShellProxy shell = shell("http_proxy=p no_proxy=10.0.0.5");
-        JsonNode status = status("10.0.0.0/24", "1-65535", true);
+        TunnelerStatus status = TunnelerStatus.read(status("10.0.0.0/24", "1-65535", true));
 
         assertThat(shell.detour(status, "web", "10.0.0.5:80")).isEmpty();
         assertThat(shell.detour(status, "web", "tcp:10.0.0.6:80")).isPresent();

@@ -12,6 +12,7 @@ import io.zitipekko.actors.tunneler.EngineSettings;
 import io.zitipekko.actors.tunneler.allow.PortUsers;
 import io.zitipekko.actors.tunneler.overlay.MemoryOverlay;
 import io.zitipekko.actors.tunneler.port.PortSettings;
+import io.zitipekko.bodies.json.Bodies;
 import io.zitipekko.node.agent.TunnelerSocket.Sender;
 import io.zitipekko.transport.address.FreePorts;
 import java.io.IOException;
@@ -66,7 +67,7 @@ final class ForwardRequestsTest {
             requests.add(of("db:" + port), Sender.OWNER);
             requests.add(of("db:" + port), Sender.ROOT);
             assertThat(FreePorts.isFree(port)).isFalse();
-            assertThat(requests.list(any -> Optional.empty()).findValuesAsText("lasts"))
+            assertThat(Bodies.json(requests.list(any -> Optional.empty())).findValuesAsText("lasts"))
                     .containsExactly("kept");
             assertThat(file).hasContent("--port=1081\n--forward=db:" + port);
 
@@ -101,8 +102,8 @@ final class ForwardRequestsTest {
     void aPortIsNotCalledOpenWhileItsLoginIsRefused() throws IOException {
         requests.add(of("db:" + port), Sender.OWNER);
 
-        JsonNode row =
-                requests.list(service -> Optional.of("no login for " + service)).get(0);
+        JsonNode row = Bodies.json(requests.list(service -> Optional.of("no login for " + service)))
+                .get(0);
 
         assertThat(row.path("state").asText()).isEqualTo("refused");
         assertThat(row.path("problem").asText()).isEqualTo("no login for db");
@@ -116,7 +117,7 @@ final class ForwardRequestsTest {
         requests.add(of("prod:1023"), Sender.ROOT);
         assertThatThrownBy(() -> requests.remove(of("prod"), Sender.OTHER)).hasMessageContaining("use sudo");
 
-        assertThat(requests.list(any -> Optional.empty()).findValuesAsText("forward"))
+        assertThat(Bodies.json(requests.list(any -> Optional.empty())).findValuesAsText("forward"))
                 .containsExactly("prod:1024", "prod:1023");
     }
 
@@ -136,7 +137,7 @@ final class ForwardRequestsTest {
         assertThatThrownBy(() -> requests.add(of("db:" + port).put("pid", 1).put("loopback", "0.0.0.0"), Sender.SELF))
                 .hasMessageContaining("expected");
 
-        assertThat(requests.list(any -> Optional.empty())).isEmpty();
+        assertThat(Bodies.json(requests.list(any -> Optional.empty()))).isEmpty();
         assertThat(file).hasContent("--port=1081");
     }
 
@@ -145,7 +146,7 @@ final class ForwardRequestsTest {
         requests.add(of("db:" + port), Sender.SELF);
 
         assertThatThrownBy(() -> requests.add(of("web:" + port), Sender.SELF)).hasMessageContaining("leads to db");
-        assertThat(requests.list(any -> Optional.empty()).findValuesAsText("state"))
+        assertThat(Bodies.json(requests.list(any -> Optional.empty())).findValuesAsText("state"))
                 .containsExactly("open");
     }
 
@@ -153,13 +154,14 @@ final class ForwardRequestsTest {
     void aPortWaitsForAGrant() throws IOException {
         requests.add(of("prod:" + port), Sender.SELF);
         requests.add(of("later:1").put("wait", true), Sender.SELF);
-        assertThat(requests.list(any -> Optional.empty()).findValuesAsText("state"))
+        assertThat(Bodies.json(requests.list(any -> Optional.empty())).findValuesAsText("state"))
                 .containsExactly("waiting", "waiting");
 
         alice.put("prod", true, false, Map.of());
 
-        await().until(() ->
-                requests.list(any -> Optional.empty()).findValuesAsText("state").contains("open"));
+        await().until(() -> Bodies.json(requests.list(any -> Optional.empty()))
+                .findValuesAsText("state")
+                .contains("open"));
     }
 
     @Test
@@ -169,13 +171,13 @@ final class ForwardRequestsTest {
             requests.add(of("db:" + port).put("pid", command.pid()), Sender.SELF);
             assertThatThrownBy(() -> requests.remove(of("db:" + port).put("pid", 1), Sender.SELF))
                     .hasMessageContaining("no local port");
-            assertThat(requests.list(any -> Optional.empty()).findValuesAsText("lasts"))
+            assertThat(Bodies.json(requests.list(any -> Optional.empty())).findValuesAsText("lasts"))
                     .containsExactly("command");
             assertThat(file).hasContent("--port=1081");
         } finally {
             command.destroyForcibly();
         }
 
-        await().until(() -> requests.list(any -> Optional.empty()).isEmpty() && FreePorts.isFree(port));
+        await().until(() -> Bodies.json(requests.list(any -> Optional.empty())).isEmpty() && FreePorts.isFree(port));
     }
 }

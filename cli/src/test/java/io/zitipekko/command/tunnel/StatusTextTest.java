@@ -2,11 +2,14 @@ package io.zitipekko.command.tunnel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.tunneler.status.TunnelStatus;
+import io.zitipekko.bodies.json.Bodies;
 import io.zitipekko.command.edge.diagnosis.PathText;
 import io.zitipekko.command.local.StatusText;
+import io.zitipekko.command.local.TunnelerStatus;
 import io.zitipekko.sdk.json.JsonText;
 import io.zitipekko.transport.direct.PathReport;
 import java.io.ByteArrayOutputStream;
@@ -74,7 +77,7 @@ class StatusTextTest {
                                 .toList()));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-        new StatusText(status, 10, new PrintStream(out, true, StandardCharsets.UTF_8)).print();
+        new StatusText(TunnelerStatus.read(status), 10, new PrintStream(out, true, StandardCharsets.UTF_8)).print();
 
         assertThat(out.toString(StandardCharsets.UTF_8))
                 .containsPattern("busy +db1 +2 +3.0 MB +4.0 kB +direct to 192.0.2.7, 2")
@@ -85,7 +88,7 @@ class StatusTextTest {
     private static String text(int limit) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         new StatusText(
-                        new ObjectMapper().valueToTree(STATUS),
+                        TunnelerStatus.read(Bodies.json(STATUS)),
                         limit,
                         new PrintStream(out, true, StandardCharsets.UTF_8))
                 .print();
@@ -117,11 +120,52 @@ class StatusTextTest {
     private static String text(String json) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         new StatusText(
-                        JsonText.orMissing(json.replace('\'', '"')),
+                        TunnelerStatus.read(JsonText.orMissing(json.replace('\'', '"'))),
                         10,
                         new PrintStream(out, true, StandardCharsets.UTF_8))
                 .print();
         return out.toString(StandardCharsets.UTF_8);
+    }
+
+    /** The status of a tunneler of 0.6.0, with every part. A field may be added, but none may go or change its type. */
+    @Test
+    void theJsonOfTheLastReleaseIsReadAndWrittenWithoutLoss() {
+        JsonNode released = JsonText.orMissing(
+                """
+                {"identities": [{"key": "a.json", "name": "a", "displayName": "a", "problem": "", "verified": ["db"],
+                   "dialed": [{"service": "db", "protocols": ["tcp"], "addresses": ["db.ziti"], "ports": ["80"],
+                     "listening": ["tcp:127.0.0.1:8080"], "problem": "p", "confirmed": true}],
+                   "hosted": [{"service": "web", "server": "s", "instance": "i", "cost": 1, "precedence": "default",
+                     "problem": "p", "failedCheck": "c", "confirmed": true}]}],
+                 "problems": ["p"],
+                 "counters": {"open": 1, "dialed": 2, "hosted": 3, "refused": 4, "overLimit": 5, "droppedDatagrams": 6},
+                 "refusals": [{"time": "2027-01-02T03:04:05.678Z", "service": "db", "client": "c", "reason": "r", "count": 2}],
+                 "resuming": {"resumed": {"a": 1}, "lost": {"b": 2},
+                   "reconnecting": [{"service": "db", "hosted": true, "connections": 1, "since": "2027-01-02T03:04:05.678Z"}]},
+                 "pid": 7, "limits": "none", "portUsers": "root",
+                 "forwards": [{"forward": "db:8080", "protocol": "tcp", "local": "127.0.0.1:8080", "target": "db",
+                   "service": "db", "destination": "", "state": "open", "problem": "", "lasts": "kept"}],
+                 "interception": {"nameServers": ["n"], "pools": ["p"], "addresses": {"db.ziti": ["100.64.0.3"]},
+                   "resolver": {"method": "systemd-resolved", "check": "PASSED", "advice": ["a"]},
+                   "collisions": ["c"], "notices": ["n"], "problem": "",
+                   "counters": {"names": 1, "refusedNames": 2, "refusedQueries": 3, "droppedDatagrams": 4}},
+                 "logins": [{"file": "a.json", "person": "", "expiresAt": "", "expired": false, "refused": true, "text": "t"}],
+                 "paths": [{"service": "db", "hosted": false, "peer": "p", "open": 1, "direct": 1, "directBytes": 2,
+                   "routedBytes": 3, "address": "a", "text": "t"}],
+                 "proxy": {"address": "127.0.0.1:1080", "pacUrl": "u"}, "warnings": ["w"]}""");
+
+        assertKeeps(JsonText.orMissing(JsonText.of(Bodies.json(TunnelerStatus.read(released)))), released, "");
+    }
+
+    private static void assertKeeps(JsonNode written, JsonNode released, String path) {
+        released.properties()
+                .forEach(field ->
+                        assertKeeps(written.path(field.getKey()), field.getValue(), path + "/" + field.getKey()));
+        if (released.isArray()) {
+            assertKeeps(written.path(0), released.path(0), path);
+        } else if (released.isValueNode()) {
+            assertThat(written).as(path).isEqualTo(released);
+        }
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.ShellProxy;
 import io.zitipekko.command.local.StatusText;
+import io.zitipekko.command.local.TunnelerStatus;
 import io.zitipekko.command.local.UpIdentity;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.sdk.login.LoginException;
@@ -189,7 +190,7 @@ public final class ExplainCommand implements Callable<Integer> {
     private Steps withShell(Steps steps, String service) {
         ShellProxy shell = new ShellProxy(System.getenv());
         if (shell.isSet() && !steps.hasFailed()) {
-            LocalTunneler.ask(LocalTunneler.Request.STATUS)
+            TunnelerStatus.ask()
                     .flatMap(status -> shell.detour(status, service, choice.address))
                     .ifPresent(detour -> steps.unknown("shell", detour.text(), detour.advice()));
         }

@@ -1,6 +1,7 @@
 package io.zitipekko.command.edge.diagnosis;
 
 import io.zitipekko.command.ByteText;
+import io.zitipekko.command.local.TunnelerStatus;
 import io.zitipekko.sdk.TunnelerView;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.transport.direct.PathReport;
@@ -10,27 +11,10 @@ import java.util.stream.Stream;
 
 /** How connections travel, for people. It calls a path direct only while data takes it. */
 public final class PathText {
-    /**
-     * One service and peer in a tunneler's status.
-     *
-     * @param direct the open connections that use a direct path now
-     * @param address the other end of the direct path; empty if there is none
-     */
-    public record Row(
-            String service,
-            boolean hosted,
-            String peer,
-            int open,
-            int direct,
-            long directBytes,
-            long routedBytes,
-            String address,
-            String text) {}
-
     private PathText() {}
 
-    public static Row row(PathReport report) {
-        return new Row(
+    public static TunnelerStatus.Paths row(PathReport report) {
+        return new TunnelerStatus.Paths(
                 report.service(),
                 report.hosted(),
                 report.peer(),

@@ -15,6 +15,7 @@ import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.ShellProxy;
 import io.zitipekko.command.local.StatusText;
+import io.zitipekko.command.local.TunnelerStatus;
 import io.zitipekko.command.local.UpIdentity;
 import io.zitipekko.command.systemd.Rollback;
 import io.zitipekko.management.ManagementClient;
@@ -51,9 +52,7 @@ public final class StatusCommand implements Callable<Integer> {
     public Integer call() {
         if (countsConnected) {
             Invocation.out()
-                    .println(LocalTunneler.ask(LocalTunneler.Request.STATUS)
-                            .map(StatusText::connected)
-                            .orElse(0L));
+                    .println(TunnelerStatus.ask().map(StatusText::connected).orElse(0L));
             return 0;
         }
         Rollback.warn();
@@ -65,15 +64,15 @@ public final class StatusCommand implements Callable<Integer> {
         }
         // First, because it also has something to say when no controller is reachable.
         if (!json.isRequested() && tunneler.isPresent()) {
-            new StatusText(tunneler.get(), StatusText.ROWS, Invocation.out()).print();
+            new StatusText(TunnelerStatus.read(tunneler.get()), StatusText.ROWS, Invocation.out()).print();
             Invocation.out().print(administrator ? System.lineSeparator() : "");
         }
         ObjectNode health = administrator
                 ? ManagementClient.object(SavedLogin.load().client().get("diagnosis/status?limit=" + limit))
                 : JsonNodeFactory.instance.objectNode().put("healthy", true);
         StatusBody network = Bodies.read(health, StatusBody.class);
-        boolean healthy =
-                network.healthy() && tunneler.map(StatusText::isHealthy).orElse(true);
+        boolean healthy = network.healthy()
+                && tunneler.map(TunnelerStatus::read).map(StatusText::isHealthy).orElse(true);
         if (json.isRequested()) {
             tunneler.ifPresent(status -> health.set("tunneler", status));
             json.printData(health.put("healthy", healthy));

@@ -116,7 +116,7 @@ class TunnelCommandIT {
     private static void awaitStatus(RunningTunnel tunnel, String pattern) {
         await().atMost(MiniOverlay.PATIENCE).untilAsserted(() -> {
             ByteArrayOutputStream out = new ByteArrayOutputStream();
-            new StatusText(tunnel.status().json(), StatusText.ROWS, new PrintStream(out, true, StandardCharsets.UTF_8))
+            new StatusText(tunnel.status().now(), StatusText.ROWS, new PrintStream(out, true, StandardCharsets.UTF_8))
                     .print();
             assertThat(out.toString(StandardCharsets.UTF_8)).containsPattern(pattern);
         });

@@ -209,7 +209,7 @@ public final class Interception {
                 settings.nameServer().addresses().stream().map(AddressText::of).toList(),
                 pool.ranges().stream().map(PoolRange::toString).toList(),
                 addresses,
-                resolver.status(),
+                InterceptionStatus.Resolver.of(resolver.status()),
                 watch.collidingRoutes(),
                 watch.findings().notices(),
                 tproxy.outcome().problem(),

@@ -19,11 +19,21 @@ public record InterceptionStatus(
         List<String> nameServers,
         List<String> pools,
         Map<String, List<String>> addresses,
-        SystemResolver.Status resolver,
+        Resolver resolver,
         List<String> collisions,
         List<String> notices,
         String problem,
         Counters counters) {
+    /** A {@link SystemResolver.Status} as text, which a command of another release can read. */
+    public record Resolver(String method, String check, List<String> advice) {
+        static Resolver of(SystemResolver.Status status) {
+            return new Resolver(
+                    status.method().map(Object::toString).orElse(""),
+                    status.check().name(),
+                    status.advice());
+        }
+    }
+
     /**
      * @param names those that have an address
      * @param refusedNames how often a name got no address because of a limit

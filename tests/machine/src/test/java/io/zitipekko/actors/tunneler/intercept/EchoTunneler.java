@@ -85,7 +85,7 @@ public final class EchoTunneler {
                 found.passed().forEach(service -> services.put(service, ""));
                 System.out.println("tested " + services + " " + found.general() + " "
                         + found.notices() + " by "
-                        + interception.status().resolver().method().orElse(null));
+                        + interception.status().resolver().method());
             }
         }
         interception.close().toCompletableFuture().join();
