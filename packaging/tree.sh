@@ -10,14 +10,13 @@ brief=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC)
 # What all platforms have.
 make_trees() { # PLATFORM...
   say "copying libraries …"
-  local each folder targets=() asm=("$distribution"/lib/asm-[0-9]*.jar)
+  local each folder asm=("$distribution"/lib/asm-[0-9]*.jar)
+  "$jdk/bin/java" "${brief[@]}" -cp "${asm[0]}" "$packaging/PackagedJars.java" "$distribution/lib" "$work/jars"
   for each; do
     folder=$(tree_of "$each")
-    mkdir -p "$folder"/{bin,lib}
-    targets+=("$each=$folder/lib")
+    mkdir -p "$folder/bin"
+    cp -R "$work/jars" "$folder/lib"
   done
-  "$jdk/bin/javac" "${brief[@]/#/-J}" -cp "${asm[0]}" -d "$work/tools" "$packaging"/{PackagedJars,UsedMethods}.java
-  "$jdk/bin/java" "${brief[@]}" -Xmx768m -cp "$work/tools:${asm[0]}" PackagedJars "$distribution/lib" "${targets[@]}"
   "$jdk/bin/java" "${brief[@]}" "-Dziti.launcher=$folder/bin/$name" -cp "$folder/lib/*:$folder/lib/server/*" "$packaging/CommandLineManual.java" \
     "$main" "$version" "$(date -u -d "@$epoch" +%F)" "$work/share"
   cp -R "$packaging/grafana" "$packaging/prometheus" "$work/share"
@@ -57,7 +56,12 @@ make_runtime() { # JLINK JDK FOLDER OPTION...
   # Nobody names the last ones in code: they bring elliptic curves, sockets' options, more character sets, and the means to look into a running node.
   "$1" "${brief[@]/#/-J}" --add-modules java.base,java.instrument,java.logging,java.management,java.naming,java.net.http,java.sql,java.xml,jdk.httpserver \
     --add-modules jdk.unsupported,jdk.crypto.ec,jdk.net,jdk.management,jdk.charsets,jdk.zipfs,jdk.jfr,jdk.jcmd \
-    --strip-java-debug-attributes --no-header-files --no-man-pages --compress=$compression --output "${@:3}"
+    --no-header-files --no-man-pages --compress=$compression --output "${@:3}"
+  # The JDK searches the class path for each listed provider that it lacks, and loads all of Bouncy Castle's algorithms on the way.
+  local security=$3/conf/security/java.security
+  awk -F= '/^security\.provider\./ { if ($2 !~ /SunJGSS|XMLDSig|SunPCSC|JdkSASL|SunPKCS11/) print "security.provider." (++n) "=" $2; next } 1' \
+    "$security" >"$security.new"
+  mv "$security.new" "$security"
   # jlink leaves these out, and the SBOM needs them.
   sed -nE 's/\r*$//; /^(IMPLEMENTOR|JAVA_VERSION_DATE)=/p' "$2/release" >>"$3/release"
 }
@@ -77,8 +81,6 @@ make_linux_tree() { # OTHER-PLATFORM...
   local runtime=$!
   make_trees "$@" "$platform"
   wait $runtime
-  # Only a crash report shows these symbols. PackagedJars uses the same program.
-  strip "$tree/runtime/lib/server/libjvm.so" || say "warning: without 'strip' the packages for Linux are 12 MiB larger: install binutils"
   # From Java 25 on each archive has the classes of the JDK and of the program.
   [ "$java_version" -ge 25 ] || "$tree/runtime/bin/java" -Xshare:dump -Xlog:disable -Xlog:all=error:stderr >/dev/null
   add_launcher "$tree"

@@ -15,19 +15,15 @@ debs=("$dist"/ziti-pekko_"$version"_*.deb)
 mkdir "$work/other place"
 tar -C "$work/other place" -xzf "$packages"-linux-*.tar.gz
 tree="$work/other place/ziti-pekko-$version"
-size=$(du -m --apparent-size "$packages"-linux-*.tar.gz | cut -f 1)
-unpacked=$(du -sm --apparent-size "$tree" | cut -f 1)
-say "archive: $size MiB, unpacked $unpacked MiB"
-# docs/install.md states these sizes. Our own code adds little, so a twentieth more has another cause.
-((size * 20 <= 144 * 21 && unpacked * 20 <= 422 * 21)) \
-  || fail "that is over 5% more than 144 and 422: is a new library needed, and all of its parts? Does a role load classes that it does not need? See packaging/PackagedJars.java"
-native_libraries() { # TREE
-  python3 -c 'import sys, zipfile; print(*(n for jar in sys.argv[1:] for n in zipfile.ZipFile(jar).namelist()), sep="\n")' "$1"/lib/{,server/}*.jar \
-    | grep -E '\.(so|dll|dylib|jnilib)$'
+tests/system/packages/size.sh 'full package' "$packages"-linux-*.tar.gz "$tree"
+has_tested_libraries() { # TREE
+  local jar
+  for jar in cli/target/dist/lib/*.jar; do
+    case ${jar##*/} in ziti-pekko-*) continue ;; esac
+    cmp -s "$jar" "$1/lib/${jar##*/}" || cmp -s "$jar" "$1/lib/server/${jar##*/}" || fail "$1 lacks ${jar##*/}, or has changed it"
+  done
 }
-natives=$(native_libraries "$tree" | sed 's:.*/::; s/[-.].*//' | LC_ALL=C sort | xargs)
-[ "$natives" = "libamazonCorrettoCryptoProvider libconscrypt_openjdk_jni libjnidispatch libsodium libsqlitejdbc" ] \
-  || { say "the jars have the native libraries $natives: is each one used? See packaging/PackagedJars.java"; exit 1; }
+has_tested_libraries "$tree"
 # Only a JDK as new as the runtime reads all classes that the runtime would load.
 beside modules env "JAVA_HOME=$(sed -n 's/.*bundling Java [^ ]* from //p' "$dist/build.txt" | tail -n 1)" tests/system/packages/runtime-modules.sh "$tree"
 [ "$("$tree/bin/ziti-pekko" --version)" = "ziti-pekko $version${commit:+ (commit $commit)}" ]
@@ -48,6 +44,7 @@ for command in 'edge --help' 'controller run missing.yml' 'router run missing.ym
   [ -z "$regions" ] || grep -q 'Mapped static  *region' "$work/classes"
   if grep 'Mapped static  *region.*(Code)' "$work/classes"; then say "the archive of '$command' has machine code, which other CPUs may lack"; exit 1; fi
 done
+if grep -l 'provider/BouncyCastlePQCProvider' "$tree"/lib/{,server/}*.jsa; then fail "these roles load a provider that they do not use: see packaging/tree.sh"; fi
 JAVA_TOOL_OPTIONS=-Xshare:off "$tree/bin/ziti-pekko" --version >/dev/null 2>&1
 # In a second tree, a jar is replaced by one of the same age.
 cp -al "$tree" "$work/patched"
@@ -73,9 +70,7 @@ ln -s "$portable/bin/ziti-pekko" "$work/linked"
 (cd "$work" && bash --posix ./linked pki create root --pki-root pki --trust-domain example.com 2>log.portable)
 [ ! -s "$work/log.portable" ]
 [ -f "$portable/bin/ziti-pekko.cmd" ]
-# Conscrypt, JNA, libsodium and SQLite, for two Macs, two Linuxes and Windows. Amazon's provider is there only for this machine.
-natives=$(native_libraries "$portable" | grep -v amazon | sed 's/.*\.//; s/jnilib/dylib/' | sort | uniq -c | xargs)
-[ "$natives" = "4 dll 8 dylib 8 so" ] || fail "the portable archive has these native libraries: $natives"
+has_tested_libraries "$portable"
 if JAVA_HOME='' PATH="$work/no java" "$portable/bin/ziti-pekko" --version 2>"$work/log.no-java"; then exit 1; fi
 grep -q 'no JDK found: install OpenJDK 17' "$work/log.no-java"
 

@@ -18,10 +18,7 @@ refuses() { # WHAT ARGUMENT...
   [[ $(<refusal) == "ziti-pekko: $1 needs the full package, ziti-pekko,"* && $(wc -l <refusal) = 1 ]] || fail "$(<refusal)"
 }
 
-size=$(du -m --apparent-size "$archive" | cut -f 1)
-unpacked=$(du -sm --apparent-size "$tree" | cut -f 1)
-say "client: $size MiB, unpacked $unpacked MiB"
-((size * 20 <= 76 * 21 && unpacked * 20 <= 189 * 21)) || fail "that is over 5% more than 76 and 189: does the client need each jar in its lib? See packaging/PackagedJars.java"
+"$OLDPWD/tests/system/packages/size.sh" client "$archive" "$tree"
 facts() { (cd "$1" && xargs -d '\n' stat -c '%N %a %s %Y'); } # TREE <PATHS
 diff <(facts "$full" <"$full/lib/client.list") <(find "$tree" ! -type d -printf '%P\n' | LC_ALL=C sort | facts "$tree")
 if grep -E 'ratis|sqlite|pekko-(http|remote|cluster|controller|router)' "$full/lib/client.list"; then fail "these are for servers"; fi

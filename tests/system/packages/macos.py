@@ -74,12 +74,13 @@ def check_files(tree: Path, cpu: str) -> None:
     paths = list(tree.rglob("*"))
     require(all(path.stat().st_mode & 0o006 == 0o004 for path in paths), "others may write a file, or may not read it")
     require(len({str(path).lower() for path in paths}) == len(paths), "two names differ only in case")
-    found = []
+    found = set()
     for jar in map(zipfile.ZipFile, tree.glob("lib/*.jar")):
         for name in jar.namelist():
-            if name.endswith((".dylib", ".jnilib", ".so", ".dll")):
+            # The jars have libraries for other systems too. That of lazysodium is only a fallback for the newer one in our jar.
+            if name.endswith((".dylib", ".jnilib")) and "lazysodium" not in str(jar.filename) and code_for(cpu, jar.read(name)):
                 check_code(name, jar.read(name), cpu, set())
-                found.append(Path(name).stem.split("-")[0])
+                found.add(Path(name).stem.split("-")[0])
     require(sorted(found) == ["libconscrypt_openjdk_jni", "libjnidispatch", "libsodium"], f"the jars have {found}")
 
 

@@ -117,7 +117,7 @@ install_tools() {
   local missing=() tool
   [ -n "$(jdks)" ] || missing+=(openjdk-17-jdk-headless)
   python3 -c 'import venv, ensurepip' 2>/dev/null || missing+=(python3-venv)
-  for tool in mvn:maven git:git curl:curl jq:jq npm:npm age:age pgrep:procps openssl:openssl pebble:pebble strip:binutils; do command -v "${tool%:*}" >/dev/null || missing+=("${tool#*:}"); done
+  for tool in mvn:maven git:git curl:curl jq:jq npm:npm age:age pgrep:procps openssl:openssl pebble:pebble; do command -v "${tool%:*}" >/dev/null || missing+=("${tool#*:}"); done
   # For the tests in network namespaces.
   for tool in nft:nftables ip:iproute2 ssh:openssh-client sshd:openssh-server dig:bind9-dnsutils psql:postgresql-client iperf3:iperf3 \
     dnsmasq:dnsmasq-base conntrack:conntrack; do
