@@ -35,7 +35,7 @@ public final class OptionGroups {
               Connections: resume-timeout direct
             server
               Common options: address router-port home service hardened strict
-              Public name: acme acme-.*
+              Public name: acme acme-.* public-.*
               Cluster: join cluster-port fleet-port
               Addresses: new-name load-balancer
             invite

@@ -12,6 +12,7 @@ import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.command.run.ControllerRun;
 import io.zitipekko.command.run.Foreground;
+import io.zitipekko.command.run.ReadyPort;
 import io.zitipekko.command.run.RouterFolder;
 import io.zitipekko.command.run.RouterRun;
 import io.zitipekko.command.run.ServiceManager;
@@ -95,6 +96,8 @@ final class RunningServer {
     /** The latest start. */
     private volatile @Nullable Controller running;
 
+    private final Optional<ReadyPort> readyPort = ReadyPort.wanted();
+
     private Optional<OwnRouter> ownRouter = Optional.empty();
     private CompletableFuture<?> trusting = CompletableFuture.completedFuture(null);
     private final LogOnce untrusted = new LogOnce();
@@ -135,6 +138,7 @@ final class RunningServer {
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : new CommandFailure(Explanation.of(e), e);
         } finally {
+            readyPort.ifPresent(port -> port.set(false));
             Foreground.hasStopped(
                     routerStart.handle((started, failure) -> router.stop()).thenCompose(stop -> stop));
             Foreground.hasStopped(controller.stop());
@@ -372,6 +376,9 @@ final class RunningServer {
                 Controller now = latest();
                 peers.look(now.node().context());
                 trustRouter();
+                // By now the login is saved and the router runs, so the next command works.
+                readyPort.ifPresent(port ->
+                        port.set(now.node().context().model().storeFault().isEmpty()));
                 CertificateAuthority present = now.config().settings().trust().signer();
                 // Daily, and after a rotation of the CA.
                 if (present.equals(signer) && System.nanoTime() - kept < TimeUnit.DAYS.toNanos(1)) {

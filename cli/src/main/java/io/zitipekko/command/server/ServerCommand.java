@@ -33,6 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -108,7 +109,7 @@ public final class ServerCommand implements Callable<Integer> {
     AddressChange newName = new AddressChange();
 
     @Mixin
-    AcmeOptions acme = new AcmeOptions();
+    PublicNameOptions publicName = new PublicNameOptions();
 
     @Mixin
     FleetPortOption fleet = new FleetPortOption();
@@ -174,7 +175,7 @@ public final class ServerCommand implements Callable<Integer> {
                 check(files, config);
             }
             config = newName.apply(files, config);
-            config = acme.apply(files, config);
+            config = publicName.apply(files, config);
             config = fleet.apply(files, config);
             config = loadBalancers.apply(files, config);
             if (step != null) {
@@ -213,7 +214,7 @@ public final class ServerCommand implements Callable<Integer> {
         if (router != own.port()) {
             requireFree(router, taken, "--router-port");
         }
-        acme.check(own.host(), taken);
+        publicName.check(own.host(), taken);
         loadBalancers.ranges();
         if (join == null) {
             return () -> files.create(own, router, Passwords.random());
@@ -244,12 +245,19 @@ public final class ServerCommand implements Callable<Integer> {
         });
     }
 
+    private boolean isAddress(String host, int port) {
+        TransportAddress given = AddressOption.read(address, port);
+        return given.host().equalsIgnoreCase(host) && given.port() == port;
+    }
+
     /** A unit file repeats the options of the first run. They may stay, but they change nothing. */
     private void check(ServerHome files, ControllerConfig config) {
         TransportAddress known =
                 TransportAddress.parse("tls:" + config.settings().edgeApi().hostAndPort());
+        // A container repeats its command at each start, so --address must be able to have the new name at once.
         if (!address.isEmpty()
-                && !AddressOption.read(address, known.port()).hostAndPort().equalsIgnoreCase(known.hostAndPort())) {
+                && Stream.of(known.host(), Objects.requireNonNullElse(newName.host, known.host()))
+                        .noneMatch(host -> isAddress(host, known.port()))) {
             throw new CommandFailure(
                     "--address " + address + ": the network in " + files.folder() + " has the address "
                             + known.hostAndPort()

@@ -52,7 +52,7 @@ record RunningTunnel(
         Supplier<CompletionStage<?>> close = () -> CompletableFuture.completedStage(Done.done());
         try {
             close = frontEnd.start(system, engine);
-            ReadyPort.startIfWanted(system, engine);
+            TunnelReadiness.startIfWanted(system, engine);
             StatusSocket status = StatusSocket.open(system, engine, logins::paths);
             List<CompletionStage<?>> named = new ArrayList<>();
             files.forEach(file -> named.add(logins.add(file)));

@@ -4,8 +4,15 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.TerminalText;
+import io.zitipekko.sdk.enroll.Enrollment;
+import io.zitipekko.sdk.enroll.NetworkUrl;
+import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.text.PastedToken;
+import java.security.cert.X509Certificate;
 import java.text.ParseException;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -54,6 +61,20 @@ record PastedInvitation(String jwt, JWTClaimsSet claims, Optional<String> addres
 
     private static CommandFailure incomplete() {
         return new CommandFailure("no complete enrollment token found: copy the whole line that 'invite' printed");
+    }
+
+    /** Compares CAs, because a network has several names. Blocks, and does not spend the token. */
+    void requireOf(NetworkUrl network) {
+        if (Collections.disjoint(authorities(network.networkToken()), authorities(jwt))) {
+            throw new CommandFailure(
+                    "the token is of the network at " + TerminalText.line(String.valueOf(claims.getIssuer())) + ", and "
+                            + network.address() + " is another one: correct the URL, or get a token there");
+        }
+    }
+
+    private static List<X509Certificate> authorities(String token) {
+        return Pem.certificates(
+                Objects.requireNonNull(Enrollment.controller(token).ca()).substring("pem:".length()));
     }
 
     String method() {

@@ -64,7 +64,7 @@ public final class UpCommand implements Callable<Integer> {
             paramLabel = "URL|TOKEN",
             description =
                     "The network's URL. Or the token, a file that holds it, or - for standard input. Other users can see arguments, so"
-                            + " pass an enrollment key in a file.")
+                            + " pass an enrollment key in a file. With the URL before it, a token of another network is refused.")
     List<String> words = List.of();
 
     @Option(
@@ -165,8 +165,11 @@ public final class UpCommand implements Callable<Integer> {
         Optional<List<String>> ssh = ssh(given, script.isPresent());
         UpHome home =
                 new UpHome(folder != null ? folder : (script.isPresent() ? UpFolder.OF_ROOT : UpFolder.usual()).path());
-        Optional<NetworkUrl> url =
+        Optional<NetworkUrl> named =
                 words.stream().filter(NetworkUrl::looksLike).findFirst().map(NetworkUrl::parse);
+        // Before a token, the URL starts no login. It only says which network the token must be of.
+        boolean withToken = words.size() > 1 && NetworkUrl.looksLike(words.get(0));
+        Optional<NetworkUrl> url = named.filter(any -> !withToken);
         UpLogin login = new UpLogin(home, url, tunneler.credentials(), key);
         if (!forUser && mayOnlyLogIn(url, given) && loggedInForAnother(home, login, url)) {
             return 0;
@@ -178,7 +181,13 @@ public final class UpCommand implements Callable<Integer> {
         if (join.isGiven()) {
             return runAsJob(home, given);
         }
-        UpChoice choice = UpChoice.of(home, words, url.isPresent(), address, service);
+        UpChoice choice =
+                UpChoice.of(home, words.subList(withToken ? 1 : 0, words.size()), url.isPresent(), address, service);
+        if (withToken) {
+            choice.token()
+                    .filter(token -> !home.hasUsed(token))
+                    .ifPresent(token -> token.requireOf(named.orElseThrow()));
+        }
         if (script.isPresent()) {
             if (choice.forRouter() && !sshUsers.isEmpty()) {
                 throw new CommandFailure(

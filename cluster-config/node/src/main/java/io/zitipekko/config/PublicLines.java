@@ -11,10 +11,16 @@ public final class PublicLines {
     private PublicLines() {}
 
     /** @param bind empty for the default */
-    public static String of(HostPort address, Optional<HostPort> bind, PublicName.Acme acme) {
+    public static String of(HostPort address, Optional<HostPort> bind, PublicName.Source source) {
         return "public:\n  address: " + address + "\n"
                 + bind.map(at -> "  interface: " + quoted(at.toString()) + "\n").orElse("")
-                + "  acme:\n    directory: " + quoted(acme.directory().toString()) + "\n"
+                + (source instanceof PublicName.Files files
+                        ? "  cert: " + quoted(files.cert()) + "\n  key: " + quoted(files.key()) + "\n"
+                        : of((PublicName.Acme) source));
+    }
+
+    private static String of(PublicName.Acme acme) {
+        return "  acme:\n    directory: " + quoted(acme.directory().toString()) + "\n"
                 + acme.ca()
                         .map(file -> "    ca: " + quoted(file.toString()) + "\n")
                         .orElse("")

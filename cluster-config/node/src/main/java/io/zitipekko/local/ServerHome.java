@@ -227,10 +227,14 @@ public record ServerHome(Path folder) {
      *
      * @param bind empty for the default
      */
-    public void setPublicName(HostPort address, Optional<HostPort> bind, PublicName.Acme acme) {
-        acme.ca().ifPresent(MinimalConfigs::requireUsable);
+    public void setPublicName(HostPort address, Optional<HostPort> bind, PublicName.Source source) {
+        if (source instanceof PublicName.Files files) {
+            Stream.of(files.cert(), files.key()).map(Path::of).forEach(MinimalConfigs::requireUsable);
+        } else {
+            ((PublicName.Acme) source).ca().ifPresent(MinimalConfigs::requireUsable);
+        }
         editController(before -> {
-            String section = PublicLines.of(address, bind, acme);
+            String section = PublicLines.of(address, bind, source);
             String rest = PUBLIC.matcher(before).replaceAll("").stripTrailing();
             return rest + (before.contains("\r\n") ? "\r\n" + section.replace("\n", "\r\n") : "\n" + section);
         });

@@ -466,6 +466,23 @@ class ServerIT {
     }
 
     @Test
+    void aUrlBeforeATokenMustLeadToItsNetworkAndStartsNoLogin() {
+        String url =
+                cli.call(() -> JoinUrl.of(cli.login(), cli.login().client())).orElseThrow();
+        String other = url.replaceFirst("=.*", "=" + "A".repeat(43));
+        String token = invite("pod");
+
+        assertThat(cli.refusal("up", other, token, "--enroll-only", "--home", machine("pod")))
+                .contains("under the pinned CA");
+        run("up", url, token, "--enroll-only", "--home", machine("pod"));
+
+        assertThat(list("identities", "name=\"pod\"").at("/0/authenticators").has("cert"))
+                .isTrue();
+        // A later start asks no server, so it works during an outage too.
+        run("up", other, token, "--enroll-only", "--home", machine("pod"));
+    }
+
+    @Test
     void aKeyEnrollsEachMachineOnceUntilItIsRevoked() throws IOException {
         String key = invite("ci --uses 5 --expires 2d --role runners --ephemeral");
 

@@ -20,12 +20,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** No server runs here, so no ACME server is asked. */
-final class AcmeOptionsTest {
+final class PublicNameOptionsTest {
     @TempDir
     Path folder;
 
-    private static AcmeOptions options(String words) {
-        return CommandLine.populateCommand(new AcmeOptions(), words.isEmpty() ? new String[0] : words.split(" "));
+    private static PublicNameOptions options(String words) {
+        return CommandLine.populateCommand(new PublicNameOptions(), words.isEmpty() ? new String[0] : words.split(" "));
     }
 
     private ServerHome home(int port, int routerPort) {
@@ -63,6 +63,22 @@ final class AcmeOptionsTest {
         assertThat(Files.readString(file)).containsOnlyOnce("public:").contains("# Later\r\nmaxStaleness: 1h\r\n");
     }
 
+    @Test
+    void anOwnCertificateReplacesAcmeAndItsLossStopsNoLaterStart() throws IOException {
+        ServerHome home = home(443, 443);
+        Path cert = Files.createFile(folder.resolve("public.pem"));
+        Path key = Files.createFile(folder.resolve("public.key"));
+        String own = "--public-name net.example.com --public-cert " + cert + " --public-key " + key;
+        apply(home, "--acme net.example.com");
+
+        PublicName name = apply(home, own);
+
+        assertThat(name.source()).isEqualTo(new PublicName.Files(cert.toString(), key.toString()));
+        Files.delete(key);
+        assertThat(apply(home, own)).isEqualTo(name);
+        assertThat(apply(home, "--acme net.example.com").source()).isInstanceOf(PublicName.Acme.class);
+    }
+
     @ParameterizedTest
     @CsvSource({"443, 3022", "1280, 443"})
     void theNetworksOwnNameIsRefusedAtItsPortsAndChangesNothing(int port, int routerPort) throws IOException {
@@ -84,7 +100,11 @@ final class AcmeOptionsTest {
         "--acme net.example.com --acme-directory http://ca.invalid, https://",
         "--acme net.example.com --acme-email nobody, e-mail address",
         "--acme net.example.com --acme-ca missing.pem, cannot be read",
-        "--acme-email ops@example.com, need --acme"
+        "--acme-email ops@example.com, need --acme",
+        "--public-name net.example.com, give all three",
+        "--public-cert a.pem --public-key b.pem, give all three",
+        "--acme net.example.com --public-name net.example.com, leave out one",
+        "--public-name net.example.com --public-cert missing.pem --public-key b.pem, missing.pem cannot be read"
     })
     void aFirstRunRefusesWrongOptions(String words, String message) {
         assertThatThrownBy(() -> options(words).check("ziti.example.com", Set.of(443)))

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options of {@code server} for a public name. They are kept in the controller's config file. */
-final class AcmeOptions {
+final class PublicNameOptions {
     @Option(
             names = "--acme",
             paramLabel = "NAME[:PORT]",
@@ -44,6 +44,24 @@ final class AcmeOptions {
     @Nullable
     String email;
 
+    @Option(
+            names = "--public-name",
+            paramLabel = "NAME[:PORT]",
+            description = "Like --acme, but with your own certificate. Needs --public-cert and --public-key.")
+    @Nullable
+    String ownName;
+
+    @Option(
+            names = "--public-cert",
+            paramLabel = "FILE",
+            description = "That certificate with its chain, in PEM. The server notices when the file is renewed.")
+    @Nullable
+    Path cert;
+
+    @Option(names = "--public-key", paramLabel = "FILE", description = "Its private key, in PEM.")
+    @Nullable
+    Path key;
+
     /**
      * Checks the options before a first run writes anything.
      *
@@ -51,15 +69,15 @@ final class AcmeOptions {
      */
     void check(String ownHost, Set<Integer> ports) {
         address().ifPresent(address -> {
-            acme(Optional.empty());
+            source(Optional.empty());
             if (!ports.contains(address.port())) {
-                ServerCommand.requireFree(address.port(), new HashSet<>(), "--acme NAME:PORT");
+                ServerCommand.requireFree(address.port(), new HashSet<>(), option() + " NAME:PORT");
                 return;
             }
             try {
                 PublicSection.requireOtherHost(address, ownHost);
             } catch (ConfigException e) {
-                throw new CommandFailure("--acme: " + e.getMessage(), e);
+                throw new CommandFailure(option() + ": " + e.getMessage(), e);
             }
         });
     }
@@ -71,11 +89,9 @@ final class AcmeOptions {
             return config;
         }
         Optional<PublicName> known = config.settings().publicName();
-        PublicName.Acme acme = acme(known.map(PublicName::source)
-                .filter(PublicName.Acme.class::isInstance)
-                .map(PublicName.Acme.class::cast));
+        PublicName.Source source = source(known.map(PublicName::source));
         if (known.map(PublicName::address).equals(address)
-                && known.get().source().equals(acme)) {
+                && known.get().source().equals(source)) {
             return config;
         }
         home.setPublicName(
@@ -83,7 +99,7 @@ final class AcmeOptions {
                 known.filter(old -> old.address().port() == address.get().port())
                         .map(PublicName::bind)
                         .filter(bind -> bind.port() != address.get().port()),
-                acme);
+                source);
         return ControllerConfigReader.readOnce(home.controllerFile());
     }
 
@@ -91,12 +107,44 @@ final class AcmeOptions {
         if (name == null && (directory != null || ca != null || email != null)) {
             throw new CommandFailure("--acme-directory, --acme-ca and --acme-email need --acme NAME");
         }
-        return parsed("--acme", name, PublicSection.ADDRESS, PublicSection::address);
+        if (name != null && ownName != null) {
+            throw new CommandFailure("--acme and --public-name both name the public name: leave out one of them");
+        }
+        if ((ownName == null) != (cert == null) || (ownName == null) != (key == null)) {
+            throw new CommandFailure("--public-name, --public-cert and --public-key need each other: give all three");
+        }
+        return parsed(option(), ownName == null ? name : ownName, PublicSection.ADDRESS, PublicSection::address);
+    }
+
+    private String option() {
+        return ownName == null ? "--acme" : "--public-name";
+    }
+
+    private PublicName.Source source(Optional<PublicName.Source> known) {
+        if (cert == null || key == null) {
+            return acme(known.filter(PublicName.Acme.class::isInstance).map(PublicName.Acme.class::cast));
+        }
+        PublicName.Files files = new PublicName.Files(
+                cert.toAbsolutePath().normalize().toString(),
+                key.toAbsolutePath().normalize().toString());
+        // A renewal that has gone wrong must not keep the network from starting. 'status' reports it.
+        if (!known.equals(Optional.of(files))) {
+            requireReadable("--public-cert", cert);
+            requireReadable("--public-key", key);
+        }
+        return files;
+    }
+
+    private static void requireReadable(String option, Path file) {
+        if (!Files.isReadable(file) || Files.isDirectory(file)) {
+            throw new CommandFailure(option + " " + file + " cannot be read (expected: a PEM file that the user "
+                    + System.getProperty("user.name") + " may read)");
+        }
     }
 
     private PublicName.Acme acme(Optional<PublicName.Acme> known) {
-        if (ca != null && !Files.isReadable(ca)) {
-            throw new CommandFailure("--acme-ca " + ca + " cannot be read (expected: a PEM file)");
+        if (ca != null) {
+            requireReadable("--acme-ca", ca);
         }
         URI server = parsed("--acme-directory", directory, PublicSection.DIRECTORY, PublicSection::directory)
                 .or(() -> known.map(PublicName.Acme::directory))

@@ -3,6 +3,7 @@ package io.zitipekko.command.tunnel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.actors.tunneler.status.TunnelStatus;
+import io.zitipekko.command.run.ReadyPort;
 import io.zitipekko.transport.address.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -10,9 +11,9 @@ import java.net.Socket;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class ReadyPortTest {
+class TunnelReadinessTest {
     private final int port = FreePorts.neighbors(1);
-    private final ReadyPort ready = new ReadyPort(port);
+    private final TunnelReadiness ready = new TunnelReadiness(new ReadyPort(port));
 
     @Test
     void itListensOnlyWhileEachServerHasItsTerminator() {
