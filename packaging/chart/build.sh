@@ -7,8 +7,8 @@ make_chart() {
     filled "$file" >"$files/${file#"$packaging/chart/"}"
   done
   archived "$work/chart" "$name" | gzip -n -3 >"$package"
-  for file in compose.yaml compose.several.yaml; do filled "$packaging/chart/$file" >"$out/$file"; done
-  say "built ${package#"$PWD/"}, and compose.yaml and compose.several.yaml beside it"
+  for file in compose.yaml compose.several.yaml compose.server.yaml; do filled "$packaging/chart/$file" >"$out/$file"; done
+  say "built ${package#"$PWD/"}, and the Compose files beside it"
 }
 
 make_chart

@@ -1,4 +1,4 @@
-# A network of one controller and one router, on the network of this machine (Linux):
+# A controller and a router in containers of their own, on the network of this machine (Linux). For a team, compose.server.yaml is simpler.
 #   export ZITI_PEKKO_ADMIN_PASSWORD=…
 #   docker compose up
 # Its ports are open to this machine only. ZITI_PEKKO_HOST=ctrl.example.net, the machine's own name, opens them to others.

@@ -1,3 +1,14 @@
+# Joins an existing network, and hosts the cluster's services in it. The chart then runs only the tunneler: no controller, and no router.
+join:
+  # The network's URL, such as https://net.example.com. A token of another network is then refused. A private CA needs #ca=PIN, or tunneler.authorities.
+  url: ""
+  # What 'invite' printed. Pass it with --set-file. Several replicas need an enrollment key ('invite --uses').
+  token: ""
+  # Instead of the token: name of a Secret whose key 'token' holds it.
+  tokenSecret: ""
+  # Instead of a token: a rule of 'ci add --preset kubernetes' for the service account NAME-tunneler. The pods then need no volume.
+  rule: ""
+
 image:
   repository: @image@
   # Defaults to the chart's version.
@@ -120,9 +131,14 @@ router:
 
 # Hosts the services that its identities may bind, and so makes servers in the cluster reachable. It needs no capability.
 tunneler:
-  replicas: 0
-  # Name of a Secret. Its key 'token' holds what 'invite' printed. Several replicas need an enrollment key ('invite --uses').
+  # Defaults to 1 with 'join', and to 0 without.
+  replicas: ""
+  # For a tunneler beside the chart's own controller: name of a Secret. Its key 'token' holds what 'invite' printed.
   tokenSecret: ""
+  # The only targets that the network may reach through it, such as "*.shop.svc.cluster.local" or 10.96.0.0/12:5432. If empty, all that a pod can reach.
+  allowTargets: []
+  # Name of a ConfigMap. Its key ca.crt holds additional CAs to trust for join.url.
+  authorities: ""
   storage: 100Mi
   storageClass: ""
   heap: ""

@@ -18,6 +18,9 @@ make_image() {
     filled "$packaging/image/$script.sh" >"$files/program$program/bin/$script"
     chmod 755 "$files/program$program/bin/$script"
   done
+  # The handbook's path of the server's home leads to the one of compose.server.yaml.
+  mkdir -p "$files/program/var/lib"
+  ln -s "$name/$name-server" "$files/program/var/lib/$name-server"
   chmod 1777 "$files/data/tmp"
   # Some clusters run each container as another user, of group 0.
   chmod 775 "$files/data/var/lib/$name"

@@ -2,6 +2,11 @@
 {{- if contains .Chart.Name .Release.Name }}{{ .Release.Name | trunc 40 | trimSuffix "-" }}{{ else }}{{ printf "%s-%s" .Release.Name .Chart.Name | trunc 40 | trimSuffix "-" }}{{ end }}
 {{- end }}
 
+{{- /* Whether the release joins an existing network. Values that 'helm upgrade --reuse-values' took from an earlier chart lack the section. */}}
+{{- define "joins" -}}
+{{- if .Values.join | default dict | values | compact }}yes{{ end }}
+{{- end }}
+
 {{- define "secret" -}}
 {{ .Values.secret | default (include "name" .) }}
 {{- end }}

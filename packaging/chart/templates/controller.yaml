@@ -1,3 +1,4 @@
+{{- if not (include "joins" .) }}
 {{- $name := include "name" . }}
 {{- $replicas := int .Values.controller.replicas }}
 {{- if not (has $replicas (list 1 3 5)) }}
@@ -179,3 +180,4 @@ spec:
         storageClassName: {{ quote . }}
         {{- end }}
         resources: { requests: { storage: {{ .Values.controller.storage }} } }
+{{- end }}

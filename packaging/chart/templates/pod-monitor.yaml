@@ -1,3 +1,4 @@
+{{- if not (include "joins" .) }}
 {{- $metrics := .Values.controller.metrics | default dict }}
 {{- if dig "podMonitor" "enabled" false $metrics }}
 {{- if not $metrics.enabled }}
@@ -22,4 +23,5 @@ spec:
         # Prometheus connects to the pod's IP address. This name is in each controller's certificate.
         serverName: localhost
         ca: { secret: { name: {{ include "secret" . }}, key: tls.crt } }
+{{- end }}
 {{- end }}

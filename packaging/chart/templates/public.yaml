@@ -1,3 +1,4 @@
+{{- if not (include "joins" .) }}
 {{- $public := .Values.controller.public | default dict }}
 {{- if $public.address }}
 {{- $service := $public.service | default dict }}
@@ -24,4 +25,5 @@ spec:
     # Leads http:// links to HTTPS, once there is a web app.
     - { name: http, port: 80, targetPort: 8080 }
     {{- end }}
+{{- end }}
 {{- end }}

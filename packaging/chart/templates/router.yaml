@@ -1,3 +1,4 @@
+{{- if not (include "joins" .) }}
 {{- $name := include "name" . }}
 {{- include "refuseWhileDegraded" (dict "root" . "set" (lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-router" $name))) }}
 {{- $public := .Values.router.addresses | default list }}
@@ -136,3 +137,4 @@ spec:
         storageClassName: {{ quote . }}
         {{- end }}
         resources: { requests: { storage: {{ .Values.router.storage }} } }
+{{- end }}

@@ -1,5 +1,5 @@
 {{- $name := include "name" . }}
-{{- if not .Values.secret }}
+{{- if not (or .Values.secret (include "joins" .)) }}
 {{- $kept := lookup "v1" "Secret" .Release.Namespace $name }}
 {{- /* 'helm template' would make another authority each time, which no node trusts. It knows no kinds. Argo CD names it those whose objects can be listed,
 so look for a kind without a list: only Helm itself learns it from the cluster. */}}
