@@ -50,7 +50,7 @@ import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.ConnectionFailure;
 import io.zitipekko.transport.text.Explanation;
-import io.zitipekko.transport.thread.Background;
+import io.zitipekko.transport.thread.Timers;
 import io.zitipekko.transport.tls.SslContexts;
 import io.zitipekko.transport.verified.HostingEnd;
 import io.zitipekko.transport.verified.LocalEnd;
@@ -567,8 +567,7 @@ public final class ZitiContext {
                     && !options.keepsTrying()
                     && pause.toNanos() < deadline - System.nanoTime();
             return waits
-                    ? CompletableFuture.completedStage(pauses)
-                            .thenComposeAsync(same -> firstSession(same, deadline), Background.after(pause))
+                    ? Timers.of(system).pause(pause).thenCompose(later -> firstSession(pauses, deadline))
                     : CompletableFuture.failedStage(failure);
         });
     }

@@ -4,6 +4,7 @@ import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.api.http.caller.CallerResolver;
+import io.zitipekko.transport.thread.Timers;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -36,6 +37,11 @@ public record ApiContext(
     }
 
     private static final DispatcherSelector HANDLERS = DispatcherSelector.fromConfig("ziti.api.dispatcher");
+
+    /** Timers that end with the controller. */
+    public Timers timers() {
+        return Timers.of(system);
+    }
 
     /** The threads that run request handlers. They do no other work, because callers influence how long a request takes. */
     public Executor handlers() {

@@ -6,20 +6,18 @@ import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.api.http.answer.ApiError;
 import io.zitipekko.api.http.caller.Caller;
 import io.zitipekko.transport.staleness.StaleHeaders;
+import io.zitipekko.transport.thread.Timers;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 
 /** Holds a request until this controller has all committed changes, or refuses it, so that its client asks another one. Thread-safe. */
-record CurrentReads(Model model, ControllerCluster cluster) {
+record CurrentReads(Model model, ControllerCluster cluster, Timers timers) {
     /** Outlasts an election. */
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(6);
 
-    private static final Executor AFTER_PAUSE =
-            CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS, Runnable::run);
+    private static final Duration PAUSE = Duration.ofMillis(100);
 
     /** Call it before the request's token is checked, because a controller that is cut off may not know that token. */
     void refuseIfCutOff() {
@@ -47,7 +45,7 @@ record CurrentReads(Model model, ControllerCluster cluster) {
                         throw refusal();
                     }
                     return CompletableFuture.completedStage(deadline)
-                            .thenComposeAsync(same -> await(asksQuorum, same), AFTER_PAUSE);
+                            .thenComposeAsync(same -> await(asksQuorum, same), timers.after(PAUSE));
                 });
     }
 

@@ -69,7 +69,7 @@ public final class RequestPipeline {
                 new RequestBodies(context.settings().limits(), Materializer.matFromSystem(context.system()), ARRIVING);
         this.renderer = new ResponseRenderer(context.settings(), LongAnswers.MEMORY);
         this.handlers = context.handlers();
-        this.reads = new CurrentReads(context.model(), context.cluster());
+        this.reads = new CurrentReads(context.model(), context.cluster(), context.timers());
     }
 
     public CompletionStage<HttpResponse> answer(HttpRequest request, TlsPeer peer, ClientConnection connection) {

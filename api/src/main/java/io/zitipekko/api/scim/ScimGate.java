@@ -49,7 +49,7 @@ final class ScimGate {
 
     ScimGate(ApiContext context) {
         this.context = context;
-        this.sharedRounds = new QuorumRounds(context.cluster());
+        this.sharedRounds = new QuorumRounds(context.cluster(), context.timers());
     }
 
     ApiHandler guard(Function<Call, CompletionStage<ApiResponse>> handler) {

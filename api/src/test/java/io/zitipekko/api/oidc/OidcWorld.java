@@ -70,6 +70,7 @@ import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.CertificateAuthority;
 import io.zitipekko.transport.pki.CertificateSubject;
 import io.zitipekko.transport.pki.KeyPairs;
+import io.zitipekko.transport.thread.Timers;
 import io.zitipekko.transport.tls.SslContexts;
 import io.zitipekko.transport.tls.TlsPeer;
 import io.zitipekko.transport.tls.listener.ClientAuth;
@@ -167,8 +168,15 @@ final class OidcWorld implements AutoCloseable {
         sessions = SessionServices.start(kit.system(), timed, cluster, settings, events, clock);
         LeaderWork.start(kit.system(), timed, cluster, sessions, settings.longestToken(), clock);
         passwords = sessions.passwords();
-        OidcServices oidc =
-                OidcServices.of(timed, settings, TokenDurations.DEFAULT, sessions, () -> List.of(leaf), events, clock);
+        OidcServices oidc = OidcServices.of(
+                timed,
+                settings,
+                TokenDurations.DEFAULT,
+                sessions,
+                () -> List.of(leaf),
+                events,
+                clock,
+                Timers.withoutSystem());
         // The port is known once the listener has one, and the issuers are those of that port.
         AtomicReference<Function<TlsPeer, Flow<ByteString, ByteString, NotUsed>>> answers = new AtomicReference<>();
         listener = SharedTlsListener.bind(
@@ -257,6 +265,7 @@ final class OidcWorld implements AutoCloseable {
                     sessions.identities(),
                     sessions.externalTokens(),
                     events,
+                    Timers.withoutSystem(),
                     clock);
             routes.addAll(DiagnosisRoutes.routes(Set.of("edge-management"), diagnosis, client));
         }

@@ -4,6 +4,7 @@ import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.local.ServiceLogins;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.thread.Timers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,9 +16,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,28 +29,20 @@ public record LoginPrompt(Path folder) {
     public static final String POSTPONED = "ziti-pekko-reminder";
 
     private static final Logger LOG = LoggerFactory.getLogger(LoginPrompt.class);
+    private static final Duration LOOK_EVERY = Duration.ofSeconds(30);
     private static final Duration SHORTEST_PAUSE = Duration.ofMinutes(10);
     private static final Duration PAUSE_AFTER_EXPIRY = Duration.ofHours(1);
 
-    /** For the tunneler's own process. */
+    /** For the tunneler's own process.  It lasts as long as that. */
     public void keepWatching() {
-        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
-            Thread thread = new Thread(task, "login-prompt");
-            thread.setDaemon(true);
-            return thread;
-        });
         LogOnce failures = new LogOnce();
-        var unused = timer.scheduleWithFixedDelay(
-                () -> {
-                    try {
-                        showIfDue();
-                    } catch (IOException | RuntimeException e) {
-                        failures.log(LOG::warn, "cannot ask for a new login on the desktop: " + Explanation.of(e));
-                    }
-                },
-                30,
-                30,
-                TimeUnit.SECONDS);
+        Timers.withoutSystem().every(LOOK_EVERY, LOOK_EVERY, () -> {
+            try {
+                showIfDue();
+            } catch (IOException | RuntimeException e) {
+                failures.log(LOG::warn, "cannot ask for a new login on the desktop: " + Explanation.of(e));
+            }
+        });
     }
 
     public void showIfDue() throws IOException {

@@ -6,12 +6,14 @@ import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.thread.Timers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -21,9 +23,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 import org.slf4j.Logger;
@@ -43,17 +42,13 @@ final class IdentityDirectory implements AutoCloseable {
     private final Logins logins;
     private final Map<Path, Attempt> known = new HashMap<>();
     private final LogOnce problem = new LogOnce();
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "identity-dir");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final Timers.Timer timer;
 
-    IdentityDirectory(Path directory, Logins logins) {
+    IdentityDirectory(Path directory, Logins logins, Timers timers) {
         this.directory = directory;
         this.logins = logins;
         look();
-        var unused = timer.scheduleWithFixedDelay(this::look, 1, 1, TimeUnit.SECONDS);
+        timer = timers.every(Duration.ofSeconds(1), Duration.ofSeconds(1), this::look);
     }
 
     private void look() {
@@ -129,6 +124,6 @@ final class IdentityDirectory implements AutoCloseable {
 
     @Override
     public void close() {
-        timer.shutdown();
+        timer.cancel();
     }
 }

@@ -11,6 +11,8 @@ import io.zitipekko.sdk.TunnelerView;
 import io.zitipekko.transport.identity.LoginRefusal;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.thread.Background;
+import io.zitipekko.transport.thread.Timers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -50,11 +50,8 @@ public final class LoginReminder {
     private final Logins logins;
     private volatile Map<Path, Known> known = Map.of();
 
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "login-reminder");
-        thread.setDaemon(true);
-        return thread;
-    });
+    /** One look runs at a time. It is not the lock of {@link #ask}, which must not wait for a controller. */
+    private final Object looking = new Object();
 
     // Guarded by this.
     private CompletableFuture<Void> asking = CompletableFuture.completedFuture(null);
@@ -66,9 +63,7 @@ public final class LoginReminder {
 
     static LoginReminder start(RunningTunnel tunnel, Path home) {
         LoginReminder reminder = new LoginReminder(new UpFolder(home), tunnel.logins());
-        var unused = reminder.timer.scheduleWithFixedDelay(() -> reminder.look(false), 0, 2, TimeUnit.SECONDS);
-        var unusedEnd =
-                tunnel.system().getWhenTerminated().whenComplete((done, failure) -> reminder.timer.shutdownNow());
+        Timers.of(tunnel.system()).every(Duration.ZERO, Duration.ofSeconds(2), () -> reminder.look(false));
         tunnel.status().showLogins(reminder::states);
         return reminder;
     }
@@ -96,6 +91,12 @@ public final class LoginReminder {
 
     /** @param force asks about each login, however recent the last answer is */
     private void look(boolean force) {
+        synchronized (looking) {
+            lookAtEach(force);
+        }
+    }
+
+    private void lookAtEach(boolean force) {
         Map<Path, Known> next = new TreeMap<>();
         Instant now = Instant.now();
         try {
@@ -166,7 +167,7 @@ public final class LoginReminder {
 
     private synchronized CompletableFuture<Void> ask() {
         if (asking.isDone()) {
-            asking = CompletableFuture.runAsync(() -> look(true), timer);
+            asking = CompletableFuture.runAsync(() -> look(true), Background.THREADS);
         }
         return asking.copy().completeOnTimeout(null, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
     }

@@ -7,6 +7,7 @@ import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.command.run.ServiceManager;
 import io.zitipekko.sdk.ZitiOptions;
+import io.zitipekko.transport.thread.Timers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,7 +58,12 @@ record RunningTunnel(
             List<CompletionStage<?>> named = new ArrayList<>();
             files.forEach(file -> named.add(logins.add(file)));
             RunningTunnel tunnel = new RunningTunnel(
-                    system, engine, logins, directory.map(path -> new IdentityDirectory(path, logins)), close, status);
+                    system,
+                    engine,
+                    logins,
+                    directory.map(path -> new IdentityDirectory(path, logins, Timers.of(system))),
+                    close,
+                    status);
             named.forEach(Foreground::await);
             return tunnel;
         } catch (RuntimeException e) {

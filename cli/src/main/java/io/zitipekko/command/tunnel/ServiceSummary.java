@@ -7,14 +7,12 @@ import io.zitipekko.command.Launcher;
 import io.zitipekko.command.NetworkText;
 import io.zitipekko.command.TerminalText;
 import io.zitipekko.transport.refusal.NetworkName;
-import io.zitipekko.transport.thread.Background;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,7 +20,7 @@ import java.util.stream.Stream;
 final class ServiceSummary {
     private static final int MAX_SERVICES = 10;
     /** The terminators follow the table of services by a moment. */
-    private static final Executor AFTER_HOSTING = Background.after(Duration.ofMillis(200));
+    private static final Duration AFTER_HOSTING = Duration.ofMillis(200);
 
     private ServiceSummary() {}
 
@@ -35,9 +33,12 @@ final class ServiceSummary {
         first.stream().filter(identity -> identity.problem().isEmpty()).forEach(identity -> told.add(identity.key()));
         engine.dials().subscribe(table -> table.identities().stream()
                 .filter(identity -> identity.catalog().problem().isEmpty() && told.add(identity.key()))
-                .forEach(late -> AFTER_HOSTING.execute(() -> out.println(of(engine.status().identities().stream()
-                        .filter(identity -> identity.key().equals(late.key()))
-                        .toList())))));
+                .forEach(late -> engine.timers()
+                        .once(
+                                AFTER_HOSTING,
+                                () -> out.println(of(engine.status().identities().stream()
+                                        .filter(identity -> identity.key().equals(late.key()))
+                                        .toList())))));
     }
 
     static String of(List<TunnelStatus.Identity> identities) {

@@ -15,13 +15,11 @@ import io.zitipekko.sdk.session.ServiceSession;
 import io.zitipekko.sdk.session.SessionRefresher;
 import io.zitipekko.transport.edge.EdgeErrorCode;
 import io.zitipekko.transport.edge.RetryHint;
-import io.zitipekko.transport.thread.Background;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
 /**
@@ -30,7 +28,7 @@ import java.util.stream.Collectors;
  */
 final class Redial {
     /** Routers receive new policies and posture data with a short delay. */
-    private static final Executor A_MOMENT_LATER = Background.after(Duration.ofMillis(500));
+    private static final Duration POLICY_DELAY = Duration.ofMillis(500);
 
     /** Why another attempt may succeed. */
     enum Reason {
@@ -119,7 +117,8 @@ final class Redial {
         EdgeErrorCode code = refusal.code().orElse(null);
         if (code == EdgeErrorCode.ACCESS_DENIED || code == EdgeErrorCode.POSTURE_CHECK_FAILED) {
             return posture.refused(service, refusal)
-                    .thenRunAsync(posture::forget, A_MOMENT_LATER)
+                    .thenCompose(asked -> sessions.timers().pause(POLICY_DELAY))
+                    .thenRun(posture::forget)
                     .thenApply(later -> Reason.TOO_EARLY);
         }
         if (code == EdgeErrorCode.INVALID_API_SESSION) {

@@ -99,7 +99,8 @@ public final class ServiceCatalog {
                                 + URLEncoder.encode(filter, StandardCharsets.UTF_8) + "&"
                                 + types(List.of()).collect(Collectors.joining("&")),
                         session.token())),
-                this::read);
+                this::read,
+                keeper.timers());
     }
 
     /** All services that this identity may dial or bind. */

@@ -5,7 +5,7 @@ import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.auth.ApiException;
 import io.zitipekko.sdk.auth.ServiceDetail;
 import io.zitipekko.transport.text.FilterText;
-import io.zitipekko.transport.thread.Background;
+import io.zitipekko.transport.thread.Timers;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,7 +16,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -35,7 +34,7 @@ final class ServiceNames {
     private static final int MOST_CHARACTERS = 1000;
 
     /** Starts the next request after 1 s, so that a request without an answer does not delay the others. */
-    private static final Executor LATER = Background.after(Duration.ofSeconds(1));
+    private static final Duration PATIENCE = Duration.ofSeconds(1);
 
     private record Wanted(String name, CompletableFuture<Optional<ServiceDetail>> found) {}
 
@@ -46,9 +45,14 @@ final class ServiceNames {
 
     private final Function<String, CompletionStage<JsonNode>> services;
     private final Function<JsonNode, ServiceDetail> read;
+    private final Timers timers;
 
     /** @param services returns the services that match a filter and that this identity may use */
-    ServiceNames(Function<String, CompletionStage<JsonNode>> services, Function<JsonNode, ServiceDetail> read) {
+    ServiceNames(
+            Function<String, CompletionStage<JsonNode>> services,
+            Function<JsonNode, ServiceDetail> read,
+            Timers timers) {
+        this.timers = timers;
         this.read = read;
         this.services = services;
     }
@@ -75,8 +79,9 @@ final class ServiceNames {
                 askNext();
             }
         };
-        LATER.execute(nextOnce);
+        Timers.Timer impatient = timers.once(PATIENCE, nextOnce);
         listed(together).whenComplete((byName, failure) -> {
+            impatient.cancel();
             nextOnce.run();
             if (failure != null && together.size() > 1 && isRefusal(failure)) {
                 // The controller may have refused only one of the names. Ask for each name alone, so that the others

@@ -18,6 +18,7 @@ import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.thread.Timers;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -136,6 +137,11 @@ public final class SessionRefresher {
     /** Takes each token from the lender instead of logging in, and never logs out. Call it before the first use. */
     public void borrow(Supplier<CompletionStage<ApiSession>> from) {
         lender = from;
+    }
+
+    /** Timers that end with the actor system. */
+    public Timers timers() {
+        return Timers.of(system);
     }
 
     /** The config types of the login. */

@@ -10,6 +10,7 @@ import io.zitipekko.sdk.auth.ApiAnswers;
 import io.zitipekko.sdk.auth.ApiException;
 import io.zitipekko.sdk.auth.ServiceDetail;
 import io.zitipekko.sdk.http.HttpAnswer;
+import io.zitipekko.transport.thread.Timers;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,8 @@ class ServiceNamesTest {
                 answers.add(new CompletableFuture<>());
                 return answers.get(answers.size() - 1);
             },
-            ApiAnswers::service);
+            ApiAnswers::service,
+            Timers.withoutSystem());
 
     @Test
     void requestsANameAtOnce() {

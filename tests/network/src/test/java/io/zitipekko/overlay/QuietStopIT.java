@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.pekko.util.ByteString;
 import org.awaitility.core.ConditionTimeoutException;
@@ -27,6 +28,10 @@ import org.slf4j.LoggerFactory;
 @Tag("slow")
 final class QuietStopIT {
     private static final int CIRCUITS = 20;
+    /** All nodes of a process share these. Ratis calls its own "timer". */
+    private static final Pattern OF_THE_PROCESS = Pattern.compile(
+            "ziti-(background|https)-.*|ziti-sdk-circuit-time|timer[0-9]+|awaitility.*"
+                    + "|CompletableFutureDelayScheduler|ForkJoinPool.*|OkHttp.*|Okio.*|JNA Cleaner|Native reference cleanup thread");
 
     private final Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
@@ -55,6 +60,7 @@ final class QuietStopIT {
     @Test
     void nodesWithOpenCircuitsStopWithoutErrors() {
         Set<Thread> before = watchers();
+        Set<Thread> earlier = ownThreads();
         try (MiniOverlay overlay = MiniOverlay.start()) {
             overlay.hostEcho();
             ZitiContext client = overlay.connect(overlay.client("client"));
@@ -73,7 +79,7 @@ final class QuietStopIT {
         }
 
         await().atMost(MiniOverlay.PATIENCE)
-                .untilAsserted(() -> assertThat(watchers()).isSubsetOf(before));
+                .untilAsserted(() -> assertThat(ownThreads()).isSubsetOf(earlier));
         assertThat(List.copyOf(lines.list))
                 .filteredOn(line -> line.getLevel().isGreaterOrEqual(Level.ERROR) || tellsOfARejectedTask(line))
                 .extracting(ILoggingEvent::getFormattedMessage)
@@ -87,6 +93,13 @@ final class QuietStopIT {
             }
         }
         return line.getFormattedMessage().contains(RejectedExecutionException.class.getSimpleName());
+    }
+
+    /** A thread of the process may start during this test, so those are left out. */
+    private static Set<Thread> ownThreads() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> !OF_THE_PROCESS.matcher(thread.getName()).matches())
+                .collect(Collectors.toSet());
     }
 
     private static Set<Thread> watchers() {

@@ -329,6 +329,51 @@ final class ArchitectureIT {
                             && call.getTarget().getRawParameterTypes().stream()
                                     .noneMatch(type -> type.isEquivalentTo(Executor.class))));
 
+    /** Each class here has timers that no actor system ends. All others use {@code Timers.of}, or those of their actor or stage. */
+    private static final List<String> TIMERS_WITHOUT_SYSTEM = List.of(
+            // These provide the timers.
+            "Background",
+            "Redeployment",
+            "TicklessScheduler",
+            // These need more precision than the scheduler's ticks.
+            "CircuitTimer",
+            "ModelWriterActor",
+            // Commands use these without an actor system.
+            "KeptConnection",
+            "RepeatableCall",
+            "FirstAnswer",
+            "SecondOpinion",
+            "Progress",
+            "JoinedJob",
+            "CommandAccess",
+            "SshHandshake",
+            "LoginPrompt",
+            // These begin before their node's actor system, and end when they are closed or the start is over.
+            "ReloadingIdentity",
+            "AgentSocket",
+            "ProcessSocket",
+            "AdministratorRequest",
+            "OtherControllers",
+            "ControllerRun",
+            // Its one thread also orders the writes, and ends when the history is closed.
+            "RecordedHistory",
+            // These pause for a moment within one request or write, and know no actor system.
+            "Deadline",
+            "Writes",
+            "SharedResult",
+            "AddressFile");
+
+    @ArchTest
+    static final ArchRule timersEndWithTheirNode = noClasses()
+            .that()
+            .haveNameNotMatching(".*\\.(" + String.join("|", TIMERS_WITHOUT_SYSTEM) + ")(\\$.*)?")
+            .should()
+            .accessTargetWhere(DescribedPredicate.describe(
+                    "a timer that is not on an actor system's scheduler",
+                    access -> (access.getTargetOwner().getSimpleName() + "." + access.getName())
+                            .matches("Background.after|Timers.withoutSystem|CompletableFuture.delayedExecutor"
+                                    + "|Executors.new.*Scheduled.*|(ScheduledThreadPoolExecutor|Timer).<init>")));
+
     /** The log and the training runs belong to the process. */
     @ArchTest
     static final ArchRule commandsUseTheStreamsOfTheirInvocation = noClasses()

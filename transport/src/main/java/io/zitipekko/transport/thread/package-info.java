@@ -1,4 +1,4 @@
-/** Threads for the work that belongs to no actor and no stream. */
+/** Threads and timers for the work that belongs to no actor and no stream. */
 @NullMarked
 package io.zitipekko.transport.thread;
 

@@ -1,12 +1,14 @@
 package io.zitipekko.transport.thread;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -19,7 +21,7 @@ final class BackgroundTest {
 
     @AfterEach
     void releaseAllThreads() {
-        blocked.release(Integer.MAX_VALUE);
+        blocked.release(Integer.MAX_VALUE / 2);
     }
 
     @Test
@@ -52,6 +54,31 @@ final class BackgroundTest {
         assertFalse(ran.await(100, TimeUnit.MILLISECONDS));
         blocked.release();
         assertTrue(ran.await(10, TimeUnit.SECONDS));
+    }
+
+    @Test
+    void aFullPoolRefusesATaskAndLosesNeitherAnAcceptedOneNorATimer() throws InterruptedException {
+        CountDownLatch running = new CountDownLatch(Background.MOST_THREADS);
+        for (int i = 0; i < Background.MOST_THREADS; i++) {
+            Background.THREADS.execute(() -> {
+                running.countDown();
+                blocked.acquireUninterruptibly();
+            });
+        }
+        assertTrue(running.await(10, TimeUnit.SECONDS));
+        CountDownLatch accepted = new CountDownLatch(Background.MOST_WAITING);
+        for (int i = 0; i < Background.MOST_WAITING; i++) {
+            Background.THREADS.execute(accepted::countDown);
+        }
+        CountDownLatch fired = new CountDownLatch(1);
+
+        assertThrows(RejectedExecutionException.class, () -> Background.THREADS.execute(() -> {}));
+        Background.after(Duration.ZERO).execute(fired::countDown);
+
+        assertFalse(fired.await(100, TimeUnit.MILLISECONDS));
+        blocked.release(Background.MOST_THREADS);
+        assertTrue(accepted.await(10, TimeUnit.SECONDS));
+        assertTrue(fired.await(10, TimeUnit.SECONDS));
     }
 
     @Test

@@ -33,6 +33,7 @@ import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.token.SigningKeys;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
+import io.zitipekko.transport.thread.Timers;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;
 import java.time.Clock;
 import java.time.Duration;
@@ -170,7 +171,14 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
             Runnable leaderWork =
                     () -> LeaderWork.start(system, model, cluster, sessions, sessionSettings.longestToken(), clock);
             OidcServices oidc = OidcServices.of(
-                    model, sessionSettings, settings.tokens(), sessions, keys::certificates, events, clock);
+                    model,
+                    sessionSettings,
+                    settings.tokens(),
+                    sessions,
+                    keys::certificates,
+                    events,
+                    clock,
+                    Timers.of(system));
             OpenEnrollments enrollments = new OpenEnrollments(
                     settings.nodeId(),
                     model,
@@ -193,7 +201,15 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
             settings.fleet().ifPresent(fleet -> getContext()
                     .spawn(FleetHost.create(fleet, settings, model, cluster, fabric.actorCluster()), "fleet"));
             Diagnosis diagnosis = new Diagnosis(
-                    settings, model, cluster, fabric, sessions.identities(), sessions.externalTokens(), events, clock);
+                    settings,
+                    model,
+                    cluster,
+                    fabric,
+                    sessions.identities(),
+                    sessions.externalTokens(),
+                    events,
+                    Timers.of(system),
+                    clock);
             diagnosis.watchHistory(history);
             if (history instanceof RecordedHistory recorded) {
                 recorded.watch(

@@ -64,6 +64,7 @@ import io.zitipekko.transport.overload.NodeLoad;
 import io.zitipekko.transport.overload.Overload;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.thread.Timers;
 import io.zitipekko.transport.tls.listener.ClientAuth;
 import io.zitipekko.transport.tls.listener.SharedTlsListener;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;
@@ -279,7 +280,8 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
                                 system.dispatchers().lookup(DispatcherSelector.defaultDispatcher()),
                                 start.clock(),
                                 tracer,
-                                lease)));
+                                lease,
+                                Timers.of(system))));
         edge.ifPresent(side -> side.totals().forEach(metrics::meter));
         edge.ifPresent(side -> metrics.count(TlsCounts.Kind.EDGE, side::tls));
         metrics.count(TlsCounts.Kind.CONTROL, connections::tls);

@@ -18,6 +18,7 @@ import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.LimitQuestion;
 import io.zitipekko.transport.dial.TcpDialer;
 import io.zitipekko.transport.thread.Background;
+import io.zitipekko.transport.thread.Timers;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,6 +65,11 @@ public final class Engine implements AutoCloseable {
     /** Starts an engine that stops with this actor. */
     public static Engine start(ActorContext<?> parent, EngineSettings settings) {
         return new Engine(settings, parent.getSystem(), behavior -> parent.spawn(behavior, "tunnel"));
+    }
+
+    /** Timers that end with the system. */
+    public Timers timers() {
+        return Timers.of(system);
     }
 
     /** Starts an engine that stops with the system. */

@@ -22,7 +22,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
@@ -97,13 +96,11 @@ final class RouterValidation<R extends MessageLite> implements ManagementRequest
         return check.check(router)
                 .thenCompose(first -> check.agrees(first) || !again
                         ? CompletableFuture.completedFuture(first)
-                        : CompletableFuture.supplyAsync(
-                                        () -> check.check(router),
-                                        CompletableFuture.delayedExecutor(
-                                                SECOND_LOOK.toMillis(),
-                                                TimeUnit.MILLISECONDS,
-                                                context.api().handlers()))
-                                .thenCompose(Function.identity()))
+                        : CompletableFuture.runAsync(
+                                        () -> {}, context.api().timers().after(SECOND_LOOK))
+                                .thenComposeAsync(
+                                        later -> check.check(router),
+                                        context.api().handlers()))
                 .exceptionally(failure -> check.failed(router, reason(failure)));
     }
 

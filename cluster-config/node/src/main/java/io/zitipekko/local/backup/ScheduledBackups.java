@@ -12,9 +12,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,13 +49,7 @@ public final class ScheduledBackups {
         }
         ScheduledBackups backups =
                 new ScheduledBackups(controllerFile, config, node.context().clock());
-        ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(work -> {
-            Thread own = new Thread(work, "ziti-backup");
-            own.setDaemon(true);
-            return own;
-        });
-        var unused = thread.scheduleWithFixedDelay(backups::look, 0, LOOK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
-        node.ended().whenComplete((done, failed) -> thread.shutdown());
+        node.timers().every(Duration.ZERO, LOOK_EVERY, backups::look);
         node.watchBackups(backups::state);
     }
 

@@ -10,7 +10,7 @@ import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.GoDuration;
 import io.zitipekko.transport.text.ProgramName;
-import io.zitipekko.transport.thread.Background;
+import io.zitipekko.transport.thread.Timers;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -42,11 +42,16 @@ public final class AgentSocket implements AutoCloseable {
 
     private static final Duration TRY_AGAIN = Duration.ofMinutes(1);
 
+    private static final Duration KEEP_EVERY = Duration.ofHours(1);
+    /** A controller that waits for its cluster has a socket, but no actor system yet. */
+    private static final Timers TIMERS = Timers.withoutSystem();
+
     private final Folders folders;
     private final Duration tryAgain;
     private final MemberCalls calls;
     private final LogOnce unusable = LogOnce.daily(Clock.systemUTC());
     private @Nullable Listener door;
+    private Timers.@Nullable Timer timer;
     private boolean closed;
 
     /** Makes the folder for a socket. */
@@ -87,14 +92,14 @@ public final class AgentSocket implements AutoCloseable {
             ServerSocketChannel socket = bind(folder);
             door = new Listener(folder, socket);
             thread(() -> accept(socket), "agent").start();
-            keepLater(folder, socket);
+            timer = TIMERS.every(KEEP_EVERY, KEEP_EVERY, () -> keep(folder));
         } catch (IOException e) {
             unusable.log(
                     LOG::warn,
                     "'" + ProgramName.typed()
                             + " agent' commands cannot reach this controller, because the agent socket cannot be created"
                             + " in the temp folder: " + Explanation.of(e));
-            Background.after(tryAgain).execute(this::begin);
+            timer = TIMERS.once(tryAgain, this::begin);
         }
     }
 
@@ -109,20 +114,12 @@ public final class AgentSocket implements AutoCloseable {
         }
     }
 
-    private static void keepLater(AgentFolder folder, ServerSocketChannel socket) {
-        Background.after(Duration.ofHours(1)).execute(() -> keep(folder, socket));
-    }
-
-    private static void keep(AgentFolder folder, ServerSocketChannel socket) {
-        if (!socket.isOpen()) {
-            return;
-        }
+    private static void keep(AgentFolder folder) {
         try {
             folder.keep();
         } catch (IOException e) {
             LOG.warn("'ziti-pekko agent' commands may not find this controller: {}", Explanation.of(e));
         }
-        keepLater(folder, socket);
     }
 
     private static Thread thread(Runnable work, String name) {
@@ -221,6 +218,9 @@ public final class AgentSocket implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
+        if (timer != null) {
+            timer.cancel();
+        }
         Listener open = door;
         if (open == null) {
             return;

@@ -3,7 +3,7 @@ package io.zitipekko.node.agent;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.cluster.MemberCalls;
 import io.zitipekko.transport.text.Explanation;
-import io.zitipekko.transport.thread.Background;
+import io.zitipekko.transport.thread.Timers;
 import io.zitipekko.version.ProductVersion;
 import java.io.File;
 import java.io.IOException;
@@ -23,7 +23,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -76,12 +75,16 @@ public final class ProcessSocket implements AutoCloseable {
     /** Whether a node of this process has the socket. A process with several nodes answers for the first one. */
     private static final AtomicBoolean TAKEN = new AtomicBoolean();
 
+    private static final Duration KEEP_EVERY = Duration.ofHours(1);
+    /** A controller that waits for its cluster has a socket, but no actor system yet. */
+    private static final Timers TIMERS = Timers.withoutSystem();
+
     private final ServerSocketChannel socket;
     private final Path file;
     private final Requests requests;
-    private final Executor tooLate;
+    private final Duration longest;
+    private final Timers.Timer keeping;
     private final Runnable closed;
-    private final Set<PosixFilePermission> mode;
     private final Semaphore places = new Semaphore(MOST_REQUESTS);
 
     /** Reads and answers the request of one connection. Blocks. */
@@ -96,12 +99,12 @@ public final class ProcessSocket implements AutoCloseable {
             Requests requests,
             Duration longest,
             Runnable closed) {
-        this.mode = mode;
         this.socket = socket;
         this.file = file;
         this.requests = requests;
-        this.tooLate = Background.after(longest);
+        this.longest = longest;
         this.closed = closed;
+        this.keeping = TIMERS.every(KEEP_EVERY, KEEP_EVERY, () -> keep(file, mode));
     }
 
     /** @param longest after this time a request loses its connection */
@@ -123,7 +126,6 @@ public final class ProcessSocket implements AutoCloseable {
         // A process that is told to end does not wait for close().
         file.toFile().deleteOnExit();
         thread(opened::accept, "ziti-agent").start();
-        keepLater(opened);
         return opened;
     }
 
@@ -167,19 +169,16 @@ public final class ProcessSocket implements AutoCloseable {
     }
 
     /** Many systems delete temporary files that are ten days old. They spare sockets, but not those that were moved. */
-    private static void keepLater(ProcessSocket opened) {
-        Background.after(Duration.ofHours(1)).execute(() -> {
-            if (!opened.socket.isOpen() || File.separatorChar != '/' || Files.isSymbolicLink(opened.file)) {
-                return;
-            }
-            try {
-                // Renews the time of the file's last change.
-                Files.setPosixFilePermissions(opened.file, opened.mode);
-            } catch (IOException e) {
-                LOG.debug("{} may be cleaned up as a stale file: {}", opened.file, Explanation.of(e));
-            }
-            keepLater(opened);
-        });
+    private static void keep(Path file, Set<PosixFilePermission> mode) {
+        if (File.separatorChar != '/' || Files.isSymbolicLink(file)) {
+            return;
+        }
+        try {
+            // Renews the time of the file's last change.
+            Files.setPosixFilePermissions(file, mode);
+        } catch (IOException e) {
+            LOG.debug("{} may be cleaned up as a stale file: {}", file, Explanation.of(e));
+        }
     }
 
     /** OpenZiti's command line looks there. */
@@ -239,12 +238,13 @@ public final class ProcessSocket implements AutoCloseable {
     }
 
     private void answer(SocketChannel request) {
-        tooLate.execute(() -> close(request));
+        Timers.Timer tooLate = TIMERS.once(longest, () -> close(request));
         try (request) {
             requests.answer(request);
         } catch (IOException e) {
             LOG.debug("a 'ziti agent' request was aborted: {}", Explanation.of(e));
         } finally {
+            tooLate.cancel();
             places.release();
         }
     }
@@ -269,6 +269,7 @@ public final class ProcessSocket implements AutoCloseable {
             // Another node of this process may have the file now.
             return;
         }
+        keeping.cancel();
         try {
             socket.close();
             Files.deleteIfExists(file);

@@ -22,12 +22,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,7 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 final class CircuitsFile implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CircuitsFile.class);
-    private static final Duration PAUSE = Duration.ofSeconds(5);
+    static final Duration PAUSE = Duration.ofSeconds(5);
     /** Shorter files are not worth writing anew. */
     private static final int FEW_LINES = 1_000;
 
@@ -55,12 +50,6 @@ final class CircuitsFile implements AutoCloseable {
     private final Path file;
     private final KnownCircuits circuits;
     private final LogOnce retrying = new LogOnce();
-    private final ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "circuits-file");
-        thread.setDaemon(true);
-        return thread;
-    });
-    private @Nullable Future<?> writing;
     /** The circuits in the file, each with the time of its last change. */
     private Map<CircuitId, Long> written = Map.of();
 
@@ -73,13 +62,11 @@ final class CircuitsFile implements AutoCloseable {
         this.circuits = circuits;
     }
 
-    /** Restores the circuits, and writes them from now on when they have changed. Blocks. */
+    /** Restores the circuits. Blocks. */
     static CircuitsFile open(Path dataDir, KnownCircuits circuits) {
         CircuitsFile opened = new CircuitsFile(file(dataDir), circuits);
         opened.read();
         opened.write();
-        opened.writing = opened.writer.scheduleWithFixedDelay(
-                opened::write, PAUSE.toMillis(), PAUSE.toMillis(), TimeUnit.MILLISECONDS);
         return opened;
     }
 
@@ -132,7 +119,7 @@ final class CircuitsFile implements AutoCloseable {
         }
     }
 
-    private synchronized void write() {
+    synchronized void write() {
         if (FabricFiles.lacksFolder(file)) {
             return;
         }
@@ -196,10 +183,6 @@ final class CircuitsFile implements AutoCloseable {
     /** Writes the last changes. Blocks. */
     @Override
     public void close() {
-        if (writing != null) {
-            writing.cancel(false);
-        }
-        writer.shutdown();
         write();
     }
 }

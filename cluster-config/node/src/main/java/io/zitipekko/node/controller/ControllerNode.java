@@ -25,7 +25,7 @@ import io.zitipekko.node.cluster.PreferredLeader;
 import io.zitipekko.node.cluster.RunningMember;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.overload.NodeLoad;
-import io.zitipekko.transport.thread.Background;
+import io.zitipekko.transport.thread.Timers;
 import io.zitipekko.transport.tls.engine.NativeTls;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;
 import java.nio.file.Path;
@@ -37,7 +37,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
@@ -52,7 +51,7 @@ public final class ControllerNode {
     /** Short, because a machine without a battery may get the right time only after the start. */
     private static final Duration LOOK_AT_CERTIFICATES_EVERY = Duration.ofMinutes(1);
 
-    private static final Executor AFTER_LAST_ANSWERS = Background.after(Duration.ofSeconds(1));
+    private static final Duration LAST_ANSWERS = Duration.ofSeconds(1);
 
     private final ControllerConfig file;
     private final ControllerSystem controller;
@@ -136,6 +135,7 @@ public final class ControllerNode {
                 controller.running().grants(),
                 context().model().view().count(EdgeRouters.TYPE) > 0,
                 clock.instant());
+        files.keepWriting(timers());
         parts.onStop(files::close);
     }
 
@@ -243,7 +243,7 @@ public final class ControllerNode {
         parts.onStop(events::controllerStops);
         // Clients and routers that still use it must go to a member. The one that asked for the removal gets its answer
         // first.
-        controller.removal().thenComposeAsync(reason -> stop(), AFTER_LAST_ANSWERS);
+        controller.removal().thenRun(() -> timers().once(LAST_ANSWERS, this::stop));
         controller.system().getWhenTerminated().whenComplete((done, failure) -> stop());
         return this;
     }
@@ -290,6 +290,11 @@ public final class ControllerNode {
     public CompletionStage<Void> createAdministrator(String user, String password) {
         ControllerInit.check(user, password, ControllerInit.DEFAULT_NAME);
         return ControllerInit.createAdministrator(context(), user, password, ControllerInit.DEFAULT_NAME);
+    }
+
+    /** Timers that end with this controller. */
+    public Timers timers() {
+        return Timers.of(controller.system());
     }
 
     /** Lets {@code controller edge init} create the first administrator while this controller runs. */

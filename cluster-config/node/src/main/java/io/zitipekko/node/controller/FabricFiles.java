@@ -3,9 +3,12 @@ package io.zitipekko.node.controller;
 import io.zitipekko.actors.controller.cleanup.GrantClock;
 import io.zitipekko.actors.controller.fabric.peer.KnownCircuits;
 import io.zitipekko.actors.controller.fabric.peer.KnownHosts;
+import io.zitipekko.transport.thread.Timers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The files in which a controller remembers hosts, circuits and the time of grants over a restart. One of several needs them, too, because all
@@ -15,6 +18,7 @@ final class FabricFiles implements AutoCloseable {
     private final HostsFile hosts;
     private final CircuitsFile circuits;
     private final GrantTimeFile grants;
+    private final List<Timers.Timer> writing = new ArrayList<>();
     private boolean closed;
 
     private FabricFiles(HostsFile hosts, CircuitsFile circuits, GrantTimeFile grants) {
@@ -49,6 +53,13 @@ final class FabricFiles implements AutoCloseable {
                 GrantTimeFile.open(dataDir, grants));
     }
 
+    /** Writes the changes from now on, until {@link #close}. */
+    synchronized void keepWriting(Timers timers) {
+        writing.add(timers.every(HostsFile.PAUSE, HostsFile.PAUSE, hosts::write));
+        writing.add(timers.every(CircuitsFile.PAUSE, CircuitsFile.PAUSE, circuits::write));
+        writing.add(timers.every(GrantTimeFile.PAUSE, GrantTimeFile.PAUSE, grants::write));
+    }
+
     /** Whether the data directory was moved away. It must not come back with this file only. */
     static boolean lacksFolder(Path file) {
         Path folder = file.toAbsolutePath().getParent();
@@ -60,6 +71,7 @@ final class FabricFiles implements AutoCloseable {
     public synchronized void close() {
         if (!closed) {
             closed = true;
+            writing.forEach(Timers.Timer::cancel);
             hosts.close();
             circuits.close();
             grants.close();

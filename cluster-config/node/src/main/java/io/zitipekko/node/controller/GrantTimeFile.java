@@ -10,9 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,16 +19,11 @@ import org.slf4j.LoggerFactory;
  */
 final class GrantTimeFile implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GrantTimeFile.class);
-    private static final Duration PAUSE = Duration.ofSeconds(5);
+    static final Duration PAUSE = Duration.ofSeconds(5);
 
     private final Path file;
     private final GrantClock grants;
     private final LogOnce retrying = new LogOnce();
-    private final ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "grant-time-file");
-        thread.setDaemon(true);
-        return thread;
-    });
 
     private GrantTimeFile(Path file, GrantClock grants) {
         this.file = file;
@@ -42,8 +34,6 @@ final class GrantTimeFile implements AutoCloseable {
     static GrantTimeFile open(Path dataDir, GrantClock grants) {
         GrantTimeFile opened = new GrantTimeFile(dataDir.resolve("grant-time"), grants);
         opened.read();
-        var unused = opened.writer.scheduleWithFixedDelay(
-                opened::write, PAUSE.toMillis(), PAUSE.toMillis(), TimeUnit.MILLISECONDS);
         return opened;
     }
 
@@ -57,7 +47,7 @@ final class GrantTimeFile implements AutoCloseable {
         }
     }
 
-    private synchronized void write() {
+    synchronized void write() {
         if (FabricFiles.lacksFolder(file)) {
             return;
         }
@@ -77,7 +67,6 @@ final class GrantTimeFile implements AutoCloseable {
     /** Writes the time once more. Blocks. */
     @Override
     public void close() {
-        writer.shutdown();
         write();
     }
 }

@@ -16,12 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 final class HostsFile implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HostsFile.class);
-    private static final Duration PAUSE = Duration.ofSeconds(10);
+    static final Duration PAUSE = Duration.ofSeconds(10);
     /** With more hosts, writing them again and again would cost more than the seconds that it saves. */
     private static final int MOST = 20_000;
 
@@ -43,13 +38,7 @@ final class HostsFile implements AutoCloseable {
     private final Path file;
     private final KnownHosts hosts;
     private final LogOnce retrying = new LogOnce();
-    private final ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "hosts-file");
-        thread.setDaemon(true);
-        return thread;
-    });
     private long written;
-    private @Nullable Future<?> writing;
 
     private HostsFile(Path file, KnownHosts hosts) {
         this.file = file;
@@ -57,14 +46,12 @@ final class HostsFile implements AutoCloseable {
         this.written = Files.exists(file) ? UNKNOWN : 0;
     }
 
-    /** Restores the hosts, and writes them from now on when they have changed. Blocks. */
+    /** Restores the hosts. Blocks. */
     static HostsFile open(Path dataDir, KnownHosts hosts) {
         HostsFile opened = new HostsFile(file(dataDir), hosts);
         opened.read();
         // Without those that have lost their right meanwhile: a later start could not tell any more.
         opened.write();
-        opened.writing = opened.writer.scheduleWithFixedDelay(
-                opened::write, PAUSE.toMillis(), PAUSE.toMillis(), TimeUnit.MILLISECONDS);
         return opened;
     }
 
@@ -146,10 +133,6 @@ final class HostsFile implements AutoCloseable {
     /** Writes the last changes. Blocks. */
     @Override
     public void close() {
-        if (writing != null) {
-            writing.cancel(false);
-        }
-        writer.shutdown();
         write();
     }
 }

@@ -1,22 +1,23 @@
 package io.zitipekko.actors.controller.cluster;
 
+import io.zitipekko.transport.thread.Timers;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Lets many callers share one {@link ControllerCluster#confirmCurrent}, so that routers cannot overload the leader. Thread-safe. */
 public final class QuorumRounds {
-    private static final Executor AFTER_PAUSE =
-            CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS, Runnable::run);
+    private static final Duration PAUSE = Duration.ofMillis(250);
 
     private final ControllerCluster cluster;
+    private final Timers timers;
     private boolean pausing;
     private @Nullable CompletableFuture<Boolean> next;
 
-    public QuorumRounds(ControllerCluster cluster) {
+    public QuorumRounds(ControllerCluster cluster, Timers timers) {
+        this.timers = timers;
         this.cluster = cluster;
     }
 
@@ -33,7 +34,7 @@ public final class QuorumRounds {
     }
 
     private CompletionStage<Boolean> begin() {
-        AFTER_PAUSE.execute(this::pauseEnded);
+        timers.once(PAUSE, this::pauseEnded);
         return cluster.confirmCurrent();
     }
 

@@ -59,6 +59,7 @@ import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.overload.Overload;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.thread.Background;
+import io.zitipekko.transport.thread.Timers;
 import io.zitipekko.transport.tls.stage.NegotiatedTls;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Duration;
@@ -128,6 +129,7 @@ public final class Diagnosis {
             LiveIdentities identities,
             ExternalTokens externalTokens,
             EventBus events,
+            Timers timers,
             InstantSource clock) {
         this.settings = settings;
         this.model = model;
@@ -149,7 +151,7 @@ public final class Diagnosis {
                 .or(() -> backups.get().problem())
                 .or(() -> this.fabric.absence().map(RouterHealth::outside)));
         this.providers = new ProviderHealth(externalTokens::discover, clock);
-        this.webResults = new WebResults(model::view, cluster, Background.after(Duration.ofSeconds(1)), clock);
+        this.webResults = new WebResults(model::view, cluster, timers.after(Duration.ofSeconds(1)), clock);
         events.subscribe(WebRequest.class, webResults::on);
         events.subscribe(CircuitEvent.class, dials::on);
         events.subscribe(SdkEvent.class, dials::on);

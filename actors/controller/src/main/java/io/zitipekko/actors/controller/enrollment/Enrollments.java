@@ -32,6 +32,7 @@ import io.zitipekko.actors.model.type.people.DeviceInvitations;
 import io.zitipekko.actors.model.type.registry.Orphans;
 import io.zitipekko.actors.model.type.trust.OwnEnds;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
+import io.zitipekko.transport.thread.Timers;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -81,7 +82,8 @@ public final class Enrollments {
             PasswordHashing passwords,
             BoundedWork signing,
             RouterNames names,
-            InstantSource clock) {
+            InstantSource clock,
+            Timers timers) {
         this.model = model;
         this.authority = authority;
         this.settings = settings;
@@ -93,7 +95,7 @@ public final class Enrollments {
         this.thirdParties = new ThirdPartyEnrollments(ids, clock);
         this.names = names;
         this.fleets = new FleetEnrollments(model, authority, tokens, signing, names, clock);
-        this.keys = new KeyEnrollments(model, authority, signing, ids, clock);
+        this.keys = new KeyEnrollments(model, authority, signing, ids, clock, timers);
     }
 
     /** @param expiresAt null for the configured lifetime */

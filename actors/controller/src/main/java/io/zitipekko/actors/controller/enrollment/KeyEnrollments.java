@@ -22,6 +22,7 @@ import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.trust.OwnEnds;
 import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.thread.Background;
+import io.zitipekko.transport.thread.Timers;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -61,13 +62,21 @@ public final class KeyEnrollments {
     private final BoundedWork signing;
     private final TimeOrderedIds ids;
     private final InstantSource clock;
+    private final Timers timers;
 
-    KeyEnrollments(Model model, NetworkCa authority, BoundedWork signing, TimeOrderedIds ids, InstantSource clock) {
+    KeyEnrollments(
+            Model model,
+            NetworkCa authority,
+            BoundedWork signing,
+            TimeOrderedIds ids,
+            InstantSource clock,
+            Timers timers) {
         this.model = model;
         this.authority = authority;
         this.signing = signing;
         this.ids = ids;
         this.clock = clock;
+        this.timers = timers;
     }
 
     /** What a key stores of its secret. The secret is random, so a slow hash would add nothing. */
@@ -155,7 +164,7 @@ public final class KeyEnrollments {
                     if (backoff.failures() + 1 >= ATTEMPTS) {
                         return CompletableFuture.failedFuture(new BoundedWork.Overloaded("enrollment with keys"));
                     }
-                    return CompletableFuture.runAsync(() -> {}, Background.after(backoff.next()))
+                    return CompletableFuture.runAsync(() -> {}, timers.after(backoff.next()))
                             .thenCompose(later -> store(secret, host, signed, own, source, backoff));
                 });
     }

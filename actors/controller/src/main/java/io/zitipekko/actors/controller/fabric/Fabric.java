@@ -43,6 +43,7 @@ import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.QuorumLease;
 import io.zitipekko.actors.token.SigningKeys;
+import io.zitipekko.transport.thread.Timers;
 import io.zitipekko.transport.trace.Tracer;
 import java.time.InstantSource;
 import java.util.Objects;
@@ -91,13 +92,14 @@ public record Fabric(
             LongSupplier nanos) {
         ActorSystem<?> system = context.getSystem();
         QuorumLease lease = new QuorumLease("controller " + cluster.self(), settings.maxStaleness(), nanos, clock);
-        QuorumRounds quorum = new QuorumRounds(cluster);
+        QuorumRounds quorum = new QuorumRounds(cluster, Timers.of(system));
         FabricState state = new FabricState(
                 settings,
                 model,
                 cluster,
                 events,
                 clock,
+                Timers.of(system),
                 Tracer.ofNode(system),
                 lease,
                 sessions.identities().snapshots(),

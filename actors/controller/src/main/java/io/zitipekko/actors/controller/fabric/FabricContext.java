@@ -7,6 +7,7 @@ import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.transport.thread.Timers;
 import java.time.Instant;
 import java.time.InstantSource;
 
@@ -22,6 +23,9 @@ public interface FabricContext {
     EventBus events();
 
     InstantSource clock();
+
+    /** They end with the controller. */
+    Timers timers();
 
     RouterView routers();
 

@@ -30,6 +30,7 @@ import io.zitipekko.actors.model.QuorumLease;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.transport.thread.Timers;
 import io.zitipekko.transport.trace.Tracer;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -62,6 +63,7 @@ final class FabricState implements LinkContext, CircuitContext, ControlContext, 
 
     private final SshDigest sshDigest = new SshDigest(this);
     private final Tracer tracer;
+    private final Timers timers;
     private final QuorumLease lease;
     private final OwnOutages outages = new OwnOutages(System::nanoTime);
     private final IdentitySnapshots identities;
@@ -73,6 +75,7 @@ final class FabricState implements LinkContext, CircuitContext, ControlContext, 
             ControllerCluster cluster,
             EventBus events,
             InstantSource clock,
+            Timers timers,
             Tracer tracer,
             QuorumLease lease,
             IdentitySnapshots identities,
@@ -86,9 +89,10 @@ final class FabricState implements LinkContext, CircuitContext, ControlContext, 
         this.events = events;
         this.clock = clock;
         this.linkSettings = new LinkSettings(clock);
-        this.others = new OtherControllers(cluster);
+        this.others = new OtherControllers(cluster, timers);
         this.unroutes = new Unroutes(routers, circuits, others.circuits(), others, cluster, clock);
         this.tracer = tracer;
+        this.timers = timers;
         DialCosts costs = new DialCosts(clock);
         this.terminators = new TerminatorDirectory(
                 model, new SoftTerminators(model, events, clock, costs), costs, new QuiescedRouters(clock));
@@ -102,6 +106,11 @@ final class FabricState implements LinkContext, CircuitContext, ControlContext, 
     @Override
     public Vouchers vouchers() {
         return vouchers;
+    }
+
+    @Override
+    public Timers timers() {
+        return timers;
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.zitipekko.actors.controller.session.token.TokenSessions;
 import io.zitipekko.actors.controller.settings.TokenDurations;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.token.SignedTokens;
+import io.zitipekko.transport.thread.Timers;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.util.Collection;
@@ -42,7 +43,8 @@ public record OidcServices(
             SessionServices sessions,
             Supplier<? extends Collection<X509Certificate>> signers,
             EventBus events,
-            Clock clock) {
+            Clock clock,
+            Timers timers) {
         Logins logins = new Logins(
                 model,
                 new CertificateLogin(settings.authority()),
@@ -65,7 +67,8 @@ public record OidcServices(
                         sessions.certificateSigner(),
                         sessions.identities(),
                         events,
-                        clock),
+                        clock,
+                        timers),
                 new TokenRevoker(signed, sessions.revocations(), sessions.tokenSessions()),
                 sessions.tokenSessions(),
                 signers);

@@ -43,6 +43,7 @@ import io.zitipekko.actors.token.oidc.OidcTokens;
 import io.zitipekko.actors.token.oidc.TotpTokens;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.identity.RootPins;
+import io.zitipekko.transport.thread.Timers;
 import java.time.Clock;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -170,7 +171,8 @@ public record SessionServices(
                 settings.keyFetch(),
                 new BoundedWork(
                         system.dispatchers().lookup(DispatcherSelector.blocking()), WAITING_FOR_KEYS, "JWKS fetching"),
-                clock);
+                clock,
+                Timers.of(system));
         JobTokens jobTokens = new JobTokens(
                 settings.keyFetch(),
                 new BoundedWork(
@@ -180,7 +182,7 @@ public record SessionServices(
                         WAITING_FOR_JOBS,
                         "verification of jobs"),
                 clock);
-        GuessLimit guesses = new GuessLimit(settings.slowDownGuessing(), clock);
+        GuessLimit guesses = new GuessLimit(settings.slowDownGuessing(), clock, Timers.of(system));
         PasswordLogin passwordLogin = new PasswordLogin(model, passwords, identities, guesses, clock);
         LoginReports loginReports = new LoginReports(model, events, clock);
         ApiSessions apiSessions = new StoredApiSessions(
@@ -222,7 +224,7 @@ public record SessionServices(
                                 system.dispatchers().lookup(DispatcherSelector.fromConfig("ziti.certificate-signing")),
                                 WAITING_FOR_PEERS,
                                 "peer verification"),
-                        new QuorumRounds(cluster)::confirmCurrent,
+                        new QuorumRounds(cluster, Timers.of(system))::confirmCurrent,
                         clock))
                 .serviceChanges(new ServiceChanges(model, identities.snapshots()::devices, clock))
                 .enrollments(new Enrollments(
@@ -233,7 +235,8 @@ public record SessionServices(
                         passwords,
                         signing,
                         routerNames,
-                        clock))
+                        clock,
+                        Timers.of(system)))
                 .jobEnrollments(new JobEnrollments(model, jobTokens, settings.authority(), signing, ids, clock))
                 .enrollmentTokens(enrollmentTokens)
                 .authenticatorRenewals(

@@ -35,6 +35,7 @@ import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.CertificateAuthority;
 import io.zitipekko.transport.pki.CertificateSubject;
 import io.zitipekko.transport.pki.KeyPairs;
+import io.zitipekko.transport.thread.Timers;
 import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
@@ -153,7 +154,8 @@ public final class SessionWorld implements AutoCloseable {
                 sessions,
                 () -> keys.stream().map(SigningKey::certificate).toList(),
                 events,
-                Clock.systemUTC());
+                Clock.systemUTC(),
+                Timers.withoutSystem());
     }
 
     /** Adds entities as they are. */

@@ -57,7 +57,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -228,9 +227,7 @@ final class DialHandler {
                     if (delay.isEmpty()) {
                         return CompletableFuture.failedFuture(failure);
                     }
-                    // Asking does not block, so the timer's own thread does it.
-                    Executor later = CompletableFuture.delayedExecutor(
-                            delay.get().toNanos(), TimeUnit.NANOSECONDS, Runnable::run);
+                    Executor later = parts.timers().after(delay.get());
                     return CompletableFuture.supplyAsync(
                                     () -> ask(dial, ControllerPreference.MOST_RESPONSIVE, circuitRequest), later)
                             .thenCompose(Function.identity());

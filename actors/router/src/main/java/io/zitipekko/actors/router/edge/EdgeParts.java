@@ -10,6 +10,7 @@ import io.zitipekko.actors.router.datamodel.RouterDataModel;
 import io.zitipekko.actors.router.edge.session.ApiSessionTable;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.KnownRetirements;
+import io.zitipekko.transport.thread.Timers;
 import io.zitipekko.transport.trace.Tracer;
 import java.time.Clock;
 import java.time.Duration;
@@ -40,7 +41,8 @@ public record EdgeParts(
         Executor executor,
         Clock clock,
         Tracer tracer,
-        QuorumLease lease) {
+        QuorumLease lease,
+        Timers timers) {
     public KnownRetirements retirements() {
         return identity.get().anchors().retirements();
     }

@@ -25,6 +25,7 @@ import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import io.zitipekko.transport.memory.SharedMemory;
+import io.zitipekko.transport.thread.Timers;
 import io.zitipekko.transport.tls.TlsPeer;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;
 import io.zitipekko.transport.xgress.CircuitId;
@@ -125,7 +126,8 @@ final class TestRouter {
                 executor,
                 clock,
                 io.zitipekko.transport.trace.Tracer.OFF,
-                QuorumLease.UNLIMITED);
+                QuorumLease.UNLIMITED,
+                Timers.withoutSystem());
         CompletableFuture<EdgeSide> started = new CompletableFuture<>();
         this.guardian = kit.spawn(Behaviors.setup(context -> {
             started.complete(EdgeSide.start(context, parts));

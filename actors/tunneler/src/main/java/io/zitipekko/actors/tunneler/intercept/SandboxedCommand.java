@@ -12,7 +12,7 @@ import io.zitipekko.actors.tunneler.port.PortSettings;
 import io.zitipekko.actors.tunneler.sandbox.CommandExit;
 import io.zitipekko.actors.tunneler.sandbox.Job;
 import io.zitipekko.actors.tunneler.sandbox.Sandbox;
-import io.zitipekko.transport.thread.Background;
+import io.zitipekko.transport.thread.Timers;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
@@ -33,11 +32,12 @@ import org.apache.pekko.util.ByteString;
 /** A command in a {@link Sandbox} that reaches an engine's services and nothing else. No other name exists for it. */
 public final class SandboxedCommand implements AutoCloseable {
     /** What a command sends just before its exit may still be in the kernel. */
-    private static final Executor AFTER_A_MOMENT = Background.after(Duration.ofMillis(100));
+    private static final Duration MOMENT = Duration.ofMillis(100);
 
     private static final Duration LONGEST_DRAIN = Duration.ofSeconds(10);
 
     private final Dials dials;
+    private final Timers timers;
     private final InterceptedClients clients;
     private final Sandbox sandbox;
     private final Runnable unsubscribe;
@@ -52,6 +52,7 @@ public final class SandboxedCommand implements AutoCloseable {
      */
     public SandboxedCommand(ClassicActorSystemProvider system, Dials dials, Job job) throws IOException {
         this.dials = dials;
+        this.timers = Timers.of(system);
         AddressPool pool = new AddressPool(
                 PoolRange.parse(PoolRange.DEFAULT), Optional.empty(), Optional.empty(), InstantSource.system());
         NameServer names = new NameServer(
@@ -98,8 +99,9 @@ public final class SandboxedCommand implements AutoCloseable {
                 .thenApply(drained -> code));
     }
 
-    private static CompletableFuture<Void> moment() {
-        return CompletableFuture.runAsync(() -> {}, AFTER_A_MOMENT);
+    private CompletableFuture<Void> moment() {
+        // The exit code counts even if the actor system has ended.
+        return timers.pause(MOMENT).exceptionally(ended -> null);
     }
 
     /** Sends the running command a signal, such as 15 for SIGTERM. */

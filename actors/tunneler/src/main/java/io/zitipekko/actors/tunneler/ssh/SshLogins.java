@@ -11,6 +11,7 @@ import io.zitipekko.bodies.SshMachines;
 import io.zitipekko.transport.dial.TcpConnection;
 import io.zitipekko.transport.ssh.SshNames;
 import io.zitipekko.transport.ssh.SshPublicKey;
+import io.zitipekko.transport.thread.Timers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +26,6 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.dispatch.Dispatchers;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.util.ByteString;
 
@@ -49,9 +49,7 @@ public final class SshLogins {
         this.system = system;
         this.server = server;
         this.guard = guard;
-        this.verdicts = new SshVerdicts(
-                server.verdicts(),
-                system.classicSystem().dispatchers().lookup(Dispatchers.DefaultBlockingDispatcherId()));
+        this.verdicts = new SshVerdicts(server.verdicts(), Timers.of(system));
     }
 
     /** Also watches the commands that are left from before a restart. That ends with the parent. */

@@ -5,6 +5,7 @@ import io.zitipekko.bodies.SshVerdictBody;
 import io.zitipekko.bodies.json.Bodies;
 import io.zitipekko.transport.ssh.SshNames;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.thread.Timers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,15 +14,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Tells the controllers whether sshd has accepted a client, because they see only its connection. Thread-safe, and nothing blocks. */
-record SshVerdicts(Path folder, Executor blocking) {
+record SshVerdicts(Path folder, Timers timers) {
     private static final Logger LOG = LoggerFactory.getLogger(SshVerdicts.class);
     private static final Pattern VERDICT =
             Pattern.compile("(accepted|refused) (?:(SHA256:[A-Za-z0-9+/]{43})|\\S*) ?(.*)\n");
@@ -43,7 +42,7 @@ record SshVerdicts(Path folder, Executor blocking) {
     }
 
     private void look(Attempt attempt, Duration pause, int left) {
-        after(pause).execute(() -> {
+        timers.once(pause, () -> {
             Matcher verdict = VERDICT.matcher(text(folder.resolve(SshNames.escaped(attempt.circuit()))));
             if (verdict.matches()) {
                 report(
@@ -63,10 +62,6 @@ record SshVerdicts(Path folder, Executor blocking) {
         });
     }
 
-    private Executor after(Duration pause) {
-        return CompletableFuture.delayedExecutor(pause.toMillis(), TimeUnit.MILLISECONDS, blocking);
-    }
-
     /** Empty until the script has written it. */
     private static String text(Path file) {
         try {
@@ -82,7 +77,7 @@ record SshVerdicts(Path folder, Executor blocking) {
                 .call("services/" + attempt.right().serviceId() + "/ssh-verdict", Optional.of(Bodies.json(verdict)))
                 .whenComplete((done, failure) -> {
                     if (failure != null && retries > 0) {
-                        after(RETRY).execute(() -> report(attempt, verdict, retries - 1));
+                        timers.once(RETRY, () -> report(attempt, verdict, retries - 1));
                     } else if (failure != null) {
                         LOG.warn(
                                 "the history lacks an SSH login as {}: {}",

@@ -3,6 +3,7 @@ package io.zitipekko.actors.tunneler.status;
 import io.zitipekko.actors.tunneler.overlay.Circuit;
 import io.zitipekko.transport.text.RefusalCode;
 import io.zitipekko.transport.thread.Background;
+import io.zitipekko.transport.thread.Timers;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -76,7 +77,7 @@ public final class ServerTrial {
                 .withAttributes(Circuit.EVENT_LOOP)
                 .run(system);
         trial.pump(ends.second(), ends.first());
-        Background.after(silence).execute(() -> send(trial.onSilence(tlsName), ends.first()));
+        Timers.of(system).once(silence, () -> send(trial.onSilence(tlsName), ends.first()));
         return trial.result
                 .completeOnTimeout(Result.OPEN, silence.plus(HANDSHAKE).toMillis(), TimeUnit.MILLISECONDS)
                 .whenComplete((done, never) -> end.shutdown());

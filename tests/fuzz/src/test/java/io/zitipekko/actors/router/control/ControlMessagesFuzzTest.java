@@ -52,6 +52,7 @@ import io.zitipekko.transport.control.proto.ValidateTerminatorsV2Request;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.memory.SharedMemory;
+import io.zitipekko.transport.thread.Timers;
 import io.zitipekko.transport.trace.Tracer;
 import io.zitipekko.transport.xgress.end.CircuitMemory;
 import io.zitipekko.transport.xgress.end.CircuitTimer;
@@ -241,7 +242,8 @@ class ControlMessagesFuzzTest {
                         Runnable::run,
                         clock,
                         Tracer.OFF,
-                        QuorumLease.UNLIMITED));
+                        QuorumLease.UNLIMITED,
+                        Timers.withoutSystem()));
         List<EgressDialer> dialers = List.of(edge.hostDialer());
         RouteHandler routes = new RouteHandler(forwarder, dialers, 100, clock);
         TerminatorValidation terminators = new TerminatorValidation(dialers);

@@ -251,7 +251,8 @@ public final class ControlAcceptor implements ChannelAcceptor {
         Optional<String> refusal = refusal(router.id(), router.peer());
         if (refusal.isPresent()) {
             state.routers().revoked().add(router.id(), router.peer().fingerprint(), state.now());
-            new Exclusions(state.model()).tell(router, router.peer().fingerprint(), refusal.get());
+            new Exclusions(state.model(), state.timers())
+                    .tell(router, router.peer().fingerprint(), refusal.get());
             return new Refused();
         }
 

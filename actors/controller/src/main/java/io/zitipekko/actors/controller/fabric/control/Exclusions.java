@@ -18,6 +18,7 @@ import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.thread.Background;
+import io.zitipekko.transport.thread.Timers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.StreamSupport;
 
 /** Tells a router that it is out of the network, and stores whether it has stopped. Thread-safe. */
-public record Exclusions(Model model) {
+public record Exclusions(Model model, Timers timers) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String CIRCUITS = "router-circuits";
 
@@ -46,8 +47,8 @@ public record Exclusions(Model model) {
      */
     void tell(ConnectedRouter router, Fingerprint certificate, String reason) {
         router.dismiss(ControlContentType.DATA_STATE_CHANGE_SET, Routers.disabled(router.id()));
-        CompletionStage<Boolean> answer = CompletableFuture.completedFuture(router)
-                .thenComposeAsync(Exclusions::hasStopped, Background.after(Duration.ofMillis(READS_WITHIN_MILLIS)))
+        CompletionStage<Boolean> answer = timers.pause(Duration.ofMillis(READS_WITHIN_MILLIS))
+                .thenCompose(read -> hasStopped(router))
                 .orTimeout(ANSWERS_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
         answer.whenComplete((stopped, failure) -> {
             router.close(reason);
@@ -120,11 +121,10 @@ public record Exclusions(Model model) {
         return RouterExclusions.settlement(model.view(), router.id(), certificate)
                 .map(change -> model.propose(new Proposal(List.of(change), author))
                         .thenAccept(commit -> {})
-                        .exceptionallyComposeAsync(
-                                failure -> attempts > 1
-                                        ? settle(router, certificate, attempts - 1)
-                                        : CompletableFuture.failedStage(failure),
-                                Background.after(Duration.ofMillis(READS_WITHIN_MILLIS))))
+                        .exceptionallyCompose(failure -> attempts > 1
+                                ? timers.pause(Duration.ofMillis(READS_WITHIN_MILLIS))
+                                        .thenCompose(later -> settle(router, certificate, attempts - 1))
+                                : CompletableFuture.failedStage(failure)))
                 .orElseGet(() -> CompletableFuture.completedStage(null));
     }
 }

@@ -9,10 +9,8 @@ import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.identity.KnownRetirements;
-import io.zitipekko.transport.thread.Background;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -21,7 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class RetirementList {
     /** Deleting a whole fleet sends a few lists, and not one for each router. */
-    private static final Executor SOON = Background.after(Duration.ofMillis(100));
+    private static final Duration SOON = Duration.ofMillis(100);
 
     private final ControlContext state;
     private final AtomicBoolean due = new AtomicBoolean();
@@ -46,7 +44,7 @@ public final class RetirementList {
     private synchronized void learn() {
         state.settings().retirements().learn(RetiredKeys.list(state.model().view()));
         if (due.compareAndSet(false, true)) {
-            SOON.execute(() -> {
+            state.timers().once(SOON, () -> {
                 due.set(false);
                 send(state, state.routers().all());
             });

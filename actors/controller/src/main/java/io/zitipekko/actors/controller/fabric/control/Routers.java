@@ -197,7 +197,8 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
                 router.close(reason);
             } else {
                 state.routers().unregister(router);
-                new Exclusions(state.model()).tell(router, router.peer().fingerprint(), reason);
+                new Exclusions(state.model(), state.timers())
+                        .tell(router, router.peer().fingerprint(), reason);
             }
         }
         return this;
@@ -404,7 +405,7 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
             // This is the last message. A correct router then also disconnects its SDKs, which no controller can
             // request later.
             state.routers().unregister(router);
-            new Exclusions(state.model())
+            new Exclusions(state.model(), state.timers())
                     .tell(
                             router,
                             withdrawn,

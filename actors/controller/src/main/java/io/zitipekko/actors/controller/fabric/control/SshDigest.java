@@ -39,7 +39,7 @@ public final class SshDigest {
     public void start() {
         state.model().subscribe(commit -> {
             if (due.compareAndSet(false, true)) {
-                Background.after(Duration.ofNanos(pauseNanos)).execute(this::compute);
+                state.timers().once(Duration.ofNanos(pauseNanos), this::compute);
             }
         });
         Background.THREADS.execute(this::compute);

@@ -4,7 +4,7 @@ import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.fabric.PeerView;
 import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.model.id.RouterId;
-import io.zitipekko.transport.thread.Background;
+import io.zitipekko.transport.thread.Timers;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;
@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import org.apache.pekko.Done;
 
 /**
@@ -29,9 +28,8 @@ public final class OtherControllers implements PeerView {
     /** A controller that has lacked changes for longer is still catching up. */
     private static final Duration A_MOMENT = Duration.ofMillis(500);
 
-    private static final Executor LATER = Background.after(Duration.ofMillis(SURE_AFTER_MILLIS));
-
     private final ControllerCluster cluster;
+    private final Timers timers;
     /** The routers by the controller that has told of them. */
     private final Map<String, Map<RouterId, RouterStatus>> routers = new ConcurrentHashMap<>();
 
@@ -42,7 +40,8 @@ public final class OtherControllers implements PeerView {
     private volatile boolean settling;
     private volatile boolean lacksRouters;
 
-    public OtherControllers(ControllerCluster cluster) {
+    public OtherControllers(ControllerCluster cluster, Timers timers) {
+        this.timers = timers;
         this.cluster = cluster;
         this.present = cluster.members().size() > 1;
         this.settling = present;
@@ -82,7 +81,7 @@ public final class OtherControllers implements PeerView {
             decision.run();
             return;
         }
-        LATER.execute(() -> {
+        timers.once(Duration.ofMillis(SURE_AFTER_MILLIS), () -> {
             if (upToDate()) {
                 decision.run();
             }

@@ -35,6 +35,7 @@ import io.zitipekko.transport.identity.LoginNonce;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Reason.Code;
+import io.zitipekko.transport.thread.Timers;
 import io.zitipekko.transport.tls.SystemRoots;
 import java.io.IOException;
 import java.security.PublicKey;
@@ -104,13 +105,14 @@ public final class ExternalTokens {
             Supplier<List<X509Certificate>> cas,
             KeyFetch fetch,
             BoundedWork threads,
-            InstantSource clock) {
+            InstantSource clock,
+            Timers timers) {
         this.model = model;
         this.controllers = controllers;
         this.guard = fetch.settings().guard();
         this.download = new KeyDownload(fetch);
         this.threads = threads;
-        this.people = new SsoLogins(model, cas, clock);
+        this.people = new SsoLogins(model, cas, clock, timers);
         this.seals = new UserInfoSeals(signed);
         this.accounts = new AccountTokens(model, signed, clock);
         this.keys = new SignerKeys(download::get, fetch.settings().timeout(), threads, clock);

@@ -34,7 +34,7 @@ import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Reason;
-import io.zitipekko.transport.thread.Background;
+import io.zitipekko.transport.thread.Timers;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,12 +70,14 @@ public final class SsoLogins {
     private final Supplier<List<X509Certificate>> cas;
     private final TimeOrderedIds ids;
     private final InstantSource clock;
+    private final Timers timers;
 
-    SsoLogins(Model model, Supplier<List<X509Certificate>> cas, InstantSource clock) {
+    SsoLogins(Model model, Supplier<List<X509Certificate>> cas, InstantSource clock, Timers timers) {
         this.model = model;
         this.cas = cas;
         this.ids = new TimeOrderedIds(clock);
         this.clock = clock;
+        this.timers = timers;
     }
 
     /** What a login is for. It may be asked again with a newer state. */
@@ -167,7 +169,7 @@ public final class SsoLogins {
                             || backoff.failures() + 1 >= ATTEMPTS) {
                         return CompletableFuture.failedStage(failure);
                     }
-                    Executor later = Background.after(backoff.next());
+                    Executor later = timers.after(backoff.next());
                     return CompletableFuture.runAsync(() -> {}, later)
                             .thenCompose(waited -> attempt(id, token, source, purpose, backoff));
                 });

@@ -5,7 +5,7 @@ import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.IpLiteral;
 import io.zitipekko.transport.refusal.AddressQuota;
-import io.zitipekko.transport.thread.Background;
+import io.zitipekko.transport.thread.Timers;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -36,12 +36,14 @@ public final class GuessLimit {
 
     private final boolean enabled;
     private final InstantSource clock;
+    private final Timers timers;
     private final Allowance targets = new Allowance(FREE_FOR_ONE_USER, Duration.ofSeconds(2));
     private final Allowance addresses = new Allowance(FREE_FOR_ALL_USERS, Duration.ofMillis(500));
 
-    public GuessLimit(boolean enabled, InstantSource clock) {
+    public GuessLimit(boolean enabled, InstantSource clock, Timers timers) {
         this.enabled = enabled;
         this.clock = clock;
+        this.timers = timers;
     }
 
     /** Fails with {@link BoundedWork.Overloaded} if the answer would have to wait too long. */
@@ -64,7 +66,7 @@ public final class GuessLimit {
                     Duration wait = turn(target, isWrong.test(result));
                     return wait.isZero()
                             ? CompletableFuture.completedStage(result)
-                            : CompletableFuture.supplyAsync(() -> result, Background.after(wait));
+                            : CompletableFuture.supplyAsync(() -> result, timers.after(wait));
                 });
     }
 

@@ -20,7 +20,7 @@ import io.zitipekko.actors.token.oidc.OidcClaims;
 import io.zitipekko.actors.token.oidc.OidcTokens;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
-import io.zitipekko.transport.thread.Background;
+import io.zitipekko.transport.thread.Timers;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Checks the tokens that clients exchange for new ones (protocol/05 section 6.4). */
-record PresentedTokens(Model model, OidcTokens tokens, InstantSource clock) {
+record PresentedTokens(Model model, OidcTokens tokens, InstantSource clock, Timers timers) {
 
     /**
      * The claims of a valid token that this client may use.
@@ -127,7 +127,7 @@ record PresentedTokens(Model model, OidcTokens tokens, InstantSource clock) {
                             revokedBefore(login);
                             return later;
                         },
-                        Background.after(Duration.ofMillis(wait)));
+                        timers.after(Duration.ofMillis(wait)));
     }
 
     /** The newest revocation before the log-in. @throws OidcException if there is a later one */

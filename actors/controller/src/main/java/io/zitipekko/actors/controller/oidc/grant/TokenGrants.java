@@ -21,6 +21,7 @@ import io.zitipekko.actors.token.oidc.OidcTokens;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.thread.Timers;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -71,13 +72,14 @@ public final class TokenGrants {
             SessionCertificateSigner signer,
             LiveIdentities identities,
             EventBus events,
-            InstantSource clock) {
+            InstantSource clock,
+            Timers timers) {
         this.model = model;
         this.logins = logins;
         this.tokens = new OidcTokens(signed, durations.longest(), clock);
         this.idTokens = new IdTokens(signed);
         this.arrivals = arrivals;
-        this.shown = new PresentedTokens(model, tokens, clock);
+        this.shown = new PresentedTokens(model, tokens, clock, timers);
         this.durations = durations;
         this.signer = signer;
         this.identities = identities;

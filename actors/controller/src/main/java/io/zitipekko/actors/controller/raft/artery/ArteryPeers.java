@@ -5,6 +5,7 @@ import io.zitipekko.actors.controller.raft.RaftSettings;
 import io.zitipekko.actors.model.entity.Controller;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.thread.Timers;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -18,7 +19,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.Cancellable;
@@ -228,12 +228,11 @@ public final class ArteryPeers {
     /** As {@link #askAt}, but fails soon when nothing listens there. */
     public CompletableFuture<byte[]> askIfRunning(String address, RaftOperation operation, byte[] body) {
         CompletableFuture<byte[]> answer = askAt(address, operation, body);
-        CompletableFuture.delayedExecutor(LONGEST_CONNECT_MILLIS, TimeUnit.MILLISECONDS, executor)
-                .execute(() -> {
-                    if (!answer.isDone() && isRefused(address)) {
-                        answer.completeExceptionally(new ConnectException("nothing is listening at " + address));
-                    }
-                });
+        Timers.of(system).once(Duration.ofMillis(LONGEST_CONNECT_MILLIS), () -> {
+            if (!answer.isDone() && isRefused(address)) {
+                answer.completeExceptionally(new ConnectException("nothing is listening at " + address));
+            }
+        });
         return answer;
     }
 

@@ -34,6 +34,7 @@ import io.zitipekko.provider.TotpApp;
 import io.zitipekko.transport.pki.CertificateAuthority;
 import io.zitipekko.transport.pki.CertificateSubject;
 import io.zitipekko.transport.pki.KeyPairs;
+import io.zitipekko.transport.thread.Timers;
 import java.security.KeyPair;
 import java.time.Duration;
 import java.time.Instant;
@@ -89,7 +90,7 @@ final class AccountLoginsTest {
     private final AccountLogins logins = new AccountLogins(
             tokens,
             new PasswordHashing(new BoundedWork(Runnable::run, 4, "password hashing"), () -> false),
-            new GuessLimit(true, clock),
+            new GuessLimit(true, clock, Timers.withoutSystem()),
             new LoginReports(model, events, clock));
 
     @BeforeEach
@@ -181,7 +182,7 @@ final class AccountLoginsTest {
         AccountLogins slow = new AccountLogins(
                 tokens,
                 new PasswordHashing(new BoundedWork(hashes::add, 4, "password hashing"), () -> false),
-                new GuessLimit(true, clock),
+                new GuessLimit(true, clock, Timers.withoutSystem()),
                 new LoginReports(model, events, clock));
         CompletionStage<Login> late = slow.setUp(link, OTHER, new NewApp(app.secret(), app.code(now)), SOURCE);
         setUp();

@@ -41,6 +41,7 @@ import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.pki.CertificateAuthority;
 import io.zitipekko.transport.pki.CertificateSubject;
 import io.zitipekko.transport.pki.KeyPairs;
+import io.zitipekko.transport.thread.Timers;
 import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPublicKey;
@@ -95,7 +96,8 @@ final class ForeignTokensTest {
             () -> List.of(CA),
             LoopbackKeys.LOOPBACK,
             DIRECT,
-            () -> NOW);
+            () -> NOW,
+            Timers.withoutSystem());
     private final JobTokens jobs = new JobTokens(LoopbackKeys.LOOPBACK, DIRECT, DIRECT, () -> NOW);
 
     @BeforeEach

@@ -25,6 +25,7 @@ import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.token.SignedTokens;
 import io.zitipekko.provider.FakeProvider;
 import io.zitipekko.transport.identity.LoginNonce;
+import io.zitipekko.transport.thread.Timers;
 import java.text.ParseException;
 import java.util.Date;
 import java.util.List;
@@ -51,7 +52,8 @@ final class PortalSessionsTest {
                 () -> List.of(WebWorld.CA),
                 LoopbackKeys.LOOPBACK,
                 new BoundedWork(Runnable::run, 10, "test"),
-                world.clock);
+                world.clock,
+                Timers.withoutSystem());
         Discovery found =
                 external.discover(issuer.issuer()).toCompletableFuture().join();
         world.edit(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.zitipekko.actors.controller.login.LoginCheck;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.id.AuthenticatorId;
+import io.zitipekko.transport.thread.Timers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -25,7 +26,7 @@ final class GuessLimitTest {
             Optional.empty());
 
     private Instant now = Samples.THEN;
-    private GuessLimit limit = new GuessLimit(true, () -> now);
+    private GuessLimit limit = new GuessLimit(true, () -> now, Timers.withoutSystem());
 
     private CompletableFuture<LoginCheck> attempt(String from, LoginCheck result) {
         return limit.run(from, "anna", () -> CompletableFuture.completedStage(result))
@@ -98,7 +99,7 @@ final class GuessLimitTest {
 
     @Test
     void itCanBeTurnedOff() {
-        limit = new GuessLimit(false, () -> now);
+        limit = new GuessLimit(false, () -> now, Timers.withoutSystem());
 
         assertThat(IntStream.range(0, 200).mapToObj(i -> attempt("192.0.2.1:1000", WRONG)))
                 .allMatch(done -> WRONG.equals(done.getNow(null)));

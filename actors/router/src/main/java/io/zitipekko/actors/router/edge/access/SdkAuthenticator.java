@@ -19,7 +19,6 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -107,10 +106,8 @@ public final class SdkAuthenticator {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         Duration pause = left.compareTo(AGAIN) < 0 ? left : AGAIN;
-        return CompletableFuture.supplyAsync(
-                        () -> accessToken(token, leaf, presented, left.minus(pause)),
-                        CompletableFuture.delayedExecutor(pause.toMillis(), TimeUnit.MILLISECONDS, parts.executor()))
-                .thenCompose(next -> next);
+        return CompletableFuture.runAsync(() -> {}, parts.timers().after(pause))
+                .thenComposeAsync(later -> accessToken(token, leaf, presented, left.minus(pause)), parts.executor());
     }
 
     /**

@@ -19,13 +19,11 @@ import io.zitipekko.transport.control.proto.edge.ClientHello;
 import io.zitipekko.transport.control.proto.edge.ConnectEvents;
 import io.zitipekko.transport.control.proto.edge.SubscribeToDataModelRequest;
 import io.zitipekko.transport.control.proto.edge.ValidateSessionsRequest;
-import io.zitipekko.transport.thread.Background;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 
 /**
  * Handles edge routers' requests and reports: their hello, sessions in use, SDK connections, the data model
@@ -35,7 +33,7 @@ public final class EdgeReports implements ControlRequests.Subject {
     /** A leader brings a controller up to date within so many seconds. */
     private static final int CATCHES_UP_WITHIN = 10;
 
-    private static final Executor IN_A_SECOND = Background.after(Duration.ofSeconds(1));
+    private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
     private final ControlContext state;
     private final PeerView others;
@@ -142,7 +140,7 @@ public final class EdgeReports implements ControlRequests.Subject {
                 && retries > 0
                 && !wanted.router().isClosed()
                 && wanted.equals(held.get(wanted.router()))) {
-            IN_A_SECOND.execute(() -> subscribe(wanted, others.upToDate() ? retries - 1 : retries));
+            state.timers().once(RETRY_PAUSE, () -> subscribe(wanted, others.upToDate() ? retries - 1 : retries));
         } else if (held.remove(wanted.router(), wanted)) {
             parts.dataModel().tell(wanted);
         }

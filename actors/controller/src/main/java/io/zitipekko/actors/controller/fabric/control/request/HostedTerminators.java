@@ -44,11 +44,9 @@ import io.zitipekko.transport.control.proto.edge.UpdateTunnelTerminatorRequest;
 import io.zitipekko.transport.edge.EdgeErrorCode;
 import io.zitipekko.transport.edge.RetryHint;
 import io.zitipekko.transport.logging.LogLine;
-import io.zitipekko.transport.thread.Background;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +70,7 @@ public record HostedTerminators(ControlContext state, DialAuthorizer authorizer,
     /** A router that has restarted announces its terminators earlier, and an OpenZiti router repeats them later. */
     private static final Duration ANNOUNCES_WITHIN = Duration.ofSeconds(8);
 
-    private static final Executor LATER = Background.after(Duration.ofMillis(100));
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
 
     private record Refusal(EdgeErrorCode code, RetryHint hint, String text) {
         /** A refusal that no retry changes. */
@@ -114,7 +112,7 @@ public record HostedTerminators(ControlContext state, DialAuthorizer authorizer,
                 decide(router, request.getApiSessionToken(), request.getSessionToken(), request.getServiceId());
         if (decision instanceof DialDecision.Denied denied) {
             if (denied.early() && retries > 0) {
-                LATER.execute(() -> create(router, message, request, retries - 1));
+                state.timers().once(RETRY_PAUSE, () -> create(router, message, request, retries - 1));
                 return;
             }
             refusal = refusal(denied);
@@ -267,7 +265,7 @@ public record HostedTerminators(ControlContext state, DialAuthorizer authorizer,
     /** OpenZiti's routers announce a terminator to the leader, and may send its first change to another controller. */
     private void whenKnown(ConnectedRouter router, String id, Runnable change, int retries) {
         if (retries > 0 && state.others().present() && own(router, id).isEmpty()) {
-            LATER.execute(() -> whenKnown(router, id, change, retries - 1));
+            state.timers().once(RETRY_PAUSE, () -> whenKnown(router, id, change, retries - 1));
         } else {
             change.run();
         }

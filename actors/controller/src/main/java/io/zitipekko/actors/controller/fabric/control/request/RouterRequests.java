@@ -131,7 +131,8 @@ public record RouterRequests(ControlContext state, ActorRef<Routers.Command> rou
                     if (failure == null) {
                         // It stops by itself, perhaps before it could confirm that.
                         Optional.ofNullable(self.get().fingerprint())
-                                .ifPresent(certificate -> new Exclusions(state.model()).settle(router, certificate));
+                                .ifPresent(certificate ->
+                                        new Exclusions(state.model(), state.timers()).settle(router, certificate));
                         router.close("decommissioned");
                     } else {
                         router.reply(message, Results.failure(Cause.text(failure)));
