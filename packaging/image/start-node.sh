@@ -165,8 +165,11 @@ serve_metrics() {
 }
 
 add_settings() { # FILE
-  sed -i '/ # ZITI_PEKKO_SETTINGS$/d' "$1"
-  [ -z "${ZITI_PEKKO_SETTINGS:-}" ] || printf '%s\n' "$ZITI_PEKKO_SETTINGS" | sed 's/$/ # ZITI_PEKKO_SETTINGS/' >>"$1"
+  # Releases before 0.7.0 marked each line, which changed a value of several lines.
+  sed -i -e '/^# ZITI_PEKKO_SETTINGS begin$/,/^# ZITI_PEKKO_SETTINGS end$/d' -e '/ # ZITI_PEKKO_SETTINGS$/d' "$1"
+  # A pasted file may begin with ---, after which the node would read nothing.
+  [ -z "${ZITI_PEKKO_SETTINGS:-}" ] || printf '# ZITI_PEKKO_SETTINGS begin\n%s\n# ZITI_PEKKO_SETTINGS end\n' "$ZITI_PEKKO_SETTINGS" \
+    | sed -E '/^(---|\.\.\.)[[:space:]]*$/d' >>"$1"
 }
 
 controller() {

@@ -2,18 +2,24 @@
 import { button, el } from '../shared/dom.js';
 import { MANAGEMENT, call, describe, hasStatus, management } from '../shared/http.js';
 import * as sso from '../shared/sso.js';
-import { end, keep } from './api.js';
+import { data, end, keep } from './api.js';
+
+/** @param {HTMLElement} form */
+function hidePassword(form) {
+  const parts = /** @type {HTMLElement[]} */ ([...form.querySelectorAll('label, [type=submit]')]);
+  for (const part of parts) part.hidden = true;
+  return parts;
+}
 
 /**
  * People would type their account's password into this form, and so would their password managers.
  * @param {HTMLElement} form
  */
 function putAway(form) {
-  const parts = /** @type {HTMLElement[]} */ ([...form.querySelectorAll('label, [type=submit]')]);
+  const parts = hidePassword(form);
   const reveal = button('Use an identity’s password', () => {
     for (const part of [...parts, reveal]) part.hidden = !part.hidden;
   });
-  for (const part of parts) part.hidden = true;
   form.append(reveal);
 }
 
@@ -116,9 +122,12 @@ export function logIn(parent, message, done) {
   const offer = (provider) => button(`Log in with ${provider.name}`, () => void sso.begin(provider, 'administer').catch(report));
   const portal = el('p', { class: 'muted' }, 'Not an administrator? ', el('a', { href: '/portal/' }, 'Open the portal'));
   // A controller that does not answer is reported when the form is sent.
-  void sso.providers().then((all) => {
-    form.append(...all.filter((provider) => provider.sso.hasAdminGroup).map(offer), ...(all.length > 0 ? [portal] : []));
-    if (all.some((provider) => provider.sso.authorizationEndpoint.startsWith('/'))) putAway(form);
+  void Promise.all([sso.providers(), data('login', {}).catch(() => ({ passwords: true }))]).then(([all, { passwords }]) => {
+    const offers = all.filter((provider) => provider.sso.hasAdminGroup).map(offer);
+    const none = el('p', {}, 'Passwords are turned off, and no provider has an admin group yet. On the server, run ', el('code', {}, 'ziti-pekko sso add'), '.');
+    form.append(...(passwords || offers.length > 0 ? offers : [none]), ...(all.length > 0 ? [portal] : []));
+    if (!passwords) hidePassword(form);
+    else if (all.some((provider) => provider.sso.authorizationEndpoint.startsWith('/'))) putAway(form);
   }, () => {});
   // The identity of an SSO administrator is named after the person, with a suffix.
   sso.finish((token) => call('POST', `${MANAGEMENT}/authenticate?method=ext-jwt`, undefined, {}, { authorization: `Bearer ${token}` })

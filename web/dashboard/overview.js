@@ -9,6 +9,7 @@ import { actions } from './form.js';
 import { people } from './people.js';
 import { own } from './preview.js';
 import { pendingRequests } from './requests.js';
+import { warnings } from './server.js';
 import { services } from './services.js';
 import { table } from './views.js';
 
@@ -166,6 +167,7 @@ export function overview() {
   ];
   return [
     { element: router },
+    warnings(),
     guide(),
     { element: tiles, refresh },
     table({ title: 'Needs attention', source: 'problems', limit: 5, columns }),

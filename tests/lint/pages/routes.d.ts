@@ -27,12 +27,15 @@ type Empty = Record<string, never>;
 interface DashboardRoutes {
   access: [Api.AccessExportPage];
   activity: [Api.ActivityPageRows];
+  backups: [Api.SettingsBackups];
   choices: [Found<Api.ChoicesChoice>];
   counts: [Api.OverviewCounts];
   destinations: [Api.DestinationTablesBusiest];
   find: [Found<Api.FinderHit>];
   gaps: [Api.Gaps];
+  hardening: [Api.SettingsHardening];
   identity: [Api.PeopleTablesIdentityRow];
+  login: [Api.SettingsLoginPage];
   map: [Api.Overview];
   person: [Api.PeopleTablesPersonRow];
   preview: [Api.Preview];
@@ -42,6 +45,7 @@ interface DashboardRoutes {
   service: [Api.TablesServiceRow];
   steps: [Api.FirstSteps];
   timeline: [Api.Timeline];
+  warnings: [Api.Warning[]];
 }
 
 /** Below /portal/data. */

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The identity of an application: the addresses of its controllers, its certificate with the key, and the authorities
@@ -76,6 +77,8 @@ public record ZitiIdentityFile(
      */
     public static ZitiIdentityFile read(Path file) throws IOException {
         String text = text(file);
+        JsonText.dropped(text).ifPresent(part -> LoggerFactory.getLogger(ZitiIdentityFile.class)
+                .warn("identity file {}: {}", file, part));
         try {
             return parse(text);
         } catch (IllegalArgumentException e) {

@@ -83,7 +83,15 @@ public final class DashboardRoutes {
             Duration unmeasured) {
         AccessPreview access = new AccessPreview(fabric, use, api.handlers());
         DashboardRoutes routes = new DashboardRoutes(api, fabric, diagnosis, unmeasured);
+        SharedResult<Settings.LoginPage> login = SharedResult.of(
+                () -> new Settings(api.model().view(), api.clock().instant()).loginPage());
         return PageFiles.under(PATH)
+                .get("data/login", Access.ANONYMOUS, request -> login.get().thenApply(DashboardRoutes::fresh))
+                .get(
+                        "data/backups",
+                        READ_ALL,
+                        ApiHandler.direct(request -> fresh(new Settings.Backups(
+                                api.cluster().self(), api.cluster().members().size() > 1, diagnosis.backups()))))
                 // Old messages in Slack link here. The browser keeps the fragment, which names the request.
                 .open(
                         "GET",
@@ -151,6 +159,8 @@ public final class DashboardRoutes {
         return switch (request.variable("name")) {
             case "counts" -> Overview.Counts.of(network);
             case "gaps" -> diagnosis.gaps();
+            case "warnings" -> diagnosis.warnings();
+            case "hardening" -> new Settings(network.view, request.now()).hardening();
             case "administrators" ->
                 search.in(
                         new Settings(network.view, request.now()).administrators(),

@@ -4,13 +4,16 @@ import io.zitipekko.actors.controller.history.use.NetworkUse;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.AuthPolicy;
 import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.policy.verdict.Verdicts;
+import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.StrictModes;
 import io.zitipekko.actors.model.type.people.ClaimTrust;
 import io.zitipekko.actors.model.type.people.LocalGroups;
 import io.zitipekko.actors.model.type.people.People;
@@ -22,6 +25,7 @@ import io.zitipekko.actors.model.writer.Draft;
 import io.zitipekko.api.http.RequestContext;
 import io.zitipekko.api.http.answer.ApiErrors;
 import io.zitipekko.api.management.network.AccessPreview;
+import io.zitipekko.bodies.BackupsBody;
 import io.zitipekko.bodies.LocalRights;
 import io.zitipekko.bodies.PlanBody;
 import java.time.Instant;
@@ -49,7 +53,8 @@ record Settings(ModelView view, Instant now) {
 
     /**
      * @param id of the person or the identity
-     * @param login {@code sso}, {@code password}, or {@code other} for one that the dashboard does not offer
+     * @param login {@code sso}, {@code password}, {@code other} for one that the dashboard does not offer, or {@code refused}
+     *     if it has only a password, which its auth policy does not accept
      * @param local whether a local group alone makes them one
      */
     public record Administrator(String id, String name, String login, boolean readOnly, boolean local) {}
@@ -66,6 +71,18 @@ record Settings(ModelView view, Instant now) {
             boolean endsOwnLogin,
             PlanBody.Access access,
             PlanBody.Connections connections) {}
+
+    /**
+     * @param passwords whether an administrator can log in with a password
+     * @param shortestPassword under the default auth policy, as is {@code expiredCertificates}
+     */
+    public record Hardening(boolean strict, boolean passwords, long shortestPassword, boolean expiredCertificates) {}
+
+    /** @param passwords whether an administrator can log in with a password */
+    public record LoginPage(boolean passwords) {}
+
+    /** @param controller whose backups these are. Each member of a cluster makes its own */
+    public record Backups(String controller, boolean ofCluster, BackupsBody state) {}
 
     List<Provider> providers() {
         return view.all(SsoProviders.TYPE).stream()
@@ -91,12 +108,7 @@ record Settings(ModelView view, Instant now) {
         Stream<Administrator> identities = view.all(Identities.TYPE).stream()
                 .filter(each -> each.admin() || each.permissions().contains("admin_readonly"))
                 .filter(each -> !SsoAdministrators.isOne(each) && !Verdicts.isDisabled(view, each, now))
-                .map(each -> new Administrator(
-                        each.id().value(),
-                        each.name(),
-                        hasPassword(each) ? "password" : "other",
-                        !each.admin(),
-                        false));
+                .map(each -> new Administrator(each.id().value(), each.name(), login(each), !each.admin(), false));
         return Stream.concat(people, identities)
                 .sorted(Comparator.comparing(Administrator::name))
                 .toList();
@@ -118,9 +130,33 @@ record Settings(ModelView view, Instant now) {
         return LocalGroups.rights(view, person).filter(LocalRights::administers).isPresent();
     }
 
-    private boolean hasPassword(Identity identity) {
-        return view.findAll(Authenticators.TYPE, Authenticators.BY_IDENTITY, identity.id()).stream()
-                .anyMatch(each -> each.credential() instanceof Authenticator.Password);
+    private String login(Identity identity) {
+        List<Boolean> arePasswords =
+                view.findAll(Authenticators.TYPE, Authenticators.BY_IDENTITY, identity.id()).stream()
+                        .map(each -> each.credential() instanceof Authenticator.Password)
+                        .toList();
+        if (!arePasswords.contains(true)) {
+            return "other";
+        }
+        if (view.get(AuthPolicies.TYPE, identity.authPolicyId()).orElseThrow().updbAllowed()) {
+            return "password";
+        }
+        return arePasswords.contains(false) || identity.externalId() != null ? "other" : "refused";
+    }
+
+    /** The settings that {@code server --hardened} changes, as they are now. */
+    Hardening hardening() {
+        AuthPolicy usual = view.get(AuthPolicies.TYPE, AuthPolicies.DEFAULT).orElseThrow();
+        return new Hardening(
+                StrictModes.isOn(view),
+                loginPage().passwords(),
+                usual.updbMinPasswordLength(),
+                usual.certAllowExpired());
+    }
+
+    LoginPage loginPage() {
+        return new LoginPage(
+                administrators().stream().anyMatch(each -> each.login().equals("password")));
     }
 
     /** The removal of a provider, or its change to the given {@code domains}, {@code joinGroups}, {@code adminGroup}, {@code trustClaims} and {@code allowsApps}. */
@@ -165,8 +201,8 @@ record Settings(ModelView view, Instant now) {
                         names(without(before, after)),
                         names(without(after, before)),
                         names(after.stream()
-                                .filter(each ->
-                                        !each.readOnly() && !each.login().equals("other"))),
+                                .filter(each -> !each.readOnly()
+                                        && Set.of("sso", "password").contains(each.login()))),
                         next.findAll(People.TYPE, People.BY_PROVIDER, provider.id()).stream()
                                 .flatMap(person -> new SideEffects(view, next, now).localRights(person).stream())
                                 .limit(Names.MANY)

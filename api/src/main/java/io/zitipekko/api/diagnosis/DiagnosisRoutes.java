@@ -264,7 +264,8 @@ public final class DiagnosisRoutes {
                 Optional.of(diagnosis.gaps()),
                 Optional.of(noDirectPaths),
                 Optional.of(diagnosis.backups()),
-                Optional.of(diagnosis.restartsDue())));
+                Optional.of(diagnosis.restartsDue()),
+                Optional.of(diagnosis.warnings())));
     }
 
     private <E extends Entity> E named(

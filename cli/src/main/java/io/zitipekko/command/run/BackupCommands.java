@@ -1,5 +1,6 @@
 package io.zitipekko.command.run;
 
+import io.zitipekko.actors.controller.raft.folder.NetworkMarker;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.KnownHomes;
@@ -17,8 +18,11 @@ import io.zitipekko.node.controller.NetworkBackup;
 import io.zitipekko.node.controller.NetworkRestore;
 import io.zitipekko.node.controller.StoreCopy;
 import io.zitipekko.transport.system.OperatingSystem;
+import io.zitipekko.transport.text.Explanation;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -168,7 +172,9 @@ final class BackupCommands {
             Invocation.out()
                     .println("restored to " + folder + ". Access that was revoked since the backup is valid again");
             try {
-                if (ControllerConfigReader.readOnce(file).cluster().host().isPresent()) {
+                ControllerConfig config = ControllerConfigReader.readOnce(file);
+                printMissing(config);
+                if (config.cluster().host().isPresent()) {
                     Invocation.out()
                             .println("this controller was in an HA cluster: stop all other members for good, then run: "
                                     + command("ops cluster recover", file));
@@ -190,6 +196,27 @@ final class BackupCommands {
                                     : command("controller run", file)));
             if (home.exists() && OperatingSystem.isLinux() && ServerUnit.home().isEmpty()) {
                 Invocation.out().println("add --service to run it under systemd");
+            }
+        }
+
+        private void printMissing(ControllerConfig config) {
+            try {
+                NetworkMarker.timeOfBackup(config.dataDir())
+                        .ifPresent(
+                                time -> Invocation.out()
+                                        .println(
+                                                "all changes from " + time.truncatedTo(ChronoUnit.SECONDS)
+                                                        + " until now are missing: revoke again whoever was revoked in that time, and repeat"
+                                                        + " the other changes. If you still have the former data, 'controller compare' lists them"));
+            } catch (IOException e) {
+                Invocation.err().println("warning: the backup's time cannot be read: " + Explanation.of(e));
+            }
+            Path backups = config.backups().directory();
+            if (!backups.startsWith(folder.toAbsolutePath().normalize())
+                    && config.backups().enabled().orElse(true)) {
+                Invocation.out()
+                        .println("its scheduled backups go to " + backups
+                                + ": on a new machine, mount that folder again, and let the controller write there");
             }
         }
     }

@@ -6,6 +6,7 @@ import io.zitipekko.command.Invocation;
 import io.zitipekko.config.ConfigException;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
+import io.zitipekko.config.FirstDocument;
 import io.zitipekko.config.FleetLines;
 import io.zitipekko.config.RouterConfigReader;
 import io.zitipekko.local.ServerHome;
@@ -85,7 +86,7 @@ final class FleetPortOption {
 
     private static void edit(Path file, Map<Path, String> before, UnaryOperator<String> change) throws IOException {
         String text = SavedText.read(file, MAX_CONFIG_BYTES);
-        WholeFile.replace(file, change.apply(text));
+        WholeFile.replace(file, FirstDocument.edited(text, change));
         before.put(file, text);
     }
 

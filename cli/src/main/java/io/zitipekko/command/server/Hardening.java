@@ -46,6 +46,9 @@ final class Hardening {
         AuthPolicy usual = view.get(AuthPolicies.TYPE, AuthPolicies.DEFAULT).orElseThrow();
         AuthPolicy longer = usual.withUpdbMinPasswordLength(
                         Math.max(PasswordRules.RECOMMENDED_LENGTH, usual.updbMinPasswordLength()))
+                // In a network that is in use, that could lock out a machine at once.
+                .withCertAllowExpired(usual.certAllowExpired()
+                        && !view.all(Identities.TYPE).stream().allMatch(Identity::admin))
                 .withMeta(usual.meta().touched(now));
         draft.add(new Change.Put<>(AuthPolicies.TYPE, longer, usual));
         Identity admin = view.all(Identities.TYPE).stream()
@@ -58,6 +61,7 @@ final class Hardening {
                 .meta(Entity.Meta.created(now, Map.of()))
                 .name(POLICY)
                 .updbAllowed(false)
+                .certAllowExpired(own.certAllowExpired() && longer.certAllowExpired())
                 .updbMinPasswordLength(longer.updbMinPasswordLength())
                 .build();
         draft.add(new Change.Put<>(AuthPolicies.TYPE, without, null));

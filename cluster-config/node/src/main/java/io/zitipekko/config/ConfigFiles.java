@@ -2,8 +2,7 @@ package io.zitipekko.config;
 
 import io.zitipekko.config.section.Section;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Optional;
 
 /** Common parts of controller and router files. */
 final class ConfigFiles {
@@ -11,18 +10,11 @@ final class ConfigFiles {
 
     private ConfigFiles() {}
 
-    /**
-     * Warnings for keys without effect: one for each unknown key, and one for all OpenZiti keys that configure a
-     * missing feature.
-     */
-    static List<String> withoutEffect(Section root, Path file) {
-        List<String> warnings = new ArrayList<>();
-        root.warnings().forEach(warning -> warnings.add(file + ": " + warning));
-        List<String> known = root.withoutEffect();
-        if (!known.isEmpty()) {
-            warnings.add(file + ": these keys have no effect here: " + String.join(", ", known));
-        }
-        return warnings;
+    /** One line for all of OpenZiti's keys that configure a missing feature. They are no mistakes. */
+    static Optional<String> ofOpenZiti(Section root, Path file) {
+        return Optional.of(root.withoutEffect())
+                .filter(known -> !known.isEmpty())
+                .map(known -> file + ": these keys have no effect here: " + String.join(", ", known));
     }
 
     static void requireVersion(Section root, Path file) {

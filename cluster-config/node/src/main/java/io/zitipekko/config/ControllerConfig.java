@@ -32,6 +32,7 @@ import java.util.function.Supplier;
  * @param openZitiStore store of the OpenZiti controller that used this file before; empty when there is none
  * @param certificates files of the certificates of this controller and its HTTP servers
  * @param downloads directory of the client's archives; empty if downloads are off
+ * @param mistakes those of the warnings that an administrator should act on
  */
 public record ControllerConfig(
         ControllerSettings settings,
@@ -43,7 +44,8 @@ public record ControllerConfig(
         Optional<Path> openZitiStore,
         List<Path> certificates,
         Optional<Path> downloads,
-        BackupSettings backups) {
+        BackupSettings backups,
+        List<String> mistakes) {
 
     public ControllerConfig(
             ControllerSettings settings,
@@ -79,7 +81,8 @@ public record ControllerConfig(
                 openZitiStore,
                 List.of(),
                 Optional.empty(),
-                BackupSettings.OFF);
+                BackupSettings.OFF,
+                List.of());
     }
 
     /** The addresses at which it listens for routers and HTTP clients. */
@@ -119,12 +122,23 @@ public record ControllerConfig(
                 openZitiStore,
                 certificates,
                 downloads,
-                backups.onByDefault());
+                backups.onByDefault(),
+                mistakes);
     }
 
     private ControllerConfig with(ControllerSettings other) {
         return new ControllerConfig(
-                other, dataDir, web, cluster, events, warnings, openZitiStore, certificates, downloads, backups);
+                other,
+                dataDir,
+                web,
+                cluster,
+                events,
+                warnings,
+                openZitiStore,
+                certificates,
+                downloads,
+                backups,
+                mistakes);
     }
 
     /**

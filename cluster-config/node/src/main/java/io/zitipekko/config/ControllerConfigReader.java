@@ -185,11 +185,14 @@ public final class ControllerConfigReader {
         ClusterSection.warnOfOldSection(root, file, warnings);
         List<EventOutputSettings> events = events();
         Optional<Path> downloads = downloads(dataDir);
-        BackupSettings backups = BackupSection.read(root, dataDir);
         FixedLimits.checkController(root);
         LogConfig.check(root);
         tolerated(edge, api);
-        warnings.addAll(ConfigFiles.withoutEffect(root, file));
+        // Last, because it looks for its keys among those that nothing else has read.
+        BackupSettings backups = BackupSection.read(root, dataDir);
+        root.warnings().forEach(warning -> warnings.add(file + ": " + warning));
+        List<String> mistakes = List.copyOf(warnings);
+        ConfigFiles.ofOpenZiti(root, file).ifPresent(warnings::add);
         return new ControllerConfig(
                 settings,
                 dataDir,
@@ -200,13 +203,19 @@ public final class ControllerConfigReader {
                 openZitiStore(dataDir),
                 certificates,
                 downloads,
-                backups);
+                backups,
+                mistakes);
+    }
+
+    /** Reads only the section {@code backup}. Needs no certificates. */
+    public static BackupSettings readBackups(Path file, Path dataDir) {
+        return YamlFile.read(file, System.getenv()::get, root -> BackupSection.read(root, dataDir));
     }
 
     private Optional<Path> downloads(Path dataDir) {
         Optional<Section> section = root.section("downloads");
         Optional<Path> directory =
-                section.flatMap(downloads -> downloads.text("directory")).map(Path::of);
+                section.flatMap(downloads -> downloads.path("directory")).map(Path::of);
         return section.flatMap(downloads -> downloads.bool("enabled")).orElse(true)
                 ? directory.or(() -> Optional.of(dataDir.resolveSibling("downloads")))
                 : Optional.empty();
@@ -252,12 +261,12 @@ public final class ControllerConfigReader {
     }
 
     private Path dataDir() {
-        Optional<Path> alone = root.text("db").map(Path::of).map(ControllerConfigReader::besideStore);
+        Optional<Path> alone = root.path("db").map(Path::of).map(ControllerConfigReader::besideStore);
         if (clusterSection.isEmpty()) {
             return alone.orElseThrow(() -> new ConfigException(
                     file + ": neither db nor cluster.dataDir is set: set cluster.dataDir to a data directory"));
         }
-        Path dataDir = Path.of(clusterSection.get().requiredText("dataDir"));
+        Path dataDir = Path.of(clusterSection.get().requiredPath("dataDir"));
         alone.filter(folder -> holdsModel(folder) && !holdsModel(dataDir)).ifPresent(folder -> {
             throw new ConfigException("cluster.dataDir: '" + dataDir
                     + "' is empty, and this controller's data is in '" + folder
@@ -459,10 +468,12 @@ public final class ControllerConfigReader {
     }
 
     private static Duration enrollmentDuration(Section enrollment, String key) {
-        return enrollment
-                .section(key)
-                .flatMap(s -> s.duration("duration"))
-                .filter(d -> d.compareTo(Duration.ZERO) > 0)
+        Optional<Section> section = enrollment.section(key);
+        Optional<Duration> given = section.flatMap(s -> s.duration("duration"));
+        if (given.filter(d -> d.compareTo(Duration.ZERO) <= 0).isPresent()) {
+            section.orElseThrow().note("duration", "is not above 0, so its default applies");
+        }
+        return given.filter(d -> d.compareTo(Duration.ZERO) > 0)
                 .orElse(ControllerSettings.EnrollmentDurations.DEFAULT.identity());
     }
 

@@ -1,9 +1,11 @@
 package io.zitipekko.config;
 
+import io.zitipekko.config.section.Mistake;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.DumperOptions;
@@ -15,6 +17,7 @@ import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.representer.Representer;
 import org.yaml.snakeyaml.resolver.Resolver;
@@ -27,7 +30,15 @@ import org.yaml.snakeyaml.resolver.Resolver;
 public final class PlainYaml {
     private static final int MAX_ALIASES = 50;
 
-    private final List<String> repeated = new ArrayList<>();
+    /** Their values are free text, so a {@code #} may be meant as a part of them. */
+    private static final Set<String> FREE_TEXTS =
+            Set.of("username", "password", "secret", "url", "directory", "path", "location", "db", "dataDir");
+
+    private static final Pattern TIGHT_COMMENT = Pattern.compile("[ \\t]*+#[^\\s#]");
+    private static final Pattern KEY = Pattern.compile("(?m)^[^#\\r\\n\\w]*+(\\w++)[\"']?[ \\t]*+:");
+
+    private final List<Mistake> mistakes = new ArrayList<>();
+    private String text = "";
     private final Yaml yaml;
 
     public PlainYaml() {
@@ -35,17 +46,76 @@ public final class PlainYaml {
         options.setAllowDuplicateKeys(true);
         options.setMaxAliasesForCollections(MAX_ALIASES);
         DumperOptions unused = new DumperOptions();
-        yaml = new Yaml(new Repetitions(options), new Representer(unused), unused, options, new Texts());
+        yaml = new Yaml(new Inspecting(options), new Representer(unused), unused, options, new Texts());
     }
 
     /** The documents of a text. They are parsed only when requested. */
     public Iterable<Object> documents(String text) {
-        return yaml.loadAll(YamlDialect.repaired(text));
+        this.text = YamlDialect.repaired(text);
+        return yaml.loadAll(this.text);
     }
 
-    /** The keys that occur twice in one map, each with its line. The last one counts, as in OpenZiti. */
-    List<String> repeated() {
-        return repeated;
+    /** What the values of the first document do not show. Of equal keys, the last one counts, as in OpenZiti. */
+    List<Mistake> mistakes() {
+        return mistakes;
+    }
+
+    private void inspectDocument(Node root) {
+        inspect("", root, Collections.newSetFromMap(new IdentityHashMap<>()));
+        FirstDocument first = FirstDocument.of(text, root);
+        first.droppedLine()
+                .ifPresent(line -> mistakes.add(new Mistake(
+                        KEY.matcher(first.rest())
+                                .results()
+                                .map(key -> key.group(1))
+                                .toList(),
+                        "line " + line
+                                + " and all after it have no effect, because the first YAML document ends above: "
+                                + (first.text().endsWith("}")
+                                        ? "move them inside the braces"
+                                        : "remove the line '---' or '...'"))));
+    }
+
+    private void inspect(String path, Node node, Set<Node> visited) {
+        if (!visited.add(node)) {
+            return;
+        }
+        if (node instanceof SequenceNode list) {
+            for (int i = 0; i < list.getValue().size(); i++) {
+                inspect(path + "[" + i + "]", list.getValue().get(i), visited);
+            }
+        } else if (node instanceof MappingNode map) {
+            Set<String> seen = new HashSet<>();
+            for (NodeTuple entry : map.getValue()) {
+                if (entry.getKeyNode() instanceof ScalarNode key) {
+                    String at = path.isEmpty() ? key.getValue() : path + "." + key.getValue();
+                    String line = "line " + (key.getStartMark().getLine() + 1) + ": ";
+                    if (!key.getTag().equals(Tag.MERGE) && !seen.add(key.getValue())) {
+                        mistakes.add(new Mistake(
+                                at,
+                                line + "duplicate key '" + key.getValue()
+                                        + "', so the first one has no effect: remove one of them"));
+                    }
+                    if (FREE_TEXTS.contains(key.getValue()) && endsAtTightComment(entry.getValueNode())) {
+                        mistakes.add(
+                                new Mistake(
+                                        List.of(),
+                                        line + at
+                                                + " ends at the #, which starts a comment: put the value in quotes, or a space after the #"));
+                    }
+                    inspect(at, entry.getValueNode(), visited);
+                }
+            }
+        }
+    }
+
+    private boolean endsAtTightComment(Node value) {
+        return value instanceof ScalarNode scalar
+                && scalar.isPlain()
+                && TIGHT_COMMENT
+                        .matcher(text)
+                        .region(text.offsetByCodePoints(0, scalar.getEndMark().getIndex()), text.length())
+                        .lookingAt();
     }
 
     /** Only null values and the merge key have a meaning; everything else stays text. */
@@ -58,33 +128,26 @@ public final class PlainYaml {
         }
     }
 
-    private final class Repetitions extends SafeConstructor {
-        Repetitions(LoaderOptions options) {
+    private final class Inspecting extends SafeConstructor {
+        private boolean inspected;
+
+        Inspecting(LoaderOptions options) {
             super(options);
         }
 
         /** A value that contains itself has no end, and no hash code as a key. */
         @Override
         protected Object constructObject(Node node) {
+            // The root comes first, while it still has its duplicate keys.
+            if (!inspected) {
+                inspected = true;
+                inspectDocument(node);
+            }
             if (node.isTwoStepsConstruction()) {
                 throw new YAMLException("line " + (node.getStartMark().getLine() + 1)
                         + ": an alias is used inside its own anchor '" + node.getAnchor() + "': remove it");
             }
             return super.constructObject(node);
-        }
-
-        @Override
-        protected void constructMapping2ndStep(MappingNode node, Map<Object, Object> mapping) {
-            Set<String> seen = new HashSet<>();
-            for (NodeTuple entry : node.getValue()) {
-                if (entry.getKeyNode() instanceof ScalarNode key
-                        && !key.getTag().equals(Tag.MERGE)
-                        && !seen.add(key.getValue())) {
-                    repeated.add("line " + (key.getStartMark().getLine() + 1) + ": duplicate key '" + key.getValue()
-                            + "', so the first one has no effect: remove one of them");
-                }
-            }
-            super.constructMapping2ndStep(node, mapping);
         }
     }
 }

@@ -123,9 +123,23 @@ public final class RouterConfigReader {
     static RouterSettings readForRun(Path file, Section root, List<String> warnings, Clock clock) {
         RouterConfigReader reader = new RouterConfigReader(file, root);
         RouterSettings settings = reader.settings(clock);
-        reader.warnings.addAll(ConfigFiles.withoutEffect(reader.root, file));
-        warnings.addAll(reader.warnings);
+        warnings.addAll(reader.mistakes());
+        ConfigFiles.ofOpenZiti(root, file).ifPresent(warnings::add);
         return settings;
+    }
+
+    /** The warnings that an administrator should act on. The certificates must exist. */
+    public static List<String> readMistakes(Path file) {
+        return YamlFile.read(file, System.getenv()::get, root -> {
+            RouterConfigReader reader = new RouterConfigReader(file, root);
+            ReloadingIdentity.close(List.of(reader.settings(Clock.systemUTC()).identity()));
+            return reader.mistakes();
+        });
+    }
+
+    private List<String> mistakes() {
+        return Stream.concat(warnings.stream(), root.warnings().stream().map(warning -> file + ": " + warning))
+                .toList();
     }
 
     private RouterConfig basics(Predicate<Path> writable) {
@@ -133,13 +147,16 @@ public final class RouterConfigReader {
         Section ctrl = root.requiredSection("ctrl");
         // The settings for running judge the other keys.
         ctrl.tolerate(ctrl.keys().toArray(String[]::new));
+        if (ctrl.has("endpoint") && ctrl.has("endpoints")) {
+            ctrl.note("endpoints", "has no effect beside endpoint: keep only one of them");
+        }
         List<TransportAddress> endpoints = ctrl.has("endpoint")
                 ? List.of(ctrl.requiredAddress("endpoint"))
                 : ctrl.texts("endpoints").stream()
                         .map(text -> endpoint(ctrl, text))
                         .toList();
         IdentityConfig identity = IdentitySection.read(root.requiredSection("identity"));
-        Path endpointsFile = ctrl.text("endpointsFile")
+        Path endpointsFile = ctrl.path("endpointsFile")
                 .map(Path::of)
                 .orElseGet(() -> EndpointsFile.defaultFor(file, identity.cert(), writable));
         if (!ctrl.has("endpointsFile") && !endpointsFile.equals(EndpointsFile.besideConfig(file))) {
@@ -274,6 +291,11 @@ public final class RouterConfigReader {
             String binding = s.requiredText("binding");
             if (binding.equals("tunnel")) {
                 s.tolerate("address");
+                if (tunnel.isPresent()) {
+                    s.note(
+                            "binding",
+                            "is a second tunnel listener, so the first one has no effect: remove one of them");
+                }
                 List<String> hints = new ArrayList<>();
                 Section options =
                         s.section("options").orElseGet(() -> new Section(s.at("options"), Map.of(), List.of()));

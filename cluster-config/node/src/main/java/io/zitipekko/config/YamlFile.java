@@ -1,11 +1,13 @@
 package io.zitipekko.config;
 
+import io.zitipekko.config.section.Mistake;
 import io.zitipekko.config.section.Section;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,16 +17,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.reader.ReaderException;
 
 /**
  * Reads a node file (protocol/07 section 1). Reads the first document only. The last of equal keys counts. Replaces
- * {@code $NAME} in values.
+ * {@code $NAME} in values. Whatever that drops is a {@link Mistake} of the result.
  */
 final class YamlFile {
     private static final Pattern VARIABLE = Pattern.compile("\\$(?:\\{([^}]*)}|([A-Za-z_][A-Za-z0-9_]*))");
+
+    private static final Pattern SECRET = Pattern.compile("(?i)(?:password|secret|url|key)$");
 
     /** As for OpenZiti's nodes, these variables always have a value. */
     private static final Map<String, String> TEMPORARY = Stream.of("TMPDIR", "TMP", "TEMP")
@@ -38,6 +43,7 @@ final class YamlFile {
 
     private final Path file;
     private final Function<String, String> environment;
+    private final List<Mistake> mistakes = new ArrayList<>();
     private int values;
 
     private YamlFile(Path file, Function<String, String> environment) {
@@ -83,11 +89,10 @@ final class YamlFile {
             PlainYaml yaml = new PlainYaml();
             for (Object document : yaml.documents(text)) {
                 if (document instanceof Map<?, ?> map) {
-                    return new Section(
-                            "",
-                            (Map<?, ?>) replaced(map, 0),
-                            Stream.concat(oddSpace.stream(), yaml.repeated().stream())
-                                    .toList());
+                    oddSpace.ifPresent(hint -> mistakes.add(new Mistake(List.of(), hint)));
+                    mistakes.addAll(yaml.mistakes());
+                    Map<?, ?> root = (Map<?, ?>) replaced("", map, 0);
+                    return new Section("", root, mistakes);
                 }
                 break;
             }
@@ -122,22 +127,35 @@ final class YamlFile {
         return e.getProblemMark() == null ? "" : "line " + (e.getProblemMark().getLine() + 1) + ": ";
     }
 
-    private Object replaced(Object value, int depth) {
+    private Object replaced(String path, Object value, int depth) {
         if (++values > MAX_VALUES || depth > MAX_DEPTH) {
             throw new ConfigException(file + ": more than " + MAX_VALUES + " values, or nested more than " + MAX_DEPTH
                     + " deep (expected: fewer, counting the values that aliases repeat)");
         }
         if (value instanceof Map<?, ?> map) {
             Map<Object, Object> out = new LinkedHashMap<>();
-            map.forEach((k, v) -> out.put(k, v == null ? null : replaced(v, depth + 1)));
+            map.forEach((k, v) -> out.put(
+                    k, v == null ? null : replaced(path.isEmpty() ? String.valueOf(k) : path + "." + k, v, depth + 1)));
             return out;
         }
         if (value instanceof List<?> list) {
             return list.stream()
-                    .map(v -> v == null ? "" : replaced(v, depth + 1))
+                    .map(v -> v == null ? "" : replaced(path, v, depth + 1))
                     .collect(Collectors.toList());
         }
-        return value instanceof String text ? expanded(text, environment) : value;
+        return value instanceof String text ? expanded(text, name -> variable(path, name)) : value;
+    }
+
+    private @Nullable String variable(String path, String name) {
+        String value = environment.apply(name);
+        if (value == null && !TEMPORARY.containsKey(name)) {
+            // In a secret, what looks like a variable may be a part of it.
+            String shown =
+                    SECRET.matcher(path).find() ? "a $ with the name of a variable that" : "$" + name + ", which";
+            mistakes.add(new Mistake(
+                    path, path + " has " + shown + " is not set, so that part is left out: set the variable"));
+        }
+        return value;
     }
 
     /** Replaces the variables in a value. */

@@ -15,10 +15,16 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A folder with keys that one process uses at a time. */
 public final class PrivateHome {
+    /** This process must not open these files again, because closing any descriptor of a file ends its lock. */
+    private static final Map<Path, FileChannel> HELD = new HashMap<>();
+
     private PrivateHome() {}
 
     /**
@@ -34,13 +40,7 @@ public final class PrivateHome {
         });
         try {
             create(folder);
-            FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            if (!locks(channel)) {
-                channel.close();
-                throw new NodeException(
-                        folder + " is in use: stop the process that runs there, or choose another --home");
-            }
-            return channel;
+            return take(folder.toRealPath().resolve(file.getFileName())).orElseThrow(() -> inUse(folder));
         } catch (IOException e) {
             throw new NodeException(
                     "cannot write to " + folder + ": " + Explanation.of(e)
@@ -48,6 +48,24 @@ public final class PrivateHome {
                             + " choose another --home",
                     e);
         }
+    }
+
+    static NodeException inUse(Path folder) {
+        return new NodeException(folder + " is in use: stop the process that runs there, or choose another --home");
+    }
+
+    private static synchronized Optional<FileChannel> take(Path file) throws IOException {
+        HELD.values().removeIf(channel -> !channel.isOpen());
+        if (HELD.containsKey(file)) {
+            return Optional.empty();
+        }
+        FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        if (!locks(channel)) {
+            channel.close();
+            return Optional.empty();
+        }
+        HELD.put(file, channel);
+        return Optional.of(channel);
     }
 
     private static boolean locks(FileChannel channel) throws IOException {

@@ -1,9 +1,11 @@
 package io.zitipekko.local;
 
+import io.zitipekko.actors.controller.raft.folder.StoreFolder;
 import io.zitipekko.actors.controller.settings.PublicName;
 import io.zitipekko.config.ConfigException;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
+import io.zitipekko.config.FirstDocument;
 import io.zitipekko.config.MinimalConfigs;
 import io.zitipekko.config.PeerList;
 import io.zitipekko.config.PublicLines;
@@ -95,7 +97,8 @@ public record ServerHome(Path folder) {
         NetworkBackup backup = new NetworkBackup(controllerFile);
         ServerHome home = new ServerHome(controllerFile.toAbsolutePath().resolveSibling(""));
         if (home.exists()) {
-            Stream.of(home.marker(), home.passwordFile(), home.administratorFile())
+            backup.addLock(home.marker());
+            Stream.of(home.passwordFile(), home.administratorFile())
                     .filter(Files::exists)
                     .forEach(backup::add);
             if (Files.exists(home.routerFile())) {
@@ -126,6 +129,18 @@ public record ServerHome(Path folder) {
             throw new NodeException(controllerFile() + " is missing: restore it from a backup");
         }
         return PrivateHome.lock(marker());
+    }
+
+    /**
+     * Call it with the {@link #lock}, before any change. {@code controller run} does not take that lock, and a server of release 0.6.0
+     * loses it with its first backup.
+     *
+     * @throws NodeException if a controller runs with this config
+     */
+    public void requireStopped(ControllerConfig controller) {
+        if (StoreFolder.isInUse(controller.dataDir())) {
+            throw PrivateHome.inUse(folder);
+        }
     }
 
     /** Writes the files of a new network. */
@@ -264,7 +279,7 @@ public record ServerHome(Path folder) {
     private void editController(UnaryOperator<String> change) {
         try {
             String before = SavedText.read(controllerFile(), MAX_CONFIG_BYTES);
-            WholeFile.replace(controllerFile(), change.apply(before));
+            WholeFile.replace(controllerFile(), FirstDocument.edited(before, change));
             try {
                 sharedAddresses(ControllerConfigReader.readOnce(controllerFile()));
             } catch (ConfigException e) {
@@ -324,7 +339,8 @@ public record ServerHome(Path folder) {
     private void editRouter(UnaryOperator<String> change) {
         try {
             if (Files.exists(routerFile())) {
-                WholeFile.replace(routerFile(), change.apply(SavedText.read(routerFile(), MAX_CONFIG_BYTES)));
+                WholeFile.replace(
+                        routerFile(), FirstDocument.edited(SavedText.read(routerFile(), MAX_CONFIG_BYTES), change));
             }
         } catch (IOException e) {
             throw new NodeException(routerFile() + " cannot be changed: " + Explanation.of(e), e);

@@ -166,7 +166,7 @@ final class ConfigurationReferenceTest {
                 .usingRecursiveComparison()
                 .withEqualsForType((first, second) -> true, ReloadingIdentity.class)
                 .withEqualsForType((first, second) -> true, CertificateAuthority.class)
-                .ignoringFields("warnings")
+                .ignoringFields("warnings", "mistakes")
                 .isEqualTo(read(node, section(config(node))));
     }
 

@@ -35,7 +35,7 @@ final class WebhookSectionTest {
         Path file = Files.writeString(folder.resolve("controller.yml"), yaml);
         return YamlFile.read(file, ENVIRONMENT::get, root -> {
             List<EventOutputSettings> outputs = new EventsSection(root.requiredSection("events")).outputs();
-            assertThat(root.warnings()).isEmpty();
+            assertThat(root.unread()).isEmpty();
             return outputs;
         });
     }

@@ -15,6 +15,11 @@ import io.zitipekko.sdk.Internal;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +41,37 @@ public final class JsonText {
             throw e;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+     * What {@link #parse} drops of a file that people edit: text after the first value, or the first of two equal keys. It quotes
+     * no value, because the file may hold a key. Empty too if the text is not JSON.
+     */
+    public static Optional<String> dropped(String text) {
+        Deque<Set<String>> objects = new ArrayDeque<>();
+        try (JsonParser parser = JSON.createParser(text)) {
+            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+                if (token == JsonToken.START_OBJECT) {
+                    objects.push(new HashSet<>());
+                } else if (token == JsonToken.END_OBJECT) {
+                    objects.pop();
+                } else if (token == JsonToken.FIELD_NAME && !objects.element().add(parser.currentName())) {
+                    return Optional.of("line " + parser.currentLocation().getLineNr() + ": duplicate key '"
+                            + parser.currentName() + "', so the first one has no effect: remove one of them");
+                }
+                if (parser.getParsingContext().inRoot()) {
+                    return text.substring((int) parser.currentLocation().getCharOffset())
+                                    .isBlank()
+                            ? Optional.empty()
+                            : Optional.of(
+                                    "line " + parser.currentLocation().getLineNr()
+                                            + ": the JSON ends here, so the text after it has no effect: remove that, or move it inside");
+                }
+            }
+            return Optional.empty();
+        } catch (IOException refusedByParse) {
+            return Optional.empty();
         }
     }
 

@@ -38,6 +38,19 @@ final class JsonTextTest {
     }
 
     @Test
+    void namesWhatItWouldDropOfAFile() {
+        assertThat(JsonText.dropped("{\"a\": {\"a\": [{\"a\": 1}, {\"a\": 2}]}}\r\n"))
+                .isEmpty();
+        assertThat(JsonText.dropped("{\"a\": \"" + "x".repeat(100_000) + "\"}\n"))
+                .isEmpty();
+        assertThat(JsonText.dropped("{\"id\": {\"key\": \"secret\",\n\"key\": 2}}"))
+                .hasValue("line 2: duplicate key 'key', so the first one has no effect: remove one of them");
+        for (String rest : List.of("{\"b\": 2}", "}", ", \"b\": 2}")) {
+            assertThat(JsonText.dropped("{\"a\": 1}" + rest)).get().asString().contains("the JSON ends here");
+        }
+    }
+
+    @Test
     void aBlankTextHasNoValue() throws Exception {
         assertThat(JsonText.parse(" \n").isMissingNode()).isTrue();
     }

@@ -104,6 +104,8 @@ public final class StatusCommand implements Callable<Integer> {
             print("providers", health.providers());
         }
         network.backups().ifPresent(StatusCommand::printBackups);
+        network.warnings().orElse(List.of()).forEach(warning -> Invocation.out()
+                .printf("%-8s %-13s %s%n", "warning", Terminal.text(warning.kind()), Terminal.text(warning.text())));
         network.noDirectPaths().ifPresent(StatusCommand::printDirectPaths);
         network.security().ifPresent(StatusCommand::printGaps);
     }
@@ -129,7 +131,12 @@ public final class StatusCommand implements Callable<Integer> {
                 ? "none are scheduled: set backup.enabled in the controller's config file"
                 : backups.latest()
                         .map(time -> "the latest is from " + time + ", " + (backups.encrypted() ? "encrypted, " : "")
-                                + "in " + backups.directory())
+                                + "in " + backups.directory()
+                                + (backups.schedule()
+                                                .filter(BackupsBody.Schedule::sameDisk)
+                                                .isPresent()
+                                        ? ", on the same disk as the data"
+                                        : ""))
                         .orElse(
                                 backups.problem().isPresent()
                                         ? "none"

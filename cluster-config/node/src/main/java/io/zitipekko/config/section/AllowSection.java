@@ -9,13 +9,18 @@ public final class AllowSection {
     private AllowSection() {}
 
     public static AllowList read(Section root) {
+        if (root.keys().contains("allow") && !root.has("allow")) {
+            root.note("allow", "is empty, so it limits nothing: indent its keys, or remove it");
+        }
         return root.section("allow").map(AllowSection::limits).orElse(AllowList.OPEN);
     }
 
     private static AllowList limits(Section allow) {
         AllowList limits = AllowList.OPEN;
         for (AllowList.Kind kind : AllowList.Kind.values()) {
-            List<String> values = allow.texts(kind.plural());
+            // Here an empty key has a meaning.
+            allow.tolerate(kind.plural());
+            List<String> values = allow.has(kind.plural()) ? allow.texts(kind.plural()) : List.of();
             try {
                 limits = allow.keys().contains(kind.plural()) ? limits.with(kind, values) : limits;
             } catch (IllegalArgumentException e) {

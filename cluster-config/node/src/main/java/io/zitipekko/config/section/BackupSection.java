@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The section {@code backup} of a controller. */
 public final class BackupSection {
@@ -17,9 +18,8 @@ public final class BackupSection {
     public static BackupSettings read(Section root, Path dataDir) {
         Optional<Section> section = root.section("backup");
         Path data = dataDir.toAbsolutePath().normalize();
-        Path directory = section.flatMap(backup ->
-                        backup.parsed("directory", "a path outside the data directory", text -> outside(data, text)))
-                .orElse(data.resolveSibling(BackupSettings.FOLDER));
+        Path usual = data.resolveSibling(BackupSettings.FOLDER);
+        Optional<Path> named = section.flatMap(backup -> directory(backup, data));
         List<String> keys = section.map(backup -> backup.texts("encryptTo")).orElse(List.of()).stream()
                 .map(String::strip)
                 .toList();
@@ -28,19 +28,43 @@ public final class BackupSection {
             throw new ConfigException(
                     "backup.encryptTo needs age public keys, which begin with age1: 'age-keygen -y FILE' prints one");
         }
-        BackupSettings settings = new BackupSettings(
-                section.flatMap(backup -> backup.bool("enabled")),
-                directory,
-                section.flatMap(backup ->
-                                backup.parsed("every", "a duration from 1m to 30d, such as 6h", BackupSection::every))
-                        .orElse(BackupSettings.DEFAULT_EVERY),
-                section.flatMap(backup -> backup.integer("keep", 1, 1000)).orElse(BackupSettings.DEFAULT_KEEP),
-                keys);
+        Optional<Boolean> enabled = section.flatMap(backup -> backup.bool("enabled"));
+        Duration every = section.flatMap(
+                        backup -> backup.parsed("every", "a duration from 1m to 30d, such as 6h", BackupSection::every))
+                .orElse(BackupSettings.DEFAULT_EVERY);
+        int keep = section.flatMap(backup -> backup.integer("keep", 1, 1000)).orElse(BackupSettings.DEFAULT_KEEP);
         // Elsewhere an unknown key is only a warning. Here it could leave the keys unencrypted.
         section.flatMap(backup -> backup.unread().stream().findFirst()).ifPresent(key -> {
             throw new ConfigException(key + " is unknown (expected: enabled, directory, every, keep or encryptTo)");
         });
-        return settings;
+        List<Mistake> mistakes = root.mistakes().stream()
+                .filter(mistake -> mistake.keys().stream().anyMatch(BackupSection::decides))
+                .toList();
+        // The place is in doubt, or a lost line may have asked for encryption. Beside the data, an archive gives nobody
+        // a key who could not read it already.
+        boolean stayHere = mistakes.stream()
+                .anyMatch(mistake -> keys.isEmpty() || mistake.keys().contains("backup.directory"));
+        return new BackupSettings(
+                enabled,
+                named.filter(any -> !stayHere).orElse(usual),
+                every,
+                keep,
+                keys,
+                mistakes.stream().findFirst().map(Mistake::text));
+    }
+
+    /** Whether the key, wherever it has ended up, was meant to say if, where or how safely backups are made. */
+    private static boolean decides(String key) {
+        return Set.of("backup", "encryptto").contains(Section.name(key))
+                || Set.of("backup.directory", "backup.enabled", "directory").contains(key);
+    }
+
+    private static Optional<Path> directory(Section backup, Path data) {
+        if (backup.path("directory").filter(String::isBlank).isPresent()) {
+            backup.note("directory", "is empty: give it a value, or remove it");
+            return Optional.empty();
+        }
+        return backup.parsed("directory", "a path outside the data directory", text -> outside(data, text));
     }
 
     /** A relative path begins beside the data directory, as the default does. */

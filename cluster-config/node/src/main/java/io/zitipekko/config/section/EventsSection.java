@@ -168,7 +168,7 @@ public final class EventsSection {
     }
 
     private static Path path(Section handler) {
-        String path = handler.requiredText("path");
+        String path = handler.requiredPath("path");
         try {
             return Path.of(path);
         } catch (InvalidPathException e) {

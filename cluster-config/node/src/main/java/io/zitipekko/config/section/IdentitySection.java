@@ -32,7 +32,11 @@ public final class IdentitySection {
     }
 
     private static @Nullable String value(Section s, String key) {
-        return s.text(key).filter(text -> !text.isBlank()).orElse(null);
+        // Loading refuses a URL, but an enrollment would create a folder named "~".
+        boolean inHome = s.text(key).filter(text -> text.startsWith("~")).isPresent();
+        return (inHome ? s.path(key) : s.text(key))
+                .filter(text -> !text.isBlank())
+                .orElse(null);
     }
 
     public static Identity load(IdentityConfig config, String path) {

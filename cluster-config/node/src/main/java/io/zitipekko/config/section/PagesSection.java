@@ -44,7 +44,7 @@ final class PagesSection {
      */
     boolean read(Section api, boolean console) {
         Optional<Section> options = api.section("options");
-        Optional<String> location = options.flatMap(o -> o.text("location"));
+        Optional<String> location = options.flatMap(o -> o.path("location"));
         Optional<String> path =
                 options.flatMap(o -> o.text("path")).or(() -> console ? Optional.of(ZAC) : Optional.empty());
         if (options.isEmpty() || location.isEmpty() || path.isEmpty()) {

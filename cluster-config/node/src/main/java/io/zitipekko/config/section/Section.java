@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +25,11 @@ import org.jspecify.annotations.Nullable;
  * contains the path of its key. Not thread-safe.
  */
 public final class Section {
-    private static final Set<String> TRUE = Set.of("true", "yes", "on");
+    private static final Set<String> TRUE = Set.of("true", "yes", "y", "on");
+    private static final Set<String> FALSE = Set.of("false", "no", "n", "off", "0");
+    /** A comma, or the dash of an entry that lacks the space after it. */
+    private static final Pattern SEVERAL = Pattern.compile(",|\\s-");
+
     private static final Pattern ZEROS_BEFORE = Pattern.compile("[+-]?0+[0-9]");
 
     private final String path;
@@ -32,27 +37,27 @@ public final class Section {
     private final Set<String> read = new LinkedHashSet<>();
     private final Set<String> ignored = new LinkedHashSet<>();
     private final List<Section> children = new ArrayList<>();
-    private final List<String> repeated;
 
-    /** Shared by all sections of a file. */
+    // Both are shared by all sections of a file.
+    private final Set<Mistake> mistakes;
     private final Set<String> requested;
 
-    /** @param repeated warnings about lines of the file, such as keys that occur twice */
-    public Section(String path, Map<?, ?> values, List<String> repeated) {
-        this(path, values, repeated, new LinkedHashSet<>());
+    /** @param mistakes those that the parser has found, such as keys that occur twice */
+    public Section(String path, Map<?, ?> values, List<Mistake> mistakes) {
+        this(path, values, new LinkedHashSet<>(mistakes), new LinkedHashSet<>());
     }
 
-    private Section(String path, Map<?, ?> values, List<String> repeated, Set<String> requested) {
+    private Section(String path, Map<?, ?> values, Set<Mistake> mistakes, Set<String> requested) {
         this.path = path;
         this.requested = requested;
-        this.repeated = List.copyOf(repeated);
+        this.mistakes = mistakes;
         Map<String, Object> byName = new LinkedHashMap<>();
         values.forEach((k, v) -> byName.put(String.valueOf(k), v));
         this.values = byName;
     }
 
     private Section child(String path, Map<?, ?> values) {
-        return new Section(path, values, List.of(), requested);
+        return new Section(path, values, mistakes, requested);
     }
 
     /** The path of a key for messages, e.g. {@code edge.api.address}. */
@@ -96,8 +101,26 @@ public final class Section {
         ignored.addAll(List.of(keys));
     }
 
+    /** @param text the rest of a sentence that begins with the key */
+    public void note(String key, String text) {
+        mistakes.add(new Mistake(at(key), at(key) + " " + text));
+    }
+
+    /** The text of a key that names a file or a folder. It stays as typed, because an earlier start may have put data there. */
+    public Optional<String> path(String key) {
+        Optional<String> text = text(key);
+        text.flatMap(LocalPath::doubt)
+                .ifPresent(
+                        doubt -> note(key, "'" + abbreviate(text.get().replaceFirst("//[^/]*@", "//")) + "' " + doubt));
+        return text;
+    }
+
+    public String requiredPath(String key) {
+        return path(key).filter(s -> !s.isBlank()).orElseThrow(() -> missing(key));
+    }
+
     public Optional<String> text(String key) {
-        Object v = value(key);
+        Object v = setting(key);
         if (v == null) {
             return Optional.empty();
         }
@@ -113,7 +136,7 @@ public final class Section {
 
     /** An integer. It may be written as text, so that environment variables can provide it. */
     public Optional<Integer> integer(String key, int min, int max) {
-        Object v = value(key);
+        Object v = setting(key);
         if (v == null) {
             return Optional.empty();
         }
@@ -134,7 +157,7 @@ public final class Section {
     }
 
     public Optional<Double> decimal(String key, double min, double max) {
-        Object v = value(key);
+        Object v = setting(key);
         if (v == null) {
             return Optional.empty();
         }
@@ -151,7 +174,10 @@ public final class Section {
 
     /** True for YAML 1.1's words for true, in any letter case. Everything else is false, as in OpenZiti. */
     public Optional<Boolean> bool(String key) {
-        return text(key).map(s -> TRUE.contains(s.strip().toLowerCase(Locale.ROOT)));
+        Optional<String> word = text(key).map(s -> s.strip().toLowerCase(Locale.ROOT));
+        word.filter(s -> !TRUE.contains(s) && !FALSE.contains(s))
+                .ifPresent(s -> note(key, "is '" + abbreviate(s) + "', which counts as false: write true or false"));
+        return word.map(TRUE::contains);
     }
 
     public Optional<Duration> duration(String key) {
@@ -233,24 +259,57 @@ public final class Section {
 
     /** A list of texts. A single text counts as a list with one element. */
     public List<String> texts(String key) {
-        Object v = value(key);
+        Object v = setting(key);
         if (v == null) {
             return List.of();
         }
         if (v instanceof List<?> list) {
+            if (list.stream().anyMatch(entry -> entry instanceof Map || entry instanceof List)) {
+                note(key, "has an entry that is not plain text: put it in quotes, and check its indentation");
+            }
             return list.stream().map(String::valueOf).toList();
         }
         if (v instanceof Map) {
             throw wrong(key, v, "a list of strings");
         }
+        if (!key.equals("url") && SEVERAL.matcher(String.valueOf(v)).find()) {
+            note(key, "is one text, not a list: write [first, second]");
+        }
         return List.of(String.valueOf(v));
     }
 
-    /** Warnings about repeated keys, and about all keys below here that no code has read. */
+    /** The file's mistakes so far, and all keys below here that no code has read. */
+    public List<Mistake> mistakes() {
+        return Stream.concat(
+                        mistakes.stream(),
+                        unread().stream().map(key -> new Mistake(key, key + " has no effect" + meant(key))))
+                .distinct()
+                .toList();
+    }
+
     public List<String> warnings() {
-        List<String> out = new ArrayList<>(repeated);
-        unread().forEach(key -> out.add(key + " has no effect"));
-        return out;
+        return mistakes().stream().map(Mistake::text).toList();
+    }
+
+    /** Names the known key that differs only in its spelling, or else the only one that differs in its indentation. */
+    private String meant(String unknown) {
+        Optional<String> spelled = requested.stream()
+                .filter(known -> !known.equals(unknown) && plain(known).equals(plain(unknown)))
+                .findFirst();
+        List<String> elsewhere = requested.stream()
+                .filter(known -> !known.equals(unknown) && name(known).equals(name(unknown)))
+                .toList();
+        return spelled.map(known -> ": did you mean " + known + "?")
+                .orElse(elsewhere.size() == 1 ? ": did you mean " + elsewhere.get(0) + "? Check its indentation" : "");
+    }
+
+    /** The last key of a path, without the differences that people's spellings have. */
+    static String name(String path) {
+        return plain(path.substring(path.lastIndexOf('.') + 1));
+    }
+
+    private static String plain(String path) {
+        return path.toLowerCase(Locale.ROOT).replaceAll("[-_ ]|s$", "");
     }
 
     /** The paths of all keys below here that no code has read. */
@@ -294,6 +353,15 @@ public final class Section {
 
     private static String abbreviate(String s) {
         return s.length() <= 80 ? s : s.substring(0, 77) + "...";
+    }
+
+    /** Whoever writes a key wants to set it. An empty section is no mistake, because its keys may all be comments. */
+    private @Nullable Object setting(String key) {
+        Object value = value(key);
+        if (value == null && values.containsKey(key)) {
+            note(key, "is empty: give it a value, or remove it");
+        }
+        return value;
     }
 
     private @Nullable Object value(String key) {

@@ -107,6 +107,18 @@ final class BackupFolder {
         return key.keys();
     }
 
+    /** A folder that should be a mount, and is none, is on that disk too. */
+    boolean isOnDiskOfData() throws IOException {
+        Path existing = settings.directory();
+        while (Files.notExists(existing)) {
+            existing = existing.resolve("..").normalize();
+        }
+        // A service's writable folders are mounts of their own, so only the device tells.
+        return data.getFileSystem().supportedFileAttributeViews().contains("unix")
+                ? Files.getAttribute(existing, "unix:dev").equals(Files.getAttribute(data, "unix:dev"))
+                : Files.getFileStore(existing).equals(Files.getFileStore(data));
+    }
+
     /** The archive, and its unpacked copy. Both may be on one disk. */
     private void requireRoom() throws IOException {
         long size;

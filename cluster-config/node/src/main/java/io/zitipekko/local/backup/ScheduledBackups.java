@@ -1,11 +1,14 @@
 package io.zitipekko.local.backup;
 
 import io.zitipekko.bodies.BackupsBody;
+import io.zitipekko.config.ConfigException;
 import io.zitipekko.config.ControllerConfig;
+import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.config.section.BackupSettings;
 import io.zitipekko.node.controller.ControllerNode;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,6 +32,11 @@ public final class ScheduledBackups {
     private final BackupFolder folder;
     private final BackupSettings settings;
     private final InstantSource clock;
+    private final Path controllerFile;
+    private final Path data;
+    private final Optional<BackupSettings> writtenAtStart;
+    private volatile boolean edited;
+    private volatile boolean sameDisk = true;
     private volatile Instant notBefore;
     private volatile Instant looked;
     private volatile Optional<Instant> latest = Optional.empty();
@@ -38,6 +46,9 @@ public final class ScheduledBackups {
         this.folder = new BackupFolder(controllerFile, config);
         this.settings = config.backups();
         this.clock = clock;
+        this.controllerFile = controllerFile;
+        this.data = config.dataDir();
+        this.writtenAtStart = written();
         this.looked = clock.instant();
         this.notBefore = looked.plus(FIRST_AFTER);
     }
@@ -59,7 +70,9 @@ public final class ScheduledBackups {
         // A clock that is set back must not put off the next attempt.
         boolean waits = now.isBefore(notBefore)
                 && notBefore.isBefore(now.plus(RETRY_AFTER).plusSeconds(1));
+        edited = !written().equals(writtenAtStart);
         try {
+            sameDisk = folder.isOnDiskOfData();
             latest = folder.archives(now).descendingKeySet().stream().findFirst();
             if (!waits
                     && latest.filter(time -> time.plus(settings.every()).isAfter(now))
@@ -84,13 +97,40 @@ public final class ScheduledBackups {
         looked = clock.instant();
     }
 
+    /** What the config file says now; empty if it is invalid. */
+    private Optional<BackupSettings> written() {
+        try {
+            // A pipe can be read only once.
+            return Optional.of(controllerFile)
+                    .filter(Files::isRegularFile)
+                    .map(file -> ControllerConfigReader.readBackups(file, data));
+        } catch (ConfigException reportedAsEdit) {
+            return Optional.empty();
+        }
+    }
+
+    /** Why the backups are not what the config file asks for. */
+    private Optional<String> deviation() {
+        String made = "makes " + (settings.encryptTo().isEmpty() ? "unencrypted" : "encrypted") + " backups in "
+                + settings.directory();
+        return edited
+                ? Optional.of("still " + made + ", although " + controllerFile + " has changed: restart it")
+                : settings.mistake()
+                        .map(mistake -> made + ", because of a mistake in " + controllerFile + ": " + mistake);
+    }
+
     BackupsBody state() {
+        Instant next = latest.map(time -> time.plus(settings.every()))
+                .filter(notBefore::isBefore)
+                .orElse(notBefore);
         Optional<String> problem = failure.or(() -> Optional.of("writing it takes more than an hour: check that disk")
                 .filter(any -> looked.plus(LONGEST_BACKUP).isBefore(clock.instant())));
         return new BackupsBody(
                 settings.directory().toString(),
                 !settings.encryptTo().isEmpty(),
                 latest,
-                problem.map(reason -> "has no recent backup in " + settings.directory() + ": " + reason));
+                problem.map(reason -> "has no recent backup in " + settings.directory() + ": " + reason)
+                        .or(this::deviation),
+                Optional.of(new BackupsBody.Schedule(next.truncatedTo(ChronoUnit.SECONDS), settings.keep(), sameDisk)));
     }
 }

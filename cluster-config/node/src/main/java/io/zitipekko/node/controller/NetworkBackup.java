@@ -51,6 +51,7 @@ public final class NetworkBackup {
     /** Those that a config file names. */
     private final Set<Path> needed = new HashSet<>();
 
+    private final List<String> locks = new ArrayList<>();
     private final Set<Path> leftOut = new HashSet<>();
     private final List<Path> configFiles = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
@@ -80,6 +81,11 @@ public final class NetworkBackup {
 
     static Path history(Path data) {
         return data.resolve(HistorySettings.FOLDER).resolve(HistoryFile.NAME);
+    }
+
+    /** Adds an empty file at the archive's top. It does not open the original, which would end this process's lock on it. */
+    public void addLock(Path file) {
+        locks.add(String.valueOf(file.getFileName()));
     }
 
     /** Adds a file at the archive's top. */
@@ -236,6 +242,9 @@ public final class NetworkBackup {
             for (Map.Entry<String, String> config : configs.entrySet()) {
                 zip.putNextEntry(new ZipEntry(config.getKey()));
                 zip.write(config.getValue().getBytes(StandardCharsets.UTF_8));
+            }
+            for (String lock : locks) {
+                zip.putNextEntry(new ZipEntry(lock));
             }
             for (Path folder : view.folders()) {
                 zip.putNextEntry(new ZipEntry(name(data.resolve(folder)) + "/"));

@@ -29,9 +29,12 @@ import java.util.stream.Stream;
  */
 final class StoreView implements Closeable {
     private static final int ATTEMPTS = 10;
-    /** Other processes need the lock. The circuits are those of the moment: after a restore, idle ones would end. */
+    /**
+     * A controller that backs itself up must not open its lock files: closing any descriptor of a file ends the process's locks on
+     * it. The circuits are those of the moment: after a restore, idle ones would end.
+     */
     private static final Set<String> LEFT_OUT =
-            Set.of("lock", "circuits.json", "client.tar.gz", "client.tar.gz.tmp", "client.tar.gz.list");
+            Set.of("lock", "in_use.lock", "circuits.json", "client.tar.gz", "client.tar.gz.tmp", "client.tar.gz.list");
 
     interface Content {
         void writeTo(OutputStream out) throws IOException;

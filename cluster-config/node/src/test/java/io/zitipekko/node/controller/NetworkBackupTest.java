@@ -7,18 +7,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
 import io.zitipekko.actors.controller.history.HistoryRecord;
 import io.zitipekko.actors.controller.history.store.HistoryFile;
+import io.zitipekko.actors.controller.raft.folder.NetworkMarker;
 import io.zitipekko.local.ServerHome;
 import io.zitipekko.node.age.PrivateKeys;
 import io.zitipekko.node.age.Recipients;
 import io.zitipekko.transport.address.TransportAddress;
 import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.security.KeyPair;
 import java.time.Instant;
 import java.util.List;
@@ -27,6 +31,8 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -124,6 +130,44 @@ class NetworkBackupTest {
         assertThat(Files.readString(restored))
                 .contains(target.resolve("logs/events.json").toString());
         assertThat(target.resolve("logs")).isEmptyDirectory();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aServerThatBacksItselfUpKeepsItsLocks() throws IOException {
+        Path ofRatis = home.resolve("ctrl1-data/raft/group/in_use.lock");
+        Path ofData = home.resolve("ctrl1-data/lock");
+        Files.createFile(home.resolve("server.lock"));
+        ServerHome server = new ServerHome(home);
+        Closeable lock = server.lock();
+        try (lock;
+                FileChannel ratis = FileChannel.open(Files.createFile(ofRatis), StandardOpenOption.WRITE);
+                FileChannel data = FileChannel.open(Files.createFile(ofData), StandardOpenOption.WRITE)) {
+            ratis.lock();
+            data.lock();
+
+            NetworkBackup backup = ServerHome.backupOf(config);
+            backup.leaveOutRootKeys();
+            backup.writeTo(archive, Optional.of(recipients));
+            assertThatThrownBy(server::lock).hasMessageContaining("is in use");
+
+            // The JVM still takes a lost lock for valid, so only the kernel can tell.
+            String locks = Files.readString(Path.of("/proc/locks"));
+            for (Path file : List.of(home.resolve("server.lock"), ofRatis, ofData)) {
+                assertThat(locks).as("%s", file).contains(":" + Files.getAttribute(file, "unix:ino") + " ");
+            }
+        }
+        NetworkRestore.restore(archive, keys, target);
+        assertThat(new ServerHome(target).exists()).isTrue();
+    }
+
+    @Test
+    void theBackupOfAnEarlierReleaseIsDatedByItsLog() throws IOException {
+        Instant written = Instant.parse("2026-12-24T18:00:00Z");
+        Files.setLastModifiedTime(home.resolve(SEGMENT), FileTime.from(written));
+        Files.writeString(home.resolve("ctrl1-data/network"), "node=ctrl1\nbackup=true\n");
+
+        assertThat(NetworkMarker.timeOfBackup(home.resolve("ctrl1-data"))).contains(written);
     }
 
     @Test

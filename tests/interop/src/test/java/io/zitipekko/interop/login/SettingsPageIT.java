@@ -1,11 +1,21 @@
 package io.zitipekko.interop.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.actors.model.entity.AuthPolicy;
+import io.zitipekko.actors.model.type.AuthPolicies;
+import io.zitipekko.bodies.BackupsBody;
 import io.zitipekko.provider.FakeProvider;
 import io.zitipekko.provider.SelfHosted;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -163,5 +173,47 @@ final class SettingsPageIT extends AdministratorsBrowser {
         logIn(other, "admin");
 
         open("add-provider", advertised + "/dashboard/", other + "/dashboard/");
+    }
+
+    @Test
+    @Order(5)
+    void theSettingsShowTheBackupsAndWhatIsClosed() {
+        logIn("admin");
+        open("settings", "Set backup.enabled", "An administrator can log in with a password", "Strict mode is off");
+
+        Instant now = Instant.now();
+        network.controller()
+                .watchBackups(() -> new BackupsBody(
+                        "/mnt/<b>nas</b>",
+                        true,
+                        Optional.of(now),
+                        Optional.of("has no recent backup: the disk is full"),
+                        Optional.of(new BackupsBody.Schedule(now, 7, true))));
+        checks("Folder /mnt/<b>nas</b>", "Encrypted Yes", "Next", "the disk is full", "on the same disk");
+        network.controller().noteMistakesOfRouter(List.of("router.yml: Allow has no effect"));
+        open("overview", "A config file has a mistake", "router.yml: Allow has no effect");
+        checks();
+    }
+
+    @Test
+    @Order(6)
+    void aPasswordThatIsRefusedIsNeitherListedNorOffered() {
+        Model model = network.controller().context().model();
+        AuthPolicy usual =
+                model.view().get(AuthPolicies.TYPE, AuthPolicies.DEFAULT).orElseThrow();
+        model.propose(new Proposal(
+                        List.of(new Change.Put<>(AuthPolicies.TYPE, usual.withUpdbAllowed(false), usual)),
+                        Proposal.Author.CONTROLLER))
+                .toCompletableFuture()
+                .join();
+
+        browser.run(DashboardIT.FORGET);
+        // The controller keeps its answer for the login page for two seconds.
+        await().ignoreException(ConditionTimeoutException.class).untilAsserted(() -> {
+            browser.open(network.home().apiUrl() + "/dashboard/");
+            await().atMost(Duration.ofSeconds(2))
+                    .untilAsserted(() -> assertThat(browser.sees()).contains("Passwords are turned off"));
+        });
+        assertThat(browser.sees()).doesNotContain("Username");
     }
 }

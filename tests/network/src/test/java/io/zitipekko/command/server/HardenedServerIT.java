@@ -69,7 +69,9 @@ final class HardenedServerIT {
             assertThat(cli.attempt("status").out())
                     .containsPattern("security +strict")
                     .contains("root CA's key is on this server")
-                    .doesNotContain("passwords may be short");
+                    .doesNotContain("passwords may be short")
+                    .as("a network in use may have machines that need them")
+                    .contains("expired certificates log in");
             Files.delete(home.resolve("pki/root-ca/keys/root-ca.key"));
             assertThat(cli.attempt("status").out()).doesNotContain("root CA's key");
             assertThat(cli.run("direct")).contains("are on");
@@ -80,6 +82,21 @@ final class HardenedServerIT {
                     .endsWith(" --allow-target 127.0.0.1:5432" + System.lineSeparator());
             assertGuessesAreRefused(address);
             assertGuessesAreRefused(address, "--no-oidc");
+        }
+    }
+
+    @Test
+    void aNewHardenedNetworkHasNoGapOnceItsRootKeyIsOffline() throws IOException {
+        Commands cli = machine("server");
+        Path home = folder.resolve("home");
+        try (Commands.Background server = cli.server(
+                        home, "--address", "localhost:" + FreePorts.neighbors(2), "--hardened")
+                .awaitOutput("is running")) {
+            Files.delete(home.resolve("pki/root-ca/keys/root-ca.key"));
+
+            assertThat(cli.attempt("status").out())
+                    .containsPattern("ok +security +strict, 0 open")
+                    .doesNotContainPattern("warning +config");
         }
     }
 

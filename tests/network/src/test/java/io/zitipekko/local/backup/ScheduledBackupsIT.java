@@ -16,6 +16,8 @@ import java.nio.file.StandardOpenOption;
 import java.security.KeyPair;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
@@ -29,6 +31,7 @@ final class ScheduledBackupsIT {
 
     @Test
     void aServerKeepsCheckedBackupsFromWhichANewServerStarts() throws Exception {
+        Instant began = Instant.now();
         Commands cli = new Commands(folder);
         Path home = folder.resolve("net");
         Path backups = home.resolve("backups");
@@ -79,11 +82,17 @@ final class ScheduledBackupsIT {
             String good = Files.readString(home.resolve("controller.yml"));
             assertThatThrownBy(() -> schedule(home, "backup: {encrypt_to: " + pair.getPublic() + "}\n"))
                     .hasMessageContaining("backup.encrypt_to is unknown");
+            Files.writeString(home.resolve("controller.yml"), good.replace("keep: 2", "keep: 2, directory: elsewhere"));
+            assertThat(after(Duration.ofMinutes(10), hourly).problem())
+                    .get()
+                    .asString()
+                    .contains("still makes encrypted backups in " + backups, "restart it");
             Files.writeString(home.resolve("controller.yml"), good);
+            assertThat(after(Duration.ZERO, hourly).problem()).isEmpty();
         }
 
         Path restored = folder.resolve("new");
-        cli.run(
+        String told = cli.run(
                 "controller",
                 "restore",
                 backups.resolve("ctrl1-20270103T050300Z.zip.age").toString(),
@@ -91,10 +100,30 @@ final class ScheduledBackupsIT {
                 "--decrypt-with",
                 key.toString());
         assertThat(restored.resolve("pki/root-ca/keys/root-ca.key")).exists();
+        Matcher missing =
+                Pattern.compile("all changes from (\\S+) until now are missing").matcher(told);
+        assertThat(missing.find()).as(told).isTrue();
+        assertThat(Instant.parse(missing.group(1))).isBetween(began, Instant.now());
         Commands other = new Commands(Files.createDirectory(folder.resolve("other")));
         try (Commands.Background server = other.server(restored).serving()) {
             assertThat(other.run("history", "--service", "db")).contains("created service 'db'");
             assertThat(other.attempt("status").out()).containsPattern("warning +backups +none yet");
+            assertThat(other.attempt("history").toString())
+                    .containsPattern("Gap in the history from .* restored from a backup")
+                    .doesNotContain("was stopped");
+        }
+
+        Files.writeString(
+                restored.resolve("controller.yml"), "---\nbackup: {directory: /mnt/nas}\n", StandardOpenOption.APPEND);
+        Files.writeString(restored.resolve("router.yml"), "Allow: {targets: []}\n", StandardOpenOption.APPEND);
+        try (Commands.Background server = other.server(restored).serving()) {
+            Commands.Result status = other.attempt("status");
+            assertThat(status.code()).isOne();
+            assertThat(status.out())
+                    .containsPattern("warning +restore .* from " + missing.group(1) + " to .* revoke again")
+                    .containsPattern("PROBLEM +backups")
+                    .containsPattern("warning +config .*controller.yml: line .* remove the line '---'")
+                    .containsPattern("warning +config .*router.yml: Allow has no effect: did you mean allow");
         }
     }
 

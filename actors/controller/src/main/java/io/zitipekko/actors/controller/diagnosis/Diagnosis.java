@@ -55,6 +55,7 @@ import io.zitipekko.bodies.ConnectionBody;
 import io.zitipekko.bodies.GapsBody;
 import io.zitipekko.bodies.HealthBody;
 import io.zitipekko.bodies.ServicePath;
+import io.zitipekko.bodies.WarningBody;
 import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.overload.Overload;
 import io.zitipekko.transport.refusal.PlainText;
@@ -110,6 +111,7 @@ public final class Diagnosis {
     private final ProviderHealth providers;
     private final MachineGaps machines;
     private final MemberProblems members;
+    private final Warnings warnings = new Warnings();
 
     /** A host that loses its right leaves no other trace, and the fix must name it. */
     private final Map<ServiceId, IdentityId> lastHosts = new ConcurrentHashMap<>();
@@ -267,6 +269,15 @@ public final class Diagnosis {
                                                 .map(ClusterMember::id)
                                                 .collect(Collectors.toSet())),
                         Background.THREADS);
+    }
+
+    /** @param node this controller, or the router in its process */
+    public void noteConfigMistakes(String node, List<String> mistakes) {
+        warnings.ofConfigFile(node, mistakes);
+    }
+
+    public List<WarningBody> warnings() {
+        return warnings.all(model.view(), clock.instant());
     }
 
     /** The routers that wait for a restart with a new release. */

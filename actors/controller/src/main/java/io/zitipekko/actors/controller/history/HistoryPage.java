@@ -47,7 +47,9 @@ public record HistoryPage(
         /** Never stored or sent: the model tells of it. */
         REMOVED("the controller was removed, with the records that only it had"),
         /** Comes with a handover, so only after all controllers know it. */
-        INHERITED("a controller that has since been removed was stopped, or had crashed");
+        INHERITED("a controller that has since been removed was stopped, or had crashed"),
+        /** Never stored or sent: the model tells of it. */
+        RESTORED("the network was restored from a backup, which lacks all changes and connections of that time");
 
         private final String text;
 

@@ -19,6 +19,7 @@ import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.actors.model.type.HistoryLosses;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.ProgramName;
 import java.security.SecureRandom;
@@ -347,9 +348,18 @@ public final class ReplicatedModel implements Model, AutoCloseable {
     public CompletionStage<Boolean> endRestoredLogins(Instant now) {
         return folder.marker().isRestored()
                 ? RestoredLogins.end(this, now, executor)
+                        .thenComposeAsync(ended -> noteRestore(now), executor)
                         .thenRunAsync(folder.marker()::loginsEnded, executor)
                         .thenApply(done -> true)
                 : CompletableFuture.completedStage(false);
+    }
+
+    private CompletionStage<?> noteRestore(Instant now) {
+        return folder.marker()
+                .backupTime()
+                .flatMap(backup -> HistoryLosses.ofRestore(cluster().self(), backup, view(), now))
+                .<CompletionStage<?>>map(loss -> propose(new Proposal(List.of(loss), Proposal.Author.CONTROLLER)))
+                .orElse(CompletableFuture.completedStage(null));
     }
 
     @Override

@@ -12,13 +12,14 @@ import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The entity type of the records that were lost with a controller. */
+/** The entity type of the records that were lost with a controller, or by a restore. */
 public final class HistoryLosses {
 
     public static final EntityType<HistoryLoss> TYPE = EntityType.named(
@@ -32,7 +33,40 @@ public final class HistoryLosses {
     /** If the removal does not follow, the controller may take over older records of another one. */
     private static final Duration HANDOVER_COUNTS_FOR = Duration.ofMinutes(2);
 
+    /** The tag of a loss by a restore. It is a tag, because controllers of every release keep those. */
+    private static final String BACKUP = "restoredBackupOf";
+
+    /** The network has gone back to {@code backup} at the time {@code at}, and lacks all that happened between. */
+    public record Restore(String controller, Instant backup, Instant at) {}
+
     private HistoryLosses() {}
+
+    /** Empty while a controller does not know this type. Repeating it for the same backup only moves its end. */
+    public static Optional<Change> ofRestore(String controller, Instant backup, Entities entities, Instant now) {
+        ControllerId id = new ControllerId("restore-" + backup.toEpochMilli());
+        HistoryLoss loss =
+                new HistoryLoss(id, Entity.Meta.created(now, Map.of(BACKUP, backup.toString())), controller, null);
+        return Controllers.allHave(entities, TYPE.since())
+                ? Optional.of(
+                        new Change.Put<>(TYPE, loss, entities.get(TYPE, id).orElse(null)))
+                : Optional.empty();
+    }
+
+    /** The oldest comes first. */
+    public static List<Restore> restores(Entities entities) {
+        return entities.all(TYPE).stream()
+                .filter(HistoryLosses::isOfRestore)
+                .map(loss -> new Restore(
+                        loss.controller(),
+                        Instant.parse(String.valueOf(loss.meta().tags().get(BACKUP))),
+                        loss.meta().createdAt()))
+                .sorted(Comparator.comparing(Restore::at))
+                .toList();
+    }
+
+    private static boolean isOfRestore(HistoryLoss loss) {
+        return loss.meta().tags().containsKey(BACKUP);
+    }
 
     /** Notes that another controller has this one's records up to a time. */
     public static Change handedOver(Controller controller, Instant at) {
@@ -64,12 +98,13 @@ public final class HistoryLosses {
     }
 
     /**
-     * Also those of the controllers that were removed before this type existed.
+     * Those of removed controllers, also of those that were removed before this type existed.
      *
      * @param members of the Raft log. The model learns of a removal some seconds later, also after a recovery
      */
     public static List<HistoryLoss> all(Entities entities, Set<String> members, Instant now) {
         List<HistoryLoss> losses = new ArrayList<>(entities.all(TYPE));
+        losses.removeIf(HistoryLosses::isOfRestore);
         Set<String> named = losses.stream().map(HistoryLoss::controller).collect(Collectors.toSet());
         entities.all(RemovedControllers.TYPE).stream()
                 .filter(removed -> !named.contains(removed.id().value()))

@@ -40,6 +40,7 @@ public final class ClusterHistory {
     static final int QUERIES_OF_ADMINISTRATORS = 4;
     static final int QUERIES_OF_USERS = 2;
 
+    private static final Duration LONGEST_START = Duration.ofMinutes(5);
     private static final int RECORDS_FOR_NAMESAKES = 100;
     private static final String BY_START = "its release leaves out connections that began before the period;"
             + " upgrade it to 0.4.0 or later, or leave out --since";
@@ -269,10 +270,22 @@ public final class ClusterHistory {
                             id,
                             problem,
                             page.oldest(),
-                            Stream.concat(page.gaps().stream(), withRemoval.stream())
+                            Stream.concat(
+                                            page.gaps().stream().filter(gap -> !isOfRestore(gap, withRemoval)),
+                                            withRemoval.stream())
                                     .toList());
                 })
                 .toList();
+    }
+
+    /** A restored history takes the time since its backup for a stop. */
+    private static boolean isOfRestore(HistoryPage.Gap gap, List<HistoryPage.Gap> ofModel) {
+        return gap.cause() == HistoryPage.Cause.STOPPED
+                && ofModel.stream()
+                        .anyMatch(other -> other.cause() == HistoryPage.Cause.RESTORED
+                                && gap.from().isBefore(other.to())
+                                && gap.to().isAfter(other.from())
+                                && gap.to().isBefore(other.to().plus(LONGEST_START)));
     }
 
     private boolean selectsByStart(String controller, HistoryQuery query) {

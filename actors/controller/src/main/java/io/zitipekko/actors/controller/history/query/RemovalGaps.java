@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The gaps that removed controllers have left, by controller. The model tells of them, so they outlast every history file.
+ * The gaps that removed controllers and restores have left, by controller. The model tells of them, so they outlast every history file.
  *
  * @param maxAge how long records are kept, and so how far back a controller may have had some
  */
@@ -68,6 +68,14 @@ public record RemovalGaps(
             if (isConcerned && !to.isBefore(since) && (query.until() == null || from.isBefore(query.until()))) {
                 gaps.computeIfAbsent(loss.controller(), first -> new ArrayList<>())
                         .add(new HistoryPage.Gap(from, to, HistoryPage.Cause.REMOVED, Named.NONE, 0));
+            }
+        }
+        for (HistoryLosses.Restore restore : HistoryLosses.restores(model.get())) {
+            if (!restore.at().isBefore(since)
+                    && (query.until() == null || restore.backup().isBefore(query.until()))) {
+                gaps.computeIfAbsent(restore.controller(), first -> new ArrayList<>())
+                        .add(new HistoryPage.Gap(
+                                restore.backup(), restore.at(), HistoryPage.Cause.RESTORED, Named.NONE, 0));
             }
         }
         return gaps;

@@ -8,9 +8,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * The file {@code network} of a data directory. It names the network, the node and the history that the folder belongs to.
@@ -27,6 +29,7 @@ public final class NetworkMarker {
     private static final String REMOVED = "removed";
     private static final String BACKUP = "backup";
     private static final String RESTORED = "restored";
+    private static final String BACKUP_TIME = "backup-time";
     private static final String TIMELINE = "timeline";
     private static final String TERM = "term";
     private static final String RECOVERY = "recovery";
@@ -68,6 +71,8 @@ public final class NetworkMarker {
             throw new RaftLogException("'" + folder.resolve(FILE) + "' is empty or truncated: " + RESTORE);
         }
         marker.requireSame(NODE, nodeId);
+        // Before the log is written again.
+        marker.dateBackup();
         if (values.getProperty(REMOVED) != null) {
             throw new RaftLogException("controller '" + nodeId
                     + "' was removed from the cluster: to add it again, empty the data directory '" + folder
@@ -125,8 +130,37 @@ public final class NetworkMarker {
     public static byte[] ofBackup(Path folder) throws IOException {
         Properties values = new Properties();
         values.load(new StringReader(Files.readString(folder.resolve(FILE))));
+        NetworkMarker marker = new NetworkMarker(folder, values);
+        // The copy of a backup is no newer than that backup.
+        marker.dateBackup();
+        values.putIfAbsent(BACKUP_TIME, Instant.now().toString());
         values.setProperty(BACKUP, "true");
-        return new NetworkMarker(folder, values).content();
+        return marker.content();
+    }
+
+    /** When the backup in this folder was made; empty unless it is one that has not served yet. */
+    public static Optional<Instant> timeOfBackup(Path folder) throws IOException {
+        NetworkMarker marker = new NetworkMarker(folder, valuesIn(folder));
+        marker.dateBackup();
+        return marker.backupTime();
+    }
+
+    public Optional<Instant> backupTime() {
+        return Optional.ofNullable(values.getProperty(BACKUP_TIME)).map(Instant::parse);
+    }
+
+    /** Backups of releases before 0.7.0 do not have their time. They are no older than the last write to their log. */
+    private void dateBackup() throws IOException {
+        if (!isBackup() || values.containsKey(BACKUP_TIME) || Files.notExists(folder.resolve("raft"))) {
+            return;
+        }
+        try (Stream<Path> files = Files.walk(folder.resolve("raft"))) {
+            files.filter(Files::isRegularFile)
+                    .mapToLong(file -> file.toFile().lastModified())
+                    .max()
+                    .ifPresent(millis -> values.setProperty(
+                            BACKUP_TIME, Instant.ofEpochMilli(millis).toString()));
+        }
     }
 
     /** The copy is this controller's data from now on. */
@@ -144,6 +178,7 @@ public final class NetworkMarker {
 
     public void loginsEnded() {
         if (values.remove(RESTORED) != null) {
+            values.remove(BACKUP_TIME);
             save();
         }
     }

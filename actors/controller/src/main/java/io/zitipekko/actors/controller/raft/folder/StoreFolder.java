@@ -77,6 +77,23 @@ public final class StoreFolder implements AutoCloseable {
         lock(folder, trustDomain, nodeId).close();
     }
 
+    /** Whether a controller runs with this folder. Changes nothing. False if it cannot tell: {@link #open} then says why. */
+    public static boolean isInUse(Path folder) {
+        try {
+            Path real = folder.toRealPath();
+            if (!HELD.add(real)) {
+                return true;
+            }
+            try (FileChannel lockFile = FileChannel.open(real.resolve("lock"), StandardOpenOption.WRITE)) {
+                return lockFile.tryLock() == null;
+            } finally {
+                HELD.remove(real);
+            }
+        } catch (IOException noLockFile) {
+            return false;
+        }
+    }
+
     private static StoreFolder lock(Path folder, String trustDomain, String nodeId) {
         Path real = make(folder);
         if (!HELD.add(real)) {
