@@ -178,7 +178,6 @@ final class SettingsPageIT extends AdministratorsBrowser {
     @Test
     @Order(5)
     void theSettingsShowTheBackupsAndWhatIsClosed() {
-        logIn("admin");
         open("settings", "Set backup.enabled", "An administrator can log in with a password", "Strict mode is off");
 
         Instant now = Instant.now();
