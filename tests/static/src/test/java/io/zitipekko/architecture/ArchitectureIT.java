@@ -368,11 +368,13 @@ final class ArchitectureIT {
             .that()
             .haveNameNotMatching(".*\\.(" + String.join("|", TIMERS_WITHOUT_SYSTEM) + ")(\\$.*)?")
             .should()
-            .accessTargetWhere(DescribedPredicate.describe(
-                    "a timer that is not on an actor system's scheduler",
-                    access -> (access.getTargetOwner().getSimpleName() + "." + access.getName())
-                            .matches("Background.after|Timers.withoutSystem|CompletableFuture.delayedExecutor"
-                                    + "|Executors.new.*Scheduled.*|(ScheduledThreadPoolExecutor|Timer).<init>")));
+            .accessTargetWhere(
+                    DescribedPredicate.describe(
+                            "a timer that is not on an actor system's scheduler",
+                            access -> (access.getTargetOwner().getName() + "." + access.getName())
+                                    .matches(
+                                            ".*(Background.after|Timers.withoutSystem|CompletableFuture.delayedExecutor"
+                                                    + "|Executors.new.*Scheduled.*|(ScheduledThreadPoolExecutor|java.util.Timer).<init>)")));
 
     /** The log and the training runs belong to the process. */
     @ArchTest
