@@ -22,7 +22,7 @@ else
   without "the check of the image's licenses: dpkg-query is missing"
 fi
 size=$(du -sm --apparent-size --exclude='*.jsa' "$work/root" | cut -f 1)
-[ "$size" -le 280 ] || fail "the image has jumped to $size MiB beside the class archives. If that is meant, as for a new library, raise this bound"
+[ "$size" -le 240 ] || fail "the image has jumped to $size MiB beside the class archives. If that is meant, as for a new library, raise this bound"
 # As the image's user, with its variables. Leaves no mount behind. No process runs long enough for the second compiler to pay.
 inside() {
   # shellcheck disable=SC2016 # The inner shell expands them.
