@@ -10,13 +10,17 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # These steps need OpenZiti's programs and the independent router, which are no part of this repository: openziti, apps, probe.
         steps:
           - manual packages image cpu windows connect systemd ssh
           - keycloak providers acme team accounts web replace stolen balancer
           - scim jobs access api upgrade fleet neighbors clone
-          - tls faults
+          - install servers subnets batches autostart
+          - tls faults stalled
+          - sick
           - soak sessions direct lines benches
+          - openziti apps
+          # The independent router is no part of this repository, so only a runner with ZITI_PEKKO_PEERS has it.
+          - probe --may-skip probe
           - races
           - mutation
           - fuzz
@@ -29,6 +33,16 @@ jobs:
           # The upgrade test builds the last release.
           fetch-depth: 0
       - uses: ./.github/actions/setup
+      - name: OpenZiti's latest programs
+        if: startsWith(matrix.steps, 'openziti')
+        working-directory: ${{ runner.temp }}
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          gh release download --repo openziti/ziti --pattern 'ziti-linux-amd64-*.tar.gz' --output - | tar -xz
+          gh release download --repo openziti/ziti-tunnel-sdk-c --pattern ziti-edge-tunnel-Linux_x86_64.zip
+          unzip -q ziti-edge-tunnel-Linux_x86_64.zip
+          printf '%s\n' "ZITI_PEKKO_OPENZITI=$PWD/ziti" "ZITI_PEKKO_EDGE_TUNNEL=$PWD/ziti-edge-tunnel" >>"$GITHUB_ENV"
       # Many steps need root, and a skipped step fails the run.
       - run: sudo --preserve-env env "PATH=$PATH" .ci/nightly ${{ matrix.steps }}
         env:
