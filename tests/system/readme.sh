@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs printed commands from an unpacked package: tests/system/readme.sh FOLDER. First the six of the server's guide, on three machines, and psql
-# against a real PostgreSQL; then the README's for temporary access.
+# against a real PostgreSQL; then those of the guide to grants.
 # The machines are namespaces without the checkout or a JDK, and the laptop is behind NAT. Needs root, and changes nothing outside them.
 #
 #   db1 --- server --- nat --- laptop
@@ -51,13 +51,13 @@ expect laptop "LC_ALL=C; export LC_ALL; $as_user ziti-pekko exec -i $work/job/up
   sh -c 'echo \$($postgres/psql -h db.ziti -U root -At <&7) \$(ssh -G db.ziti 2>&1 | grep ^port) \$LC_ALL \$*' - -- '' -v 7<<<'select 6 * 7'" '^42 port 2222 C -- -v$'
 expect laptop "cd $work/job/checkout; $as_user ziti-pekko exec --strict -i $work/job/up/identities/*.json -- $postgres/psql -h db.ziti -U root -Atc 'select 6 * 7'" '^42$'
 
-# The README's laptop is bob's, here 'desk'.
+# The guide's laptop is bob's, here 'desk'.
 enter server 'ziti-pekko invite --person bob --group support'
 enter server 'ziti-pekko invite --person carol --group leads'
 enter desk 'ziti-pekko up TOKEN'
 enter lead 'ziti-pekko up TOKEN'
 query() { on desk "PGCONNECT_TIMEOUT=5 $postgres/psql -h db.ziti -Atc 'select $1'"; }
-read_example 3 5
+read_example 2 5 docs/guides/grants.md
 for line in "${commands[@]}"; do
   name=${line%% *}
   if [[ $line == *' request '* ]]; then
@@ -85,4 +85,4 @@ expect server 'ziti-pekko plan network.yml' 'may no longer dial db \(used it '
 expect server 'ziti-pekko revoke alice' 'alice'
 if on laptop "PGCONNECT_TIMEOUT=5 $postgres/psql -h db.ziti -c 'select 1'"; then echo "alice still has access"; exit 1; fi
 expect nat 'ziti-pekko quickstart --once' 'SHA-256 equal'
-say "the guide's six commands work, and the README's for temporary access"
+say "the guide's six commands work, and those for temporary access"
