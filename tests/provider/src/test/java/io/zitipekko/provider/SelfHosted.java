@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The discovery documents and the groups of self-hosted products. The sources are in design/details/sso-products.md. */
+/** The discovery documents and the groups of self-hosted products. The sources are in design/decisions/0031-sso-logins.md. */
 public enum SelfHosted {
     GITEA("/login/oauth/keys", "/login/oauth/authorize", "/login/oauth/access_token", "", "groups"),
     GITLAB("/oauth/discovery/keys", "/oauth/authorize", "/oauth/token", "", "api", "read_user"),

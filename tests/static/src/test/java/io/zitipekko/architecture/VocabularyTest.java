@@ -9,8 +9,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +40,8 @@ final class VocabularyTest {
     private static final Pattern JAVA_TOKEN = Pattern.compile(
             "(?s)//[^\\n]*+|/\\*.*?\\*/|'(?:\\\\.|[^'\\\\])++'|(\"\"\".*?\"\"\"|\"(?:\\\\.|[^\"\\\\]++)*+\")");
 
+    private static final Pattern BOLD_TERM = Pattern.compile("\\*\\*([\\w ]+)\\*\\*");
+    private static final Pattern FIRST_CELL = Pattern.compile("(?m)^\\| ([\\w ]+) \\|");
     private static final Pattern CODE_SPAN = Pattern.compile("`[^`\\n]*`");
 
     @Test
@@ -92,7 +96,9 @@ final class VocabularyTest {
         "config file, configuration",
         "NAT, networking",
         "backup, backup-and-restore",
-        "expire, certificates"
+        "expire, certificates",
+        "key expiry, sso",
+        "audit log, history"
     })
     void aSearchOfTheManualFindsTheRightPageFirst(String query, String expected) throws IOException {
         // Acronyms keep their case, or HA would find "has".
@@ -100,11 +106,34 @@ final class VocabularyTest {
         Pattern term = Pattern.compile("\\b" + query + "[sd]?\\b", flags);
         List<Hit> hits = new ArrayList<>();
         for (Path page : SourceTree.manual()) {
-            hits.add(Hit.of(page, term));
+            // The first page only links to the others.
+            if (!page.endsWith("index.md")) {
+                hits.add(Hit.of(page, term));
+            }
         }
         hits.sort(Hit.RANK.reversed());
 
         assertThat(hits.get(0).page()).as("first of %s", hits.subList(0, 3)).matches("(" + expected + ")\\.md");
+    }
+
+    @Test
+    void eachTermIsDefinedOnce() throws IOException {
+        List<String> tables = new ArrayList<>();
+        for (Path page : SourceTree.manual()) {
+            if (Files.readString(page).contains("| Term |")) {
+                tables.add(page.getFileName().toString());
+            }
+        }
+        String concepts = Files.readString(ROOT.resolve("docs/concepts.md"));
+        String glossary = concepts.substring(concepts.indexOf("## Glossary"));
+        List<String> terms = Stream.concat(
+                        BOLD_TERM.matcher(concepts).results(),
+                        FIRST_CELL.matcher(glossary).results())
+                .map(term -> term.group(1).toLowerCase(Locale.ROOT).replaceFirst("s$", ""))
+                .toList();
+
+        assertThat(tables).containsExactly("concepts.md");
+        assertThat(terms).contains("controller", "quorum").doesNotHaveDuplicates();
     }
 
     private static List<String> paraphrasesInLiterals(Path file, String java) {

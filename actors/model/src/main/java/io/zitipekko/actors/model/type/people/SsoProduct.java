@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /**
  * What is known about a product with its default settings. {@link #of} is the table, and {@link ClaimTrust} draws the
- * conclusions. The sources are in design/details/sso-products.md.
+ * conclusions. The sources are in design/decisions/0031-sso-logins.md.
  *
  * @param sign recognizes the product
  * @param caution what an administrator must check, because no login shows it; empty for nothing
