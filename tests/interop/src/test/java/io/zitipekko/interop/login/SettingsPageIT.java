@@ -197,6 +197,10 @@ final class SettingsPageIT extends AdministratorsBrowser {
     @Test
     @Order(6)
     void aPasswordThatIsRefusedIsNeitherListedNorOffered() {
+        browser.run(DashboardIT.FORGET);
+        String page = browser.run("return location.origin").asText() + "/dashboard/";
+        browser.open(page);
+        browser.sees("Username");
         Model model = network.controller().context().model();
         AuthPolicy usual =
                 model.view().get(AuthPolicies.TYPE, AuthPolicies.DEFAULT).orElseThrow();
@@ -206,10 +210,9 @@ final class SettingsPageIT extends AdministratorsBrowser {
                 .toCompletableFuture()
                 .join();
 
-        browser.run(DashboardIT.FORGET);
         // The controller keeps its answer for the login page for two seconds.
         await().ignoreException(ConditionTimeoutException.class).untilAsserted(() -> {
-            browser.open(network.home().apiUrl() + "/dashboard/");
+            browser.open(page);
             await().atMost(Duration.ofSeconds(2))
                     .untilAsserted(() -> assertThat(browser.sees()).contains("Passwords are turned off"));
         });
