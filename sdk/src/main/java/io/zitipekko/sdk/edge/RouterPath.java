@@ -3,6 +3,11 @@ package io.zitipekko.sdk.edge;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.ZitiOptions;
 import io.zitipekko.sdk.auth.ApiSession;
+import io.zitipekko.sdk.edge.PathState.Busy;
+import io.zitipekko.sdk.edge.PathState.NoChannel;
+import io.zitipekko.sdk.edge.PathState.Silent;
+import io.zitipekko.sdk.edge.PathState.Suspect;
+import io.zitipekko.sdk.edge.PathState.Working;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.dial.TcpConnection;
 import io.zitipekko.transport.direct.search.SocketSearch;
@@ -39,7 +44,7 @@ import org.slf4j.LoggerFactory;
  *              '-- it closes --&gt; CLOSED -&gt; Working
  * </pre>
  *
- * Thread-safe. Futures, sinks and listeners are called without the lock. It is long because its states share that lock.
+ * {@link Recovery} says how long it tries without a caller, and {@link Lookup} how it finds the router. Thread-safe. Futures, sinks and listeners are called without the lock. It is long because its states share that lock.
  */
 final class RouterPath {
     private static final Logger LOG = LoggerFactory.getLogger(RouterPath.class);
@@ -58,45 +63,20 @@ final class RouterPath {
             Executor later,
             RandomGenerator random) {}
 
-    private sealed interface State {
-        default Optional<EdgeChannel> current() {
-            return Optional.empty();
-        }
-    }
+    /** Who waits for a channel. */
+    private sealed interface Demand {}
 
-    private enum NoChannel implements State {
-        /** There has never been one. */
-        UNUSED,
-        /** The last one was silent. */
-        LOST,
-        /** The last one was closed while it worked. */
-        CLOSED
-    }
+    private record Nobody() implements Demand {}
 
-    private record Working(EdgeChannel channel) implements State {
-        @Override
-        public Optional<EdgeChannel> current() {
-            return Optional.of(channel);
-        }
-    }
-
-    /** @param busy whether the router is probably busy, so that no attempt starts */
-    private record Silent(EdgeChannel channel, boolean busy) implements State {
-        @Override
-        public Optional<EdgeChannel> current() {
-            return Optional.of(channel);
-        }
-    }
-
-    /** The callers that wait for a channel, with the highest of their urgencies. */
-    private record Callers(CompletableFuture<EdgeChannel> next, Urgency urgency, long since) {}
+    /** @param urgency the highest of theirs */
+    private record Callers(CompletableFuture<EdgeChannel> next, Urgency urgency, long since) implements Demand {}
 
     private final Shared shared;
     private final String router;
     private final boolean hosts;
     private final ChannelAttempt.Starter starter;
     private final Farewells farewells = new Farewells();
-    private volatile State state = NoChannel.UNUSED;
+    private volatile PathState state = NoChannel.UNUSED;
 
     // Guarded by this.
     private final Silence silence;
@@ -106,12 +86,10 @@ final class RouterPath {
     private ApiSession session;
     private TransportAddress address;
     private @Nullable TransportAddress announced;
-    private @Nullable Callers waiting;
-    private Optional<InetAddress> lastAddress = Optional.empty();
-    private boolean byName;
+    private Demand demand = new Nobody();
+    private Lookup lookup = new Lookup.Unknown();
     private OptionalLong returnedAt = OptionalLong.empty();
-    private long recoverUntil;
-    private boolean retired;
+    private Recovery recovery;
 
     RouterPath(
             Shared shared,
@@ -128,7 +106,7 @@ final class RouterPath {
         this.starter = starter;
         this.silence = new Silence(shared.options(), shared.random());
         this.attempts = new Attempts(shared.random());
-        this.recoverUntil = now();
+        this.recovery = new Recovery.Until(now());
     }
 
     /** The channel for new dials or binds. Its router may drain. */
@@ -143,9 +121,7 @@ final class RouterPath {
 
     /** Whether the router's machine answers, and the router is being waited for. */
     synchronized boolean isBusy() {
-        return state instanceof Silent silent
-                ? silent.busy() || attempts.reachRouter()
-                : !attempts.isEmpty() && attempts.reachRouter();
+        return state instanceof Busy || ((state instanceof Suspect || !attempts.isEmpty()) && attempts.reachRouter());
     }
 
     /** All open channels, also the silent and superseded ones. */
@@ -168,19 +144,19 @@ final class RouterPath {
         boolean inUse =
                 hosts || state.current().filter(channel -> !channel.isIdle()).isPresent() || !superseded.isEmpty();
         Urgency own = inUse ? Urgency.IN_USE : Urgency.IDLE;
-        return waiting == null ? own : own.orHigher(waiting.urgency());
+        return demand instanceof Callers callers ? own.orHigher(callers.urgency()) : own;
     }
 
     /** Whether a channel is open or on its way. */
     private boolean isUsed() {
-        return !attempts.isEmpty() || waiting != null || !channels().isEmpty();
+        return !attempts.isEmpty() || demand instanceof Callers || !channels().isEmpty();
     }
 
     /** The working channel, or the next one. Fails when an attempt does, and after about the time-out of one. */
     synchronized CompletionStage<EdgeChannel> channel(TransportAddress at, Urgency urgency) {
         if (!at.equals(address)) {
             address = at;
-            lastAddress = Optional.empty();
+            lookup = new Lookup.Unknown();
             attempts.forgetSetbacks();
         }
         state.current().filter(EdgeChannel::isClosed).ifPresent(channel -> closed(channel, Setback.REFUSED));
@@ -188,10 +164,10 @@ final class RouterPath {
         if (state instanceof Working working) {
             return CompletableFuture.completedStage(working.channel());
         }
-        Callers callers = waiting == null
-                ? new Callers(new CompletableFuture<>(), urgency, now())
-                : new Callers(waiting.next(), urgency.orHigher(waiting.urgency()), waiting.since());
-        waiting = callers;
+        Callers callers = demand instanceof Callers earlier
+                ? new Callers(earlier.next(), urgency.orHigher(earlier.urgency()), earlier.since())
+                : new Callers(new CompletableFuture<>(), urgency, now());
+        demand = callers;
         // Only a busy router makes a caller wait for the end of a pause.
         boolean spare = attempts.isEmpty() && !attempts.wereTurnedAway() && state instanceof NoChannel;
         if (spare || nanosUntilAttempt(now()) <= 0) {
@@ -213,7 +189,7 @@ final class RouterPath {
             again = true;
         }
         if (again) {
-            recoverUntil = now() + RECOVERY_NANOS;
+            recovery = recovery.until(now() + RECOVERY_NANOS);
             attempt();
         }
     }
@@ -224,20 +200,20 @@ final class RouterPath {
      * @return whether nothing is left of it
      */
     synchronized boolean retire() {
-        retired = true;
+        recovery = new Recovery.Retired();
         announce(isUsed());
         return !isUsed();
     }
 
     /** Restarts the time for which a lost router is tried. One that has refused the session is not tried again. */
     synchronized void keepRecovering(long now) {
-        if (now - recoverUntil < 0) {
-            recoverUntil = now + RECOVERY_NANOS;
+        if (recovery.goesOnAt(now)) {
+            recovery = recovery.until(now + RECOVERY_NANOS);
         }
     }
 
     synchronized void close() {
-        retired = true;
+        recovery = new Recovery.Retired();
         attempts.cancel();
         answer(next -> next.completeExceptionally(new ZitiException("the ziti context is closed")));
         announce(false);
@@ -246,14 +222,14 @@ final class RouterPath {
     synchronized PathWatch.Pace look(long now, boolean woke) {
         superseded.forEach(this::review);
         state.current().filter(channel -> !channel.isClosed()).ifPresent(channel -> judge(channel, now, woke));
-        boolean needed = !(state instanceof Working) && (waiting != null || (!retired && now - recoverUntil < 0));
+        boolean needed = !(state instanceof Working) && (demand instanceof Callers || recovery.goesOnAt(now));
         if (!needed) {
             attempts.cancel();
         } else if (nanosUntilAttempt(now) <= 0) {
             attempt();
         }
-        if (waiting != null
-                && Duration.ofNanos(now - waiting.since())
+        if (demand instanceof Callers callers
+                && Duration.ofNanos(now - callers.since())
                                 .minus(GRACE)
                                 .compareTo(shared.options().connectTimeout())
                         > 0) {
@@ -269,8 +245,8 @@ final class RouterPath {
     /** A handshake that has waited for its turn is not given up with its callers. */
     private void recoverWhileUnderWay(long now) {
         long ends = now + shared.options().connectTimeout().toNanos();
-        if (!attempts.isEmpty() && recoverUntil - ends < 0) {
-            recoverUntil = ends;
+        if (!attempts.isEmpty() && !recovery.goesOnAt(ends)) {
+            recovery = recovery.until(ends);
         }
     }
 
@@ -298,9 +274,9 @@ final class RouterPath {
         }
         if (state instanceof Working) {
             LogLine.debug(LOG).routerName(router).log("router {} is silent", router);
-            lose(now, true);
+            lose(now + RECOVERY_NANOS);
         }
-        state = new Silent(channel, verdict == Silence.Verdict.BUSY);
+        state = verdict == Silence.Verdict.BUSY ? new Busy(channel) : new Suspect(channel);
         if (silence.stallsNow(now)) {
             later(channel.succession()::tellSilence);
         }
@@ -310,9 +286,9 @@ final class RouterPath {
         }
     }
 
-    private void lose(long now, boolean recover) {
+    private void lose(long recoverUntil) {
         farewells.sendOver(null);
-        recoverUntil = recover ? now + RECOVERY_NANOS : now;
+        recovery = recovery.until(recoverUntil);
     }
 
     private void supersede(EdgeChannel channel) {
@@ -330,7 +306,7 @@ final class RouterPath {
     }
 
     private long nanosUntilAttempt(long now) {
-        if (state instanceof Silent silent && silent.busy()) {
+        if (state instanceof Busy) {
             return Long.MAX_VALUE;
         }
         Urgency urgency = urgency();
@@ -341,9 +317,8 @@ final class RouterPath {
 
     private void attempt() {
         announce(true);
-        // The resolver may need many seconds to recover from an outage, so every other attempt does without it.
-        byName = !byName || lastAddress.isEmpty();
-        ChannelAttempt started = starter.start(session, address, byName ? Optional.empty() : lastAddress);
+        ChannelAttempt started = starter.start(session, address, lookup.address());
+        lookup = lookup.afterAttempt();
         Attempts.Running attempt = attempts.add(started, now());
         started.connected().thenRunAsync(() -> connected(attempt), this::later);
         started.opened()
@@ -397,7 +372,7 @@ final class RouterPath {
         if (!attempts.contains(attempt)) {
             return;
         }
-        State before = state;
+        PathState before = state;
         EdgeChannel old = before.current().orElse(null);
         if (old != null && silence.hasEnded(old)) {
             work(old);
@@ -414,7 +389,8 @@ final class RouterPath {
             supersede(old);
         }
         silence.watch(fresh, attempt.tcp().map(TcpConnection::keepalive).orElse(Keepalive.NONE), now());
-        lastAddress = Optional.ofNullable(fresh.channel().peer().remote().getAddress());
+        InetAddress reached = fresh.channel().peer().remote().getAddress();
+        lookup = reached == null ? new Lookup.Unknown() : new Lookup.ByName(reached);
         accepted.thenRunAsync(() -> answered(fresh), this::later);
         fresh.channel().closed().thenRunAsync(() -> closed(fresh, attempt.setback(null, now())), this::later);
         if (before != NoChannel.UNUSED && hosts) {
@@ -424,7 +400,7 @@ final class RouterPath {
 
     private void work(EdgeChannel channel) {
         state = new Working(channel);
-        byName = false;
+        lookup = lookup.afterSuccess();
         attempts.cancel();
         answered(channel);
         farewells.sendOver(channel);
@@ -463,7 +439,7 @@ final class RouterPath {
             } else {
                 state = NoChannel.CLOSED;
                 // A router that refuses the session closes the channel without an answer.
-                lose(now(), hosts && answered);
+                lose(hosts && answered ? now() + RECOVERY_NANOS : now());
                 attempts.failed(answered ? Setback.UNREACHED : unanswered, now());
                 shared.watch().run();
             }
@@ -473,9 +449,8 @@ final class RouterPath {
     }
 
     private void answer(Function<CompletableFuture<EdgeChannel>, Boolean> result) {
-        Callers callers = waiting;
-        waiting = null;
-        if (callers != null) {
+        if (demand instanceof Callers callers) {
+            demand = new Nobody();
             later(() -> {
                 var unused = result.apply(callers.next());
             });
