@@ -31,7 +31,7 @@ final class QuietStopIT {
     /** All nodes of a process share these. Ratis calls its own "timer". */
     private static final Pattern OF_THE_PROCESS = Pattern.compile(
             "ziti-(background|https)-.*|ziti-sdk-circuit-time|timer[0-9]+|awaitility.*"
-                    + "|CompletableFutureDelayScheduler|ForkJoinPool.*|OkHttp.*|Okio.*|JNA Cleaner|Native reference cleanup thread");
+                    + "|CompletableFutureDelayScheduler|ForkJoinPool.*|OkHttp.*|Okio.*|JNA Cleaner|process reaper.*|Native reference cleanup thread");
 
     private final Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
