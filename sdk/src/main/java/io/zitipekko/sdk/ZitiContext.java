@@ -30,8 +30,8 @@ import io.zitipekko.sdk.session.IdentityRenewal;
 import io.zitipekko.sdk.session.PeerQueries;
 import io.zitipekko.sdk.session.RenewedCertificates;
 import io.zitipekko.sdk.session.ServiceCatalog;
+import io.zitipekko.sdk.session.SessionKeeper;
 import io.zitipekko.sdk.session.SessionListener;
-import io.zitipekko.sdk.session.SessionRefresher;
 import io.zitipekko.sdk.watch.ControllerDiscovery;
 import io.zitipekko.sdk.watch.Reachability;
 import io.zitipekko.sdk.watch.RouterReturn;
@@ -100,7 +100,7 @@ public final class ZitiContext {
     private final ActorSystem system;
     private final ZitiOptions options;
     private final EdgeChannels channels;
-    private final SessionRefresher keeper;
+    private final SessionKeeper keeper;
     private final ServiceCatalog catalog;
     private final PostureReporter posture;
     private final Dialer dialer;
@@ -144,7 +144,7 @@ public final class ZitiContext {
         this.discovery = new ControllerDiscovery(system, client, channels, returning, controllers);
         channels.onControllers(discovery::named);
         TimedCodes codes = new TimedCodes(options.login().codes(), options.clock());
-        this.keeper = new SessionRefresher(
+        this.keeper = new SessionKeeper(
                 system,
                 client,
                 credentials,

@@ -11,7 +11,7 @@ import io.zitipekko.sdk.login.LoginKind;
 import io.zitipekko.sdk.session.ControllerClient;
 import io.zitipekko.sdk.session.PeerQueries;
 import io.zitipekko.sdk.session.ServiceCatalog;
-import io.zitipekko.sdk.session.SessionRefresher;
+import io.zitipekko.sdk.session.SessionKeeper;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.tls.SslContexts;
 import io.zitipekko.transport.verified.LocalEnd;
@@ -21,7 +21,7 @@ import org.apache.pekko.actor.ActorSystem;
 
 /** An identity that logs in with one of its certificates and presents another one to routers. */
 final class TwoCertificates {
-    private final SessionRefresher keeper;
+    private final SessionKeeper keeper;
     private final EdgeChannels channels;
     private final Dialer dialer;
 
@@ -37,7 +37,7 @@ final class TwoCertificates {
         ControllerClient client =
                 new ControllerClient(atController.controllers(), SslContexts.client(logsIn), options.httpTimeout());
         channels = new EdgeChannels(system, options);
-        keeper = new SessionRefresher(
+        keeper = new SessionKeeper(
                 system,
                 client,
                 new Credentials.Certificate(connects),

@@ -10,7 +10,7 @@ import io.zitipekko.sdk.edge.EdgeChannel;
 import io.zitipekko.sdk.login.TimedCodes;
 import io.zitipekko.sdk.posture.PostureQuery;
 import io.zitipekko.sdk.session.ControllerClient;
-import io.zitipekko.sdk.session.SessionRefresher;
+import io.zitipekko.sdk.session.SessionKeeper;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.edge.EdgeErrorCode;
 import io.zitipekko.transport.text.Cause;
@@ -56,7 +56,7 @@ public final class PostureReporter implements Posture {
 
     private final ActorSystem system;
     private final ControllerClient client;
-    private final SessionRefresher keeper;
+    private final SessionKeeper keeper;
     private final SecondFactor factor;
     private final Machine machine = new Machine();
     private final Map<EdgeChannel, Sent> routers = new ConcurrentHashMap<>();
@@ -72,7 +72,7 @@ public final class PostureReporter implements Posture {
 
     /** @param codes the application's one-time passwords, which the log-in uses, too */
     public PostureReporter(
-            ActorSystem system, ControllerClient client, SessionRefresher keeper, TimedCodes codes, Clock clock) {
+            ActorSystem system, ControllerClient client, SessionKeeper keeper, TimedCodes codes, Clock clock) {
         this.system = system;
         this.client = client;
         this.keeper = keeper;

@@ -7,7 +7,7 @@ import io.zitipekko.sdk.auth.ApiSession;
 import io.zitipekko.sdk.login.TimedCodes;
 import io.zitipekko.sdk.posture.PostureQuery;
 import io.zitipekko.sdk.session.ControllerClient;
-import io.zitipekko.sdk.session.SessionRefresher;
+import io.zitipekko.sdk.session.SessionKeeper;
 import io.zitipekko.transport.text.Cause;
 import java.time.Clock;
 import java.time.Duration;
@@ -36,7 +36,7 @@ final class SecondFactor {
     private record Proof(String session, String token) {}
 
     private final ControllerClient client;
-    private final SessionRefresher keeper;
+    private final SessionKeeper keeper;
     private final TimedCodes codes;
     private final Clock clock;
     private volatile @Nullable Proof proof;
@@ -44,7 +44,7 @@ final class SecondFactor {
     // Guarded by this.
     private @Nullable CompletableFuture<Void> renewal;
 
-    SecondFactor(ControllerClient client, SessionRefresher keeper, TimedCodes codes, Clock clock) {
+    SecondFactor(ControllerClient client, SessionKeeper keeper, TimedCodes codes, Clock clock) {
         this.client = client;
         this.keeper = keeper;
         this.codes = codes;

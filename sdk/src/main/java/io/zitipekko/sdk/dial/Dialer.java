@@ -16,7 +16,7 @@ import io.zitipekko.sdk.edge.Urgency;
 import io.zitipekko.sdk.login.LoginException;
 import io.zitipekko.sdk.session.ServiceCatalog;
 import io.zitipekko.sdk.session.ServiceSession;
-import io.zitipekko.sdk.session.SessionRefresher;
+import io.zitipekko.sdk.session.SessionKeeper;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
@@ -66,7 +66,7 @@ public final class Dialer {
         }
     }
 
-    private final SessionRefresher keeper;
+    private final SessionKeeper keeper;
     private final ServiceCatalog catalog;
     private final EdgeChannels channels;
     private final Posture posture;
@@ -76,7 +76,7 @@ public final class Dialer {
     private final DialTurns turns = new DialTurns(EdgeChannels.TIMER);
 
     public Dialer(
-            SessionRefresher keeper, ServiceCatalog catalog, EdgeChannels channels, Posture posture, LocalEnd local) {
+            SessionKeeper keeper, ServiceCatalog catalog, EdgeChannels channels, Posture posture, LocalEnd local) {
         this.exchanges = new DialingEnd(local);
         this.keeper = keeper;
         this.catalog = catalog;

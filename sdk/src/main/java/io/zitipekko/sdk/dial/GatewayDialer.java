@@ -5,7 +5,7 @@ import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.device.PostureReporter;
 import io.zitipekko.sdk.session.ControllerClient;
 import io.zitipekko.sdk.session.ServiceCatalog;
-import io.zitipekko.sdk.session.SessionRefresher;
+import io.zitipekko.sdk.session.SessionKeeper;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.eventloop.EventLoopConfigurator;
@@ -47,7 +47,7 @@ public final class GatewayDialer {
     private final ActorSystem system;
     private final ControllerClient client;
     private final ControllerCheck check;
-    private final SessionRefresher keeper;
+    private final SessionKeeper keeper;
     private final ServiceCatalog catalog;
     private final PostureReporter posture;
     private volatile @Nullable URI lastUsed;
@@ -56,7 +56,7 @@ public final class GatewayDialer {
             ActorSystem system,
             ControllerClient client,
             ControllerCheck check,
-            SessionRefresher keeper,
+            SessionKeeper keeper,
             ServiceCatalog catalog,
             PostureReporter posture) {
         this.system = system;

@@ -12,7 +12,7 @@ import io.zitipekko.sdk.dial.Dialer.Route;
 import io.zitipekko.sdk.edge.EdgeChannels;
 import io.zitipekko.sdk.session.ServiceCatalog;
 import io.zitipekko.sdk.session.ServiceSession;
-import io.zitipekko.sdk.session.SessionRefresher;
+import io.zitipekko.sdk.session.SessionKeeper;
 import io.zitipekko.transport.edge.EdgeErrorCode;
 import io.zitipekko.transport.edge.RetryHint;
 import java.time.Duration;
@@ -57,11 +57,11 @@ final class Redial {
      */
     record Failure(ServiceDetail service, Optional<Route> route, Throwable cause, boolean mayRetry) {}
 
-    private final SessionRefresher sessions;
+    private final SessionKeeper sessions;
     private final ServiceCatalog catalog;
     private final Posture posture;
 
-    Redial(SessionRefresher sessions, ServiceCatalog catalog, Posture posture) {
+    Redial(SessionKeeper sessions, ServiceCatalog catalog, Posture posture) {
         this.sessions = sessions;
         this.catalog = catalog;
         this.posture = posture;

@@ -8,7 +8,7 @@ import io.zitipekko.sdk.edge.EdgeChannel;
 import io.zitipekko.sdk.edge.EdgeChannels;
 import io.zitipekko.sdk.session.ServiceCatalog;
 import io.zitipekko.sdk.session.ServiceSession;
-import io.zitipekko.sdk.session.SessionRefresher;
+import io.zitipekko.sdk.session.SessionKeeper;
 import io.zitipekko.transport.secret.KeyExchange;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -50,7 +50,7 @@ final class BindCalls {
     /** The parts of one identity's context. */
     record Login(
             ActorSystem system,
-            SessionRefresher sessions,
+            SessionKeeper sessions,
             ServiceCatalog catalog,
             EdgeChannels channels,
             Posture posture) {}

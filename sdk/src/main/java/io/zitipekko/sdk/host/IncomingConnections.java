@@ -7,7 +7,7 @@ import io.zitipekko.sdk.device.Posture;
 import io.zitipekko.sdk.edge.EdgeChannels;
 import io.zitipekko.sdk.edge.OpenConnection;
 import io.zitipekko.sdk.session.ServiceCatalog;
-import io.zitipekko.sdk.session.SessionRefresher;
+import io.zitipekko.sdk.session.SessionKeeper;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.eventloop.EventLoopConfigurator;
 import io.zitipekko.transport.library.Libraries;
@@ -77,7 +77,7 @@ public final class IncomingConnections
     private final SourceShape<IncomingConnection> shape = SourceShape.of(out);
     private final ActorSystem system;
     private final ZitiOptions options;
-    private final SessionRefresher keeper;
+    private final SessionKeeper keeper;
     private final ServiceCatalog catalog;
     private final EdgeChannels channels;
     private final String service;
@@ -89,7 +89,7 @@ public final class IncomingConnections
     public IncomingConnections(
             ActorSystem system,
             ZitiOptions options,
-            SessionRefresher keeper,
+            SessionKeeper keeper,
             ServiceCatalog catalog,
             EdgeChannels channels,
             String service,

@@ -61,7 +61,7 @@ public final class IdentityRenewal {
     private static final Duration LONGEST_LEAD = Duration.ofDays(30);
 
     private final ControllerClient client;
-    private final SessionRefresher keeper;
+    private final SessionKeeper keeper;
     private final RenewedCertificates store;
     private final Function<Identity, ControllerClient> clientOf;
     private final Consumer<Identity> use;
@@ -91,7 +91,7 @@ public final class IdentityRenewal {
             ActorSystem system,
             Identity identity,
             ControllerClient client,
-            SessionRefresher keeper,
+            SessionKeeper keeper,
             RenewedCertificates store,
             Function<Identity, ControllerClient> clientOf,
             Consumer<Identity> use,

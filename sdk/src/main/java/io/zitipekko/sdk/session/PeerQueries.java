@@ -18,15 +18,15 @@ import org.apache.pekko.actor.ActorSystem;
 @Internal
 public final class PeerQueries {
     private final ControllerClient client;
-    private final SessionRefresher keeper;
+    private final SessionKeeper keeper;
 
-    private PeerQueries(ControllerClient client, SessionRefresher keeper) {
+    private PeerQueries(ControllerClient client, SessionKeeper keeper) {
         this.client = client;
         this.keeper = keeper;
     }
 
     /** The logged-in identity as an end of verified connections. */
-    public static LocalEnd localEnd(ActorSystem system, ControllerClient client, SessionRefresher keeper) {
+    public static LocalEnd localEnd(ActorSystem system, ControllerClient client, SessionKeeper keeper) {
         return new LocalEnd(
                 keeper::certificate,
                 new PeerQueries(client, keeper)::ask,

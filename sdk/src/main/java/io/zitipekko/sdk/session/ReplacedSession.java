@@ -7,10 +7,10 @@ import io.zitipekko.sdk.login.LoggedIn;
 import io.zitipekko.sdk.login.Login;
 import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.thread.Timers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.actor.ActorSystem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +23,7 @@ final class ReplacedSession {
     private static final Logger LOG = LoggerFactory.getLogger(ReplacedSession.class);
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
 
-    private final ActorSystem system;
+    private final Timers timers;
     private final ControllerClient client;
     private final SessionListener listener;
     private final Backoff backoff;
@@ -36,30 +36,33 @@ final class ReplacedSession {
      * @param backoff pauses between attempts while no controller can renew the session
      */
     ReplacedSession(
-            ActorSystem system,
-            ControllerClient client,
-            SessionListener listener,
-            Backoff backoff,
-            LoggedIn login,
-            ApiSession session) {
-        this.system = system;
+            Timers timers, ControllerClient client, SessionListener listener, Backoff backoff, HeldSession held) {
+        this.timers = timers;
         this.client = client;
         this.listener = listener;
         this.backoff = backoff;
-        this.login = login;
-        this.session = session;
+        this.login = held.login();
+        this.session = held.session();
     }
 
     /**
      * Starts to keep the session. Its token may be old, and this machine's clock may be wrong, so it is renewed at once
      * and then after half of each token's life.
+     *
+     * @param underWay a call that may be using the refresh token, which works only once
      */
-    void keep() {
-        renewAfter(FIRST_PAUSE);
+    void keepAfter(CompletionStage<HeldSession> underWay) {
+        underWay.whenComplete((next, failure) -> {
+            if (failure == null && next.session().id().equals(session.id())) {
+                login = next.login();
+                session = next.session();
+            }
+            renewAfter(FIRST_PAUSE);
+        });
     }
 
     private void renewAfter(Duration pause) {
-        system.scheduler().scheduleOnce(pause, this::renew, system.dispatcher());
+        timers.once(pause, this::renew);
     }
 
     boolean hasEnded() {

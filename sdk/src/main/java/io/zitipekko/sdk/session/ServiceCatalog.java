@@ -57,7 +57,7 @@ public final class ServiceCatalog {
     private record SessionKey(String serviceId, ServiceSession.Type type) {}
 
     private final ControllerClient client;
-    private final SessionRefresher keeper;
+    private final SessionKeeper keeper;
     private final ServiceNames names;
     private final ConcurrentHashMap<String, CompletionStage<ServiceDetail>> services = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<SessionKey, CompletionStage<ServiceSession>> sessions = new ConcurrentHashMap<>();
@@ -76,13 +76,12 @@ public final class ServiceCatalog {
 
     private volatile boolean guessing = true;
 
-    public ServiceCatalog(ControllerClient client, SessionRefresher keeper) {
+    public ServiceCatalog(ControllerClient client, SessionKeeper keeper) {
         this(client, keeper, routers -> {});
     }
 
     /** @param onRouters gets each list of the identity's edge routers */
-    public ServiceCatalog(
-            ControllerClient client, SessionRefresher keeper, Consumer<List<EdgeRouterDetail>> onRouters) {
+    public ServiceCatalog(ControllerClient client, SessionKeeper keeper, Consumer<List<EdgeRouterDetail>> onRouters) {
         this.identityRouters = new IdentityRouters(
                 () -> keeper.authenticated(session -> client.list("/current-identity/edge-routers", session.token()))
                         .thenApply(items -> {

@@ -3,7 +3,7 @@ package io.zitipekko.sdk.session;
 import io.zitipekko.sdk.Internal;
 import io.zitipekko.sdk.auth.ApiSession;
 
-/** Receives changes of the API session before a caller of {@link SessionRefresher#session} gets it. */
+/** Receives changes of the API session before a caller of {@link SessionKeeper#session} gets it. */
 @Internal
 public interface SessionListener {
     /** A log-in has opened a new API session. Older sessions must not be used for new connections. */

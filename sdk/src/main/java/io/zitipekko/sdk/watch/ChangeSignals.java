@@ -6,7 +6,7 @@ import io.zitipekko.sdk.edge.EdgeChannel;
 import io.zitipekko.sdk.edge.EdgeChannels;
 import io.zitipekko.sdk.edge.PathListener;
 import io.zitipekko.sdk.session.ServiceCatalog;
-import io.zitipekko.sdk.session.SessionRefresher;
+import io.zitipekko.sdk.session.SessionKeeper;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.edge.EdgeContentType;
 import io.zitipekko.transport.edge.EdgeHeader;
@@ -59,7 +59,7 @@ final class ChangeSignals {
     private static final Duration IDENTITY_REVIEW = Duration.ofMinutes(15);
 
     private final ActorSystem system;
-    private final SessionRefresher keeper;
+    private final SessionKeeper keeper;
     private final ServiceCatalog catalog;
     private final EdgeChannels channels;
     private final RouterReturn returning;
@@ -99,7 +99,7 @@ final class ChangeSignals {
      */
     ChangeSignals(
             ActorSystem system,
-            SessionRefresher keeper,
+            SessionKeeper keeper,
             ServiceCatalog catalog,
             EdgeChannels channels,
             RouterReturn returning,

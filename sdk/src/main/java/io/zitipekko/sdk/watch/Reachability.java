@@ -7,7 +7,7 @@ import io.zitipekko.sdk.edge.EdgeChannels;
 import io.zitipekko.sdk.edge.Urgency;
 import io.zitipekko.sdk.login.LoginException;
 import io.zitipekko.sdk.session.ServiceCatalog;
-import io.zitipekko.sdk.session.SessionRefresher;
+import io.zitipekko.sdk.session.SessionKeeper;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.GoDuration;
 import io.zitipekko.transport.text.RefusalCode;
@@ -21,8 +21,7 @@ import java.util.concurrent.TimeoutException;
 
 /** Finds out on request whether an identity can use the network now. Thread-safe; nothing blocks. */
 @Internal
-public record Reachability(
-        SessionRefresher keeper, ServiceCatalog catalog, EdgeChannels channels, Duration probeTimeout) {
+public record Reachability(SessionKeeper keeper, ServiceCatalog catalog, EdgeChannels channels, Duration probeTimeout) {
     /** For each of the two questions. A user waits for the result. */
     private static final Duration PATIENCE = Duration.ofSeconds(4);
 

@@ -4,7 +4,7 @@ import io.zitipekko.sdk.Internal;
 import io.zitipekko.sdk.edge.EdgeChannels;
 import io.zitipekko.sdk.session.AnswerIndex;
 import io.zitipekko.sdk.session.ServiceCatalog;
-import io.zitipekko.sdk.session.SessionRefresher;
+import io.zitipekko.sdk.session.SessionKeeper;
 import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.ssh.SshVersion;
@@ -42,7 +42,7 @@ public final class Watches {
             .with(Backoff.Jitter.SHORTEN);
 
     private final ActorSystem system;
-    private final SessionRefresher keeper;
+    private final SessionKeeper keeper;
     private final ServiceCatalog catalog;
     private final EdgeChannels channels;
     private final RouterReturn returning;
@@ -58,7 +58,7 @@ public final class Watches {
 
     public Watches(
             ActorSystem system,
-            SessionRefresher keeper,
+            SessionKeeper keeper,
             ServiceCatalog catalog,
             EdgeChannels channels,
             RouterReturn returning) {

@@ -8,7 +8,7 @@ import io.zitipekko.sdk.auth.Credentials;
 import io.zitipekko.sdk.login.LoginException;
 import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.sdk.session.ControllerClient;
-import io.zitipekko.sdk.session.SessionRefresher;
+import io.zitipekko.sdk.session.SessionKeeper;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.tls.SslContexts;
 import java.time.Duration;
@@ -88,7 +88,7 @@ class MissingFactorIT {
                 List.of(controller.uri()),
                 SslContexts.anonymousClient(TrustAnchors.of(keys.authority.chain())),
                 Duration.ofSeconds(10));
-        SessionRefresher keeper = new SessionRefresher(
+        SessionKeeper keeper = new SessionKeeper(
                 kit.system().classicSystem(),
                 client,
                 new Credentials.ExternalToken(() -> token),

@@ -13,8 +13,8 @@ import io.zitipekko.sdk.login.LoginKind;
 import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.sdk.login.OneTimeCodeRequest;
 import io.zitipekko.sdk.session.ControllerClient;
+import io.zitipekko.sdk.session.SessionKeeper;
 import io.zitipekko.sdk.session.SessionListener;
-import io.zitipekko.sdk.session.SessionRefresher;
 import io.zitipekko.transport.edge.EdgeContentType;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.edge.proto.PostureResponses;
@@ -413,7 +413,7 @@ class OidcLoginIT {
         controller.provider.lifetimeSeconds = 2;
         ConcurrentLinkedQueue<ApiSession> renewed = new ConcurrentLinkedQueue<>();
         AtomicBoolean used = new AtomicBoolean(true);
-        SessionRefresher keeper = keeper(renewed, used);
+        SessionKeeper keeper = keeper(renewed, used);
         ApiSession first = get(keeper.session());
 
         keeper.use(new Credentials.Certificate(identity()));
@@ -429,7 +429,7 @@ class OidcLoginIT {
     @Test
     void theSessionOfAnOldCertificateIsRenewedWithGrowingPausesWhileNoControllerServes() throws Exception {
         controller.provider.lifetimeSeconds = 2;
-        SessionRefresher keeper = keeper(new ConcurrentLinkedQueue<>(), new AtomicBoolean(true));
+        SessionKeeper keeper = keeper(new ConcurrentLinkedQueue<>(), new AtomicBoolean(true));
         get(keeper.session());
         controller.provider.lifetimeSeconds = 1800;
         controller.provider.isOverloaded = true;
@@ -449,9 +449,9 @@ class OidcLoginIT {
         return Identity.load(keys.clientFile(controller.uri()).identityConfig().orElseThrow());
     }
 
-    private SessionRefresher keeper(ConcurrentLinkedQueue<ApiSession> renewed, AtomicBoolean used) {
+    private SessionKeeper keeper(ConcurrentLinkedQueue<ApiSession> renewed, AtomicBoolean used) {
         Identity identity = identity();
-        return new SessionRefresher(
+        return new SessionKeeper(
                 kit.system().classicSystem(),
                 new ControllerClient(List.of(controller.uri()), SslContexts.client(identity), Duration.ofSeconds(10)),
                 new Credentials.Certificate(identity),
