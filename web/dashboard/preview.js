@@ -58,11 +58,13 @@ function access(report) {
 }
 
 /** @param {Api.RecordedUse} use */
-function recorded({ service, period, connections, refusedCount, refused, gaps }) {
-  const verdict = refusedCount === 0 ? 'None would be refused.' : `Destinations that would be refused: ${count(refusedCount)}.`;
+function recorded({ service, period, connections, refusedCount, refused, changing, gaps }) {
+  const kept = changing.length === 0 ? 'None would be refused.' : 'The next ones may be refused.';
+  const verdict = refusedCount === 0 ? kept : `Destinations that would be refused: ${count(refusedCount)}.`;
   return [
-    item(refusedCount === 0 ? 'good' : 'bad', 'Connections to ', own(service), ` in ${period}: ${count(connections)}. ${verdict}`),
+    item(refusedCount + changing.length === 0 ? 'good' : 'bad', 'Connections to ', own(service), ` in ${period}: ${count(connections)}. ${verdict}`),
     ...refused.map(({ destination, who }) => item('bad', ...names(who.first, who.count), ' could no longer reach ', own(destination))),
+    ...changing.map((machine) => item('bad', machine)),
     ...gaps.map((gap) => item('warn', gap)),
   ];
 }

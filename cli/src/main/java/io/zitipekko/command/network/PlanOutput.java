@@ -227,7 +227,11 @@ final class PlanOutput {
         println("Recorded use of " + use.service() + " in " + use.period() + ": "
                 + count(use.connections(), "connection", "connections") + " to "
                 + count(use.destinations(), "destination", "destinations")
-                + (use.refusedCount() == 0 ? ". None is refused." : ". Refused:"));
+                + (use.refusedCount() > 0
+                        ? ". Refused:"
+                        : use.changing().isEmpty()
+                                ? ". None is refused."
+                                : ". Their next connections may be refused:"));
         use.refused()
                 .forEach(refused -> println("  - " + refused.destination() + " for "
                         + names(refused.who().first(), refused.who().count(), "users") + " ("
@@ -236,6 +240,7 @@ final class PlanOutput {
             println("  - and "
                     + count(use.refusedCount() - use.refused().size(), "more destination", "more destinations"));
         }
+        use.changing().forEach(machine -> println("  - " + machine));
         use.gaps().forEach(gap -> println("  ! " + gap));
     }
 

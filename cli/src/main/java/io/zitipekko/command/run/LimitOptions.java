@@ -30,6 +30,14 @@ public final class LimitOptions {
     List<String> routes = List.of();
 
     @Option(
+            names = "--allow-low-port",
+            paramLabel = "HOST[:PORTS]",
+            description =
+                    "Connect to this server from a port below 1024 if the client did, as NFS demands. The server then"
+                            + " trusts each client like this machine's root. May be repeated (default: none).")
+    List<String> lowPorts = List.of();
+
+    @Option(
             names = AllowList.WEB_USER,
             paramLabel = "USER",
             description =
@@ -46,7 +54,7 @@ public final class LimitOptions {
             throw new CommandFailure("--no-host contradicts --allow-target: leave out one of them");
         }
         AllowList limits = with(ofWebUser(), Kind.TARGET, noHost ? List.of(AllowList.NONE) : targets);
-        return with(with(limits, Kind.NAME, names), Kind.ROUTE, routes);
+        return with(with(with(limits, Kind.NAME, names), Kind.ROUTE, routes), Kind.LOW_PORT, lowPorts);
     }
 
     private AllowList ofWebUser() {

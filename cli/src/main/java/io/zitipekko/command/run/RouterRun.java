@@ -57,7 +57,7 @@ public final class RouterRun {
             RouterSettings settings =
                     RouterConfigReader.readForRun(file, warnings).allowing(limits);
             warnings.forEach(LOG::warn);
-            if (!settings.allowed().isOpen()) {
+            if (!settings.allowed().options().isEmpty()) {
                 LOG.info("limits: {}", settings.allowed());
             }
             RouterNode started = Foreground.await(RouterNode.start(settings, Clock.systemUTC()));

@@ -61,7 +61,9 @@ record LimitChange(AllowList given, boolean notStrict, List<HostPort> session) {
      * @param running what {@code --version} of the running service prints
      */
     void requireKnownTo(String running) {
-        String needed = given.webUser().isPresent() ? "0.6.0" : given.direct().isPresent() ? "0.5.0" : "0.3.0";
+        String needed = given.given().containsKey(AllowList.Kind.LOW_PORT)
+                ? "0.7.0"
+                : given.webUser().isPresent() ? "0.6.0" : given.direct().isPresent() ? "0.5.0" : "0.3.0";
         Matcher release = RELEASE.matcher(running);
         if (!given.options().isEmpty()
                 && release.find()

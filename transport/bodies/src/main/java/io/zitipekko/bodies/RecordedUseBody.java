@@ -11,6 +11,8 @@ public record RecordedUseBody(
         int destinations,
         @Doc("The number of destinations that somebody could no longer reach.") int refusedCount,
         @Doc("The busiest of them.") List<Refused> refused,
+        @Doc("The machines whose ports change, and of which only the recorded ones would stay open.")
+                List<String> changing,
         @Doc("What the history lacks, and what is not counted.") List<String> gaps) {
     public record Refused(String destination, FirstNames who, long connections) {}
 }

@@ -39,6 +39,15 @@ public record LimitQuestion(String identity, boolean hosts, String service, Stri
         return new LimitQuestion(identity, true, "", "", false);
     }
 
+    /** Asks a host which ports the protocol of this dial lacks. Releases before 0.7.0 tell what they know against the server. */
+    public static LimitQuestion ofPorts(String identity, String service, String appData) {
+        return new LimitQuestion(identity, true, service, appData.isEmpty() ? "{}" : appData, false);
+    }
+
+    public boolean isOfPorts() {
+        return hosts && !mayConnect && !appData.isEmpty();
+    }
+
     public boolean isOfTargets() {
         return equals(ofTargets(identity));
     }

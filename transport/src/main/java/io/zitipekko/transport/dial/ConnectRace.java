@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
 import java.net.UnknownHostException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
@@ -42,7 +43,7 @@ final class ConnectRace {
     private final String host;
     private final int port;
     private final Duration timeout;
-    private final Optional<InetSocketAddress> local;
+    private final LocalEnd local;
     private final CompletableFuture<TcpSocket> winner = new CompletableFuture<>();
     private final Queue<InetAddress> untried = new ArrayDeque<>();
     /** The outcome of each attempt: its failure, or empty while it may still succeed. */
@@ -52,7 +53,7 @@ final class ConnectRace {
     private boolean resolved;
 
     /** @param local a resolved address is used as it is; an unresolved one names an interface */
-    ConnectRace(ActorSystem system, String host, int port, Duration timeout, Optional<InetSocketAddress> local) {
+    ConnectRace(ActorSystem system, String host, int port, Duration timeout, LocalEnd local) {
         this.system = system;
         this.host = host;
         this.port = port;
@@ -115,19 +116,39 @@ final class ConnectRace {
 
     private void attempt(InetAddress address) {
         try {
-            SocketChannel channel = SocketChannel.open();
+            InetSocketAddress own = local.address().isEmpty()
+                    ? null
+                    : ownAddress(local.address().get(), address);
+            SocketChannel channel = local.needsLowPort(address)
+                    ? LowPorts.take(own == null ? null : own.getAddress(), low -> connecting(low, true, address))
+                    : connecting(own, false, address);
             Watch watch = Selectors.get(system).watch(channel);
             enter(watch);
-            InetSocketAddress own = local.isEmpty() ? null : ownAddress(local.get(), address);
-            OwnSockets.prepare(channel, own);
-            if (own != null) {
-                channel.bind(own);
-            }
-            channel.connect(new InetSocketAddress(address, port));
             watch.tell(ready -> finish(address, channel, watch));
             finish(address, channel, watch);
         } catch (IOException | UnsupportedAddressTypeException e) {
             failed(address, e);
+        }
+    }
+
+    /** @param shared whether the port may also serve other servers, and be used again while its last connection lingers */
+    private SocketChannel connecting(@Nullable InetSocketAddress own, boolean shared, InetAddress address)
+            throws IOException {
+        SocketChannel channel = SocketChannel.open();
+        try {
+            channel.configureBlocking(false);
+            OwnSockets.prepare(channel, own);
+            if (shared) {
+                channel.setOption(StandardSocketOptions.SO_REUSEADDR, true);
+            }
+            if (own != null) {
+                channel.bind(own);
+            }
+            channel.connect(new InetSocketAddress(address, port));
+            return channel;
+        } catch (IOException | RuntimeException e) {
+            channel.close();
+            throw e;
         }
     }
 

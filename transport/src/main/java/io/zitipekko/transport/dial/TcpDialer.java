@@ -94,7 +94,8 @@ public final class TcpDialer implements Extension {
     public Flow<ByteString, ByteString, CompletionStage<TcpConnection>> dial(
             String host, int port, Duration timeout, Optional<LocalInterface> from) {
         // Each attempt looks up the address that fits its destination.
-        return open(host, port, timeout, from.map(own -> InetSocketAddress.createUnresolved(own.name(), 0)));
+        return dialFrom(
+                LocalEnd.at(from.map(own -> InetSocketAddress.createUnresolved(own.name(), 0))), host, port, timeout);
     }
 
     /**
@@ -104,7 +105,7 @@ public final class TcpDialer implements Extension {
      */
     public Flow<ByteString, ByteString, CompletionStage<TcpConnection>> dialFrom(
             InetSocketAddress own, String host, int port, Duration timeout) {
-        return open(host, port, timeout, Optional.of(own));
+        return dialFrom(LocalEnd.at(Optional.of(own)), host, port, timeout);
     }
 
     /** Like {@link #dial(String, int, Duration)}, to a Unix socket. It fails at once if the listener's queue is full. */
@@ -128,8 +129,8 @@ public final class TcpDialer implements Extension {
     }
 
     /** @param local a resolved address is used as it is; an unresolved one names an interface */
-    private Flow<ByteString, ByteString, CompletionStage<TcpConnection>> open(
-            String host, int port, Duration timeout, Optional<InetSocketAddress> local) {
+    public Flow<ByteString, ByteString, CompletionStage<TcpConnection>> dialFrom(
+            LocalEnd local, String host, int port, Duration timeout) {
         return flow(() -> new ConnectRace(system, host, port, timeout, local).run(addresses(host)));
     }
 

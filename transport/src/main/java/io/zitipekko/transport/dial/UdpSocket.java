@@ -80,13 +80,15 @@ public final class UdpSocket
     private final Outlet<Datagram> out = Outlet.create("UdpSocket.out");
     private final FlowShape<Datagram, Datagram> shape = FlowShape.of(in, out);
     private final ActorSystem system;
+    private final LocalEnd end;
     private final InetSocketAddress local;
     /** The addresses of the only peer; empty for a socket with many. */
     private final List<InetSocketAddress> servers;
 
-    private UdpSocket(ActorSystem system, InetSocketAddress local, List<InetSocketAddress> servers) {
+    private UdpSocket(ActorSystem system, LocalEnd end, List<InetSocketAddress> servers) {
         this.system = system;
-        this.local = local;
+        this.end = end;
+        this.local = end.address().orElseGet(() -> new InetSocketAddress(0));
         this.servers = servers;
     }
 
@@ -94,7 +96,7 @@ public final class UdpSocket
     public static Flow<Datagram, Datagram, CompletionStage<Bound>> bind(ActorSystem system, InetSocketAddress local) {
         return local.getAddress().isAnyLocalAddress() && LinuxUdp.isUsable()
                 ? WildcardUdpSocket.bind(local)
-                : Flow.fromGraph(new UdpSocket(system, local, List.of()));
+                : Flow.fromGraph(new UdpSocket(system, LocalEnd.at(Optional.of(local)), List.of()));
     }
 
     /**
@@ -106,7 +108,13 @@ public final class UdpSocket
      */
     public static Flow<ByteString, ByteString, CompletionStage<TcpConnection>> to(
             ActorSystem system, List<InetAddress> addresses, int port, Optional<InetSocketAddress> local) {
-        List<InetSocketAddress> servers = UdpServer.reachable(addresses, local).stream()
+        return to(system, addresses, port, LocalEnd.at(local));
+    }
+
+    /** Like {@link #to(ActorSystem, List, int, Optional)}. If its first datagram is a TFTP request, it may follow the transfer. */
+    public static Flow<ByteString, ByteString, CompletionStage<TcpConnection>> to(
+            ActorSystem system, List<InetAddress> addresses, int port, LocalEnd local) {
+        List<InetSocketAddress> servers = UdpServer.reachable(addresses, local.address()).stream()
                 // A server of this machine answers from its own address, never from 0.0.0.0.
                 .map(address -> address.isAnyLocalAddress()
                         ? new InetSocketAddress(address instanceof Inet4Address ? "127.0.0.1" : "::1", port)
@@ -115,9 +123,7 @@ public final class UdpSocket
         InetSocketAddress first = servers.get(0);
         return Flow.of(ByteString.class)
                 .map(data -> new Datagram(first, data))
-                .viaMat(
-                        Flow.fromGraph(new UdpSocket(system, local.orElseGet(() -> new InetSocketAddress(0)), servers)),
-                        Keep.right())
+                .viaMat(Flow.fromGraph(new UdpSocket(system, local, servers)), Keep.right())
                 .map(Datagram::data)
                 .mapMaterializedValue(bound -> bound.thenApply(ours -> new TcpConnection(first, ours.address())));
     }
@@ -157,12 +163,15 @@ public final class UdpSocket
         private final CompletableFuture<Bound> bound;
         private final CompletableFuture<Done> closed = new CompletableFuture<>();
         private final AsyncCallback<Runnable> inStage = createAsyncCallback(Runnable::run);
-        private final @Nullable UdpServer server = servers.isEmpty() ? null : new UdpServer(servers);
+        private @Nullable UdpServer server = servers.isEmpty() ? null : new UdpServer(servers);
         private final LogOnce drops = new LogOnce();
         /** At most one datagram, besides those that the server's previous address has refused. */
         private final ArrayDeque<Datagram> unsent = new ArrayDeque<>();
 
         private InetSocketAddress address = local;
+        private boolean begun;
+        /** Takes the place of {@link #server}, with a socket that is not connected. */
+        private @Nullable TftpTransfer transfer;
         /** Null between two addresses of the server. */
         private @Nullable Socket socket;
         /** Completes when the address of the last closed socket is free. */
@@ -175,10 +184,21 @@ public final class UdpSocket
                 @Override
                 public void onPush() {
                     Datagram datagram = grab(in);
+                    if (!begun && end.transferPorts().isPresent() && TftpTransfer.isRequest(datagram.data())) {
+                        transfer = new TftpTransfer(servers, end.transferPorts().get());
+                        server = null;
+                        reopen();
+                    }
+                    begun = true;
                     if (server != null) {
                         server.sending(datagram.data());
                     }
-                    unsent.add(datagram);
+                    if (transfer == null) {
+                        unsent.add(datagram);
+                    } else {
+                        transfer.destination(datagram.data())
+                                .ifPresent(peer -> unsent.add(new Datagram(peer, datagram.data())));
+                    }
                     considerSend();
                 }
             });
@@ -200,7 +220,12 @@ public final class UdpSocket
                 Socket opened = new Socket(DatagramChannel.open());
                 socket = opened;
                 OwnSockets.prepare(opened.channel, local);
-                opened.channel.bind(local);
+                if (!servers.isEmpty()
+                        && end.needsLowPort((server == null ? servers.get(0) : server.address()).getAddress())) {
+                    LowPorts.take(local.getAddress(), opened.channel::bind);
+                } else {
+                    opened.channel.bind(local);
+                }
                 if (server != null) {
                     // Linux tells only a connected socket that nobody listens at the server.
                     opened.channel.connect(server.address());
@@ -208,11 +233,16 @@ public final class UdpSocket
                 address = (InetSocketAddress) opened.channel.getLocalAddress();
                 UdpReceiver.start(opened.channel, opened.watch, opened);
             } catch (IOException | IllegalArgumentException e) {
-                fail(server == null || e instanceof BindException ? cannotOpen(local, e) : e);
+                fail(servers.isEmpty() || e instanceof BindException ? cannotOpen(local, e) : e);
                 return;
             }
             bound.complete(new Bound(address, closed));
             considerSend();
+        }
+
+        private void reopen() {
+            close();
+            var unused = released.thenRun(() -> inStage.invoke(this::open));
         }
 
         private void considerSend() {
@@ -245,9 +275,11 @@ public final class UdpSocket
         }
 
         private void considerPush() {
-            Datagram next = socket != null && isAvailable(out) ? socket.poll() : null;
-            if (next != null) {
-                push(out, next);
+            Datagram next;
+            while (socket != null && isAvailable(out) && (next = socket.poll()) != null) {
+                if (transfer == null || transfer.accepts(next)) {
+                    push(out, next);
+                }
             }
         }
 
@@ -266,7 +298,7 @@ public final class UdpSocket
             if (server != null && server.moveOn()) {
                 unsent.clear();
                 server.undelivered().forEach(data -> unsent.add(new Datagram(servers.get(0), data)));
-                var unused = released.thenRun(() -> inStage.invoke(this::open));
+                reopen();
             } else if (server != null && reason instanceof PortUnreachableException) {
                 fail(new PortUnreachableException("nobody listens at UDP port " + AddressText.of(server.address())));
             } else {

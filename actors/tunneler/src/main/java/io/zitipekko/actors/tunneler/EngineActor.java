@@ -103,7 +103,7 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
                 settings,
                 state.settings.allowed(),
                 state.terminators,
-                new ServerDialer(system, settings, targets, state.circuits, state.counts, ssh),
+                new ServerDialer(system, settings, targets, state.specialPorts, state.circuits, state.counts, ssh),
                 probes::look,
                 state.settings.clock()));
     }

@@ -3,6 +3,7 @@ package io.zitipekko.actors.tunneler;
 import io.zitipekko.actors.tunneler.circuit.OpenCircuits;
 import io.zitipekko.actors.tunneler.dial.Dials;
 import io.zitipekko.actors.tunneler.host.HostedTerminators;
+import io.zitipekko.actors.tunneler.host.SpecialPorts;
 import io.zitipekko.actors.tunneler.overlay.Overlay;
 import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
 import io.zitipekko.actors.tunneler.port.PortSettings;
@@ -39,10 +40,12 @@ final class EngineState {
     final Dials dials;
     final HostedTerminators terminators = new HostedTerminators();
     final PortStates ports;
+    final SpecialPorts specialPorts;
 
     EngineState(EngineSettings settings) {
         this.settings = settings;
         this.ports = new PortStates(settings.ports().map(PortSettings::ports).orElse(List.of()));
+        this.specialPorts = new SpecialPorts(settings.allowed(), settings.clock());
         this.counts = new Counts(settings.clock());
         this.circuits = new OpenCircuits(settings.limits(), counts);
         this.dials = new Dials(circuits, counts, settings.limits());

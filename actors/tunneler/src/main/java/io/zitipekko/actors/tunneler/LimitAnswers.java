@@ -7,12 +7,15 @@ import io.zitipekko.actors.tunneler.dial.DialedService;
 import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
 import io.zitipekko.actors.tunneler.proxy.WebTrial;
 import io.zitipekko.actors.tunneler.status.LastDials;
+import io.zitipekko.bodies.destination.Destination;
+import io.zitipekko.bodies.destination.DialedAddress;
 import io.zitipekko.transport.address.AddressPattern;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.LimitQuestion;
 import io.zitipekko.transport.control.RouteException;
 import io.zitipekko.transport.control.WebQuestion;
+import io.zitipekko.transport.dial.LocalEnd;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import java.nio.charset.StandardCharsets;
@@ -41,6 +44,9 @@ record LimitAnswers(ActorSystem<?> system, EngineState state, AllowedTargets tar
             return CompletableFuture.completedStage(
                     Optional.of(LimitQuestion.ANY_TARGET).filter(any -> targets.isOpen()));
         }
+        if (question.isOfPorts()) {
+            return ofPorts(key, question);
+        }
         return ofLimits(key, question)
                 .thenApply(reason ->
                         reason.filter(text -> LimitQuestion.option(text).isPresent()))
@@ -48,6 +54,22 @@ record LimitAnswers(ActorSystem<?> system, EngineState state, AllowedTargets tar
                         ? CompletableFuture.completedStage(limit)
                         : ofWebApp(key, question)
                                 .orElseGet(() -> ofServer(key, question.service(), question.mayConnect())));
+    }
+
+    private CompletionStage<Optional<String>> ofPorts(String key, LimitQuestion question) {
+        String service = question.service();
+        Optional<Destination> dialed = state.identities().stream()
+                .filter(identity -> identity.key().equals(key))
+                .flatMap(identity -> state.terminators.configs(identity.overlay(), service).stream())
+                .filter(config -> config.proxy().isEmpty())
+                .flatMap(config -> config.target().destination(new DialedAddress(values(question))).stream())
+                .findFirst();
+        return dialed.map(server -> targets.dialer(server.port())
+                        .addresses(server.host())
+                        .thenApply(addresses -> state.specialPorts.lacking(service, server, addresses))
+                        // The trial connection reports a server without an address.
+                        .exceptionally(unknown -> Optional.empty()))
+                .orElseGet(() -> CompletableFuture.completedStage(state.specialPorts.lacking(service)));
     }
 
     /** Empty for another question. The host stays silent until it has the config that the question is about. */
@@ -84,7 +106,7 @@ record LimitAnswers(ActorSystem<?> system, EngineState state, AllowedTargets tar
                 .hosting()
                 .orElseThrow()
                 .sockets()
-                .to(system, targets.dialer(server.port()), server, Optional.empty(), CERTIFICATE_TIMEOUT);
+                .to(system, targets.dialer(server.port()), server, LocalEnd.ANY, CERTIFICATE_TIMEOUT);
     }
 
     private CompletionStage<Optional<String>> ofServer(String key, String service, boolean mayConnect) {

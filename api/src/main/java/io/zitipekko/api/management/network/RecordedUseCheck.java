@@ -11,6 +11,7 @@ import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.people.Subject;
 import io.zitipekko.bodies.FirstNames;
 import io.zitipekko.bodies.RecordedUseBody;
+import io.zitipekko.bodies.destination.Destination;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,8 +21,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -107,6 +110,14 @@ record RecordedUseCheck(ModelView before, ModelView after) {
                         connections(used, losers)));
             }
         }
+        BiPredicate<String, Destination> loses = (user, destination) -> counts.test(user)
+                && was.typed(service, destination).stream()
+                        .anyMatch(typed ->
+                                !RoaringBitmap.intersects(will.services(typed, destination), kept.apply(user)));
+        List<String> changing = ChangingPorts.of(recorded.destinations().used()).values().stream()
+                .flatMap(machine -> pinned(machine, loses))
+                .limit(MOST_LISTED)
+                .toList();
         List<String> gaps =
                 new ArrayList<>(recorded.gaps(Subject.all(before).filter(subject -> counts.test(subject.id()))));
         long uncounted = recorded.destinations().used().stream()
@@ -122,7 +133,27 @@ record RecordedUseCheck(ModelView before, ModelView after) {
                     uncounted == 1 ? "connection" : "connections"));
         }
         return new RecordedUseBody(
-                service.name(), recorded.period(), connections, destinations, refusedCount, refused, gaps);
+                service.name(), recorded.period(), connections, destinations, refusedCount, refused, changing, gaps);
+    }
+
+    /** A range of any size may be the one that the server was given. Single ports are right only if it has fixed ones. */
+    private static Stream<String> pinned(ChangingPorts machine, BiPredicate<String, Destination> loses) {
+        Predicate<NetworkDestinations.Used> alone = used -> {
+            Destination at = used.destination();
+            return used.users().keySet().stream()
+                    .anyMatch(user -> !loses.test(user, at)
+                            && IntStream.of(at.port() - 1, at.port() + 1)
+                                    .allMatch(
+                                            port -> loses.test(user, new Destination(at.protocol(), at.host(), port))));
+        };
+        String advice = ", but only single ones stay open: allow their range, unless the server has fixed ports";
+        if (machine.later().stream().anyMatch(alone)) {
+            return Stream.of(machine.host() + ": the ports of " + machine.words() + " change" + advice);
+        }
+        return machine.scattered().stream().anyMatch(alone)
+                ? Stream.of(machine.host() + ": the ports " + ChangingPorts.span(machine.scattered())
+                        + " seem to change" + advice)
+                : Stream.empty();
     }
 
     private static long connections(NetworkDestinations.Used used, List<String> users) {

@@ -18,13 +18,15 @@ import io.zitipekko.api.http.answer.ApiErrors;
 import io.zitipekko.api.management.entity.Reading;
 import io.zitipekko.bodies.ProposalBody;
 import io.zitipekko.bodies.destination.Destination;
+import io.zitipekko.bodies.destination.HostTarget;
+import io.zitipekko.bodies.destination.PortRange;
 import io.zitipekko.bodies.destination.Target;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -38,6 +40,12 @@ final class SubnetProposal {
 
     /** The keys that a new service does not take from the wide one. */
     private static final List<String> OWN_KEYS = List.of("to", "except", "allow", "name", "roleAttributes");
+
+    private record Needed(NarrowTargets.Narrow narrow, List<Subject> users) {
+        Destination first() {
+            return narrow.used().get(0).destination();
+        }
+    }
 
     private final Sections sections;
     private final ModelView view;
@@ -86,41 +94,105 @@ final class SubnetProposal {
         rest.remove("allow");
         rest.set("requesters", Shapes.texts(requesters));
 
+        List<NetworkDestinations.Used> reachable = recorded.destinations().used().stream()
+                .filter(used -> !ways.typed(wide, used.destination()).isEmpty())
+                .toList();
+        List<Needed> needed = narrowTargets().of(reachable).stream()
+                .map(narrow -> new Needed(
+                        narrow,
+                        narrow.used().stream()
+                                .flatMap(used -> needing(used, users, ways))
+                                .distinct()
+                                .toList()))
+                .filter(each -> !each.users().isEmpty())
+                .limit(MOST_SERVICES + 1)
+                .toList();
+        if (needed.size() > MOST_SERVICES) {
+            notes.add("Only the " + MOST_SERVICES
+                    + " busiest destinations have a service. The plan lists the others as refused.");
+            needed = needed.subList(0, MOST_SERVICES);
+        }
+        List<String> names = proposedNames()
+                .of(needed.stream()
+                        .map(each -> new ProposedNames.Wanted(
+                                each.first(), each.narrow().purpose()))
+                        .toList());
+
         List<ProposalBody.Service> services = new ArrayList<>();
-        for (NetworkDestinations.Used used : recorded.destinations().used()) {
-            List<Destination> typed = ways.typed(wide, used.destination());
-            List<RoaringBitmap> others = typed.stream()
-                    .map(address -> RoaringBitmap.andNot(
-                            ways.services(address, used.destination()), RoaringBitmap.bitmapOf(ways.number(wide))))
-                    .toList();
-            List<Subject> needing = used.users().keySet().stream()
-                    .flatMap(user -> Stream.ofNullable(users.get(user)))
-                    .filter(user -> !others.stream()
-                            .allMatch(other -> RoaringBitmap.intersects(other, ways.allowed(user.id()))))
-                    .toList();
-            if (needing.isEmpty()) {
-                continue;
-            }
-            if (services.size() == MOST_SERVICES) {
-                notes.add("Only the " + MOST_SERVICES
-                        + " busiest destinations have a service. The plan lists the others as refused.");
-                break;
-            }
-            List<String> allow = roles.of(needing).stream()
+        for (Needed each : needed) {
+            String name = names.get(services.size());
+            String target = each.narrow().target().toString();
+            List<String> allow = roles.of(each.users()).stream()
                     .map(role -> sections.get(Sections.IDENTITIES).written(view, role))
                     .sorted()
                     .toList();
-            String name = freeName(used.destination(), exposed);
-            ObjectNode narrow =
-                    exposed.putObject(name).put("to", used.destination().toString());
+            ObjectNode narrow = exposed.putObject(name).put("to", target);
             narrow.set(
-                    "name", Shapes.texts(typed.stream().map(Destination::host).toList()));
+                    "name",
+                    Shapes.texts(ways.typed(wide, each.first()).stream()
+                            .map(Destination::host)
+                            .toList()));
             narrow.set("allow", Shapes.texts(allow));
             narrow.setAll(rest.deepCopy().remove(OWN_KEYS));
-            services.add(new ProposalBody.Service(name, used.destination().toString(), used.count(), allow));
+            services.add(new ProposalBody.Service(name, target, each.narrow().connections(), allow));
+            each.narrow().changing().ifPresent(machine -> noteRange(name, machine));
         }
+        ChangingPorts.of(reachable).values().forEach(this::noteScattered);
         noteRestricted(services);
         return new ProposalBody(recorded.period(), recorded.gaps(users.values().stream()), notes, services, file);
+    }
+
+    private ProposedNames proposedNames() {
+        return new ProposedNames(
+                wide.name(),
+                view.all(Services.TYPE).stream()
+                        .collect(Collectors.toMap(
+                                Service::name, service -> ServiceTargets.of(view, service, Optional.empty()).stream()
+                                        .map(HostTarget::address)
+                                        .filter(address -> !address.isEmpty())
+                                        .toList())));
+    }
+
+    private NarrowTargets narrowTargets() {
+        return new NarrowTargets(
+                Target.parse(shortForm.path("to").asText()),
+                list("except").map(Target::parsePattern).toList(),
+                view.all(Services.TYPE).stream()
+                        .flatMap(service -> ServiceTargets.of(view, service, Optional.empty()).stream())
+                        .filter(host -> !host.address().isEmpty() && host.port() > 0)
+                        .map(host -> new Target(
+                                host.protocol().isEmpty() ? host.allowedProtocols() : List.of(host.protocol()),
+                                host.address(),
+                                List.of(new PortRange(host.port(), host.port()))))
+                        .toList());
+    }
+
+    /** Its users who have no other service for it. */
+    private Stream<Subject> needing(NetworkDestinations.Used used, Map<String, Subject> users, Ways ways) {
+        List<RoaringBitmap> others = ways.typed(wide, used.destination()).stream()
+                .map(address -> RoaringBitmap.andNot(
+                        ways.services(address, used.destination()), RoaringBitmap.bitmapOf(ways.number(wide))))
+                .toList();
+        return used.users().keySet().stream()
+                .flatMap(user -> Stream.ofNullable(users.get(user)))
+                .filter(user ->
+                        !others.stream().allMatch(other -> RoaringBitmap.intersects(other, ways.allowed(user.id()))));
+    }
+
+    private void noteRange(String name, ChangingPorts machine) {
+        notes.add("'" + name + "' has a wide range, because the ports of " + machine.words() + " change"
+                + (machine.later().isEmpty() ? "" : " (recorded: " + ChangingPorts.span(machine.later()) + ")")
+                + ". Its users reach whatever else listens there. To narrow it, fix the ports on " + machine.host()
+                + " and put them into 'to'.");
+    }
+
+    private void noteScattered(ChangingPorts machine) {
+        if (!machine.scattered().isEmpty()) {
+            notes.add(
+                    machine.scattered().size() + " ports of " + machine.host() + " ("
+                            + ChangingPorts.span(machine.scattered())
+                            + ") were used only once or twice. If a server chooses them anew, replace their services by one with its range.");
+        }
     }
 
     private Stream<String> list(String key) {
@@ -128,17 +200,6 @@ final class SubnetProposal {
         return value.isTextual()
                 ? Stream.of(value.asText())
                 : value.valueStream().map(JsonNode::asText);
-    }
-
-    private String freeName(Destination destination, ObjectNode exposed) {
-        String stem = wide.name() + "-" + destination.host().replaceAll("[.:]+", "-") + "-" + destination.port()
-                + (destination.protocol().equals("udp") ? "-udp" : "");
-        return IntStream.iterate(1, number -> number + 1)
-                .mapToObj(number -> number == 1 ? stem : stem + "-" + number)
-                .filter(name -> !exposed.has(name)
-                        && view.find(Services.TYPE, Services.BY_NAME, name).isEmpty())
-                .findFirst()
-                .orElseThrow();
     }
 
     /** Somebody may have reached such a target only because the wide service had left it open. */

@@ -16,16 +16,21 @@ import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.actors.model.type.people.Subject;
 import io.zitipekko.actors.model.type.people.Suggestions;
 import io.zitipekko.actors.model.type.ssh.SshService;
+import io.zitipekko.bodies.destination.PortRange;
 import io.zitipekko.transport.text.Reason;
 import io.zitipekko.transport.tls.TlsPorts;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds what a valid file probably does not mean. */
 final class Warnings {
+    private static final int FTP = 21;
+
     private final Sections sections;
     private final Entities entities;
     private final FabricDirectory fabric;
@@ -56,6 +61,7 @@ final class Warnings {
                         || SshService.named(entities, entry.exposed()).isEmpty())
                 .forEach(this::checkHosts);
         checkPostureOfExport(file);
+        checkFtp(exposed);
         new SharedAddresses(exposed).check(entities, findings);
         boolean restricted = entities.all(EdgeRouterPolicies.TYPE).stream()
                 .anyMatch(policy ->
@@ -131,6 +137,22 @@ final class Warnings {
                                 + role.substring(1) + "' yet");
             }
         }
+    }
+
+    /** A login would work, and no transfer. */
+    private void checkFtp(List<Exposure> exposed) {
+        Set<String> withRanges = exposed.stream()
+                .filter(each -> !each.target().hasOnePort())
+                .flatMap(each -> each.addresses().stream())
+                .collect(Collectors.toSet());
+        exposed.stream()
+                .filter(each -> each.target().ports().equals(List.of(new PortRange(FTP, FTP)))
+                        && each.target().protocols().contains("tcp")
+                        && !withRanges.containsAll(each.addresses()))
+                .forEach(each -> findings.warning(
+                        Exposure.place(each.service()).key("to"),
+                        "FTP sends its data through further ports: add the server's passive ones, as in "
+                                + each.target() + ",30000-30099"));
     }
 
     /** Whether a device hosts is its owner's choice, which shows only once it does. */

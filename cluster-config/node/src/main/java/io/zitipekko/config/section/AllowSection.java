@@ -28,7 +28,8 @@ public final class AllowSection {
             }
         }
         if (!allow.unread().isEmpty()) {
-            throw new ConfigException(allow.unread().get(0) + " is unknown (expected: targets, names or routes)");
+            throw new ConfigException(
+                    allow.unread().get(0) + " is unknown (expected: targets, names, routes or lowPorts)");
         }
         return limits;
     }

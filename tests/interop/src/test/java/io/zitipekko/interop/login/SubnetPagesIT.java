@@ -64,7 +64,7 @@ final class SubnetPagesIT extends AdministratorsBrowser {
     @Order(2)
     void theUseOfASubnetBecomesServicesAfterAPreview() {
         open("service?name=office", "Busiest destinations");
-        press("Narrow it to what is used", "office-10-9-0-7-5432 leads to " + destination + ", for kiosk");
+        press("Narrow it to what is used", "office-postgres leads to " + destination + ", for kiosk");
         checks("kiosk may no longer reach office", "None would be refused", "ziti-pekko apply proposal.yml");
         press("Apply", "It is narrowed");
         assertThat(api.get("network/exposed?service=office")

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -246,6 +247,53 @@ final class SubnetIT {
                 .replaceFirst("^\\W*(\\w+).*", "$1");
     }
 
+    @Test
+    @Order(10)
+    void aProposalNamesItsServicesAndKeepsPortsThatChange() throws IOException {
+        // These ports are fixed, so each run takes addresses of its own.
+        String net = "127." + ThreadLocalRandom.current().nextInt(1, 255) + ".9.";
+        run("expose branch --on router1 --to " + net + "0/24 --allow group:staff");
+        run("expose Branch-FTP --on router1 --to 9 --allow group:staff");
+        run("expose branch --except " + net + "2:3389");
+        String nfs = machine(net + "3", 2049);
+        List<String> scattered = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            scattered.add(machine(net + "6", 20_000 + 10 * i));
+        }
+        String data = machine(net + "2", 20_100);
+        for (String each :
+                List.of(machine(net + "2", 2121), data, nfs, machine(net + "4", 9100), machine(net + "5", 9100))) {
+            var unused = connect("ann", "branch", each);
+        }
+        for (String each : scattered) {
+            var unused = connect("ann", "branch", each);
+        }
+        assertThat(cli.attempt("explain", "person:ann", "branch", "--address", nfs)
+                        .out()
+                        .replaceAll("\\s+", " "))
+                .contains("as NFS does", "--allow-low-port " + net + "3");
+        Path file = folder.resolve("branch.yml");
+
+        var proposed = cli.attempt("unused", "--service", "branch", "-o", file.toString());
+
+        String dashed = net.replace('.', '-');
+        assertThat(proposed.out())
+                .containsPattern("branch-ftp-" + dashed + "2 +" + net + "2:1024-3388,3390-65535 ")
+                .containsPattern("branch-nfs +" + nfs)
+                .contains("branch-printer-raw-" + dashed + "4 ", "branch-printer-raw-" + dashed + "5 ");
+        assertThat(proposed.err()).contains("the ports of FTP change", "4 ports of " + net + "6 (20000-20030)");
+        assertThat(run("plan " + file))
+                .contains(net + "6: the ports 20000-20030 seem to change")
+                .doesNotContain("None is refused", "the ports of FTP");
+        Path pinned = Files.writeString(
+                folder.resolve("pinned.yml"), Files.readString(file).replace("1024-3388,3390-65535", "2121,20100"));
+        assertThat(run("plan " + pinned)).contains(net + "2: the ports of FTP change, but only single ones stay open");
+
+        assertThat(cli.attempt("expose", "archive", "--on", "router1", "--to", net + "3:21", "--allow", "group:sales")
+                        .err())
+                .contains("FTP sends its data through further ports");
+    }
+
     private static String serviceOf(String destination) {
         return "office-" + destination.replaceAll("[.:]", "-");
     }
@@ -273,7 +321,11 @@ final class SubnetIT {
     }
 
     private static String machine() throws IOException {
-        HttpServer machine = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        return machine("127.0.0.1", 0);
+    }
+
+    private static String machine(String address, int port) throws IOException {
+        HttpServer machine = HttpServer.create(new InetSocketAddress(address, port), 0);
         machine.createContext("/", exchange -> {
             try (exchange) {
                 exchange.sendResponseHeaders(204, -1);
@@ -281,7 +333,7 @@ final class SubnetIT {
         });
         machine.start();
         MACHINES.add(machine);
-        return "127.0.0.1:" + machine.getAddress().getPort();
+        return address + ":" + machine.getAddress().getPort();
     }
 
     private static void join(String person, String groups) throws IOException {

@@ -19,6 +19,7 @@ import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.control.LimitQuestion;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.refusal.PlainText;
+import io.zitipekko.transport.text.RefusalCode;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -35,6 +36,8 @@ record LimitSteps(
         ModelView view, FabricDirectory fabric, LiveIdentities identities, Question question, Service service) {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final int MOST_ROUTERS = 16;
+    private static final String LOW_PORT = "--allow-low-port";
+    private static final String TARGET = "--allow-target";
 
     /** The step for a host whose limits block the service. The identity itself learns only the option. */
     static Optional<Step> ofHost(Step.Kind kind, String host, String reason) {
@@ -52,7 +55,7 @@ record LimitSteps(
                                 config.path("port").asInt())
                         .toString())
                 .orElse("HOST:PORT");
-        return Fixes.line("up", "--allow-target", PlainText.of(target));
+        return Fixes.line("up", TARGET, PlainText.of(target));
     }
 
     private static String advice(String whose, String option) {
@@ -61,8 +64,55 @@ record LimitSteps(
                 + ". That option replaces the former list, so repeat the values that 'ziti-pekko status' shows there.";
     }
 
-    /** Replaces a last step that has found no host, or could not try its server, if the host's limits are the cause. */
+    /** Replaces the last step if the host's limits are the cause of a failure, or may become one. */
     CompletionStage<Void> correct(List<Step> steps, PolicySteps policies, Optional<TerminatorSelection.Chosen> chosen) {
+        return correctDial(steps, policies, chosen)
+                .thenCompose(done -> chosen.map(way -> correctPorts(steps, way.terminator()))
+                        .orElse(CompletableFuture.completedStage(null)));
+    }
+
+    /** A trial connection also succeeds at a server whose protocol needs a port that the host withholds. */
+    private CompletionStage<Void> correctPorts(List<Step> steps, Terminator terminator) {
+        Step last = steps.get(steps.size() - 1);
+        return answeringHost(view, terminator)
+                .filter(host -> last.kind() == Step.Kind.TARGET
+                        && last.result() != Step.Result.FAILED
+                        && ServiceTargets.hostConfig(view, service, Optional.of(host))
+                                .isPresent())
+                .map(host -> ask(
+                                fabric,
+                                List.of(terminator.routerId()),
+                                LimitQuestion.ofPorts(
+                                                host.id().value(), service.id().value(), appData())
+                                        .name())
+                        .thenAccept(reason -> steps.set(steps.size() - 1, withPorts(last, reason))))
+                .orElse(CompletableFuture.completedStage(null));
+    }
+
+    private static Step withPorts(Step last, String reason) {
+        String own;
+        String advice;
+        if (RefusalCode.LOW_SOURCE_PORT.isIn(reason)) {
+            own = RefusalCode.LOW_SOURCE_PORT.phrase() + ": the host then needs " + LOW_PORT
+                    + ", and root or CAP_NET_BIND_SERVICE";
+            advice = advice("the host's", LOW_PORT)
+                    + " A router's config file has the key allow.lowPorts for it. Or add 'insecure' to the NFS export.";
+        } else if (RefusalCode.TFTP_PORT.isIn(reason)) {
+            own = RefusalCode.TFTP_PORT.phrase() + ": the host's owner must extend the list of " + TARGET;
+            advice = advice("the host's", TARGET);
+        } else {
+            return last;
+        }
+        return Step.Kind.TARGET
+                .unknown(last.text() + "; " + reason)
+                .own(last.ownText() + "; " + own)
+                .with(last.details())
+                .fix(advice);
+    }
+
+    /** Of a last step that has found no host, or could not try its server. */
+    private CompletionStage<Void> correctDial(
+            List<Step> steps, PolicySteps policies, Optional<TerminatorSelection.Chosen> chosen) {
         Step last = steps.get(steps.size() - 1);
         Optional<Identity> suspect = Optional.empty();
         if (last.kind() == Step.Kind.HOST && last.result() == Step.Result.FAILED) {

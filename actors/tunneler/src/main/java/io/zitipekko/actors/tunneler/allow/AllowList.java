@@ -1,7 +1,9 @@
 package io.zitipekko.actors.tunneler.allow;
 
+import io.zitipekko.actors.tunneler.dns.HostNames;
 import io.zitipekko.transport.address.AddressRange;
 import java.net.Inet4Address;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -12,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the network may do with a machine, as its owner has set it. A kind without an option is open.
+ * What the network may do with a machine, as its owner has set it. A kind without an option is open, except {@link Kind#LOW_PORT}.
  *
  * @param strict allows loopback, the names below {@code ziti} and neither a route nor a direct path, besides what the options add
  * @param given no rules for {@code none}
@@ -40,7 +42,12 @@ public record AllowList(
         /** The names that it intercepts. */
         NAME("a name, or a wildcard such as *.example.com"),
         /** The addresses that it intercepts, listens at, or uses as a client's source address. */
-        ROUTE("an IP address, or a network such as 10.0.0.0/8");
+        ROUTE("an IP address, or a network such as 10.0.0.0/8"),
+        /** The servers at which a client with a source port below 1024 gets one too. They take it for this machine's root. */
+        LOW_PORT("a server's address, network, name or wildcard, with ports or without, as in 10.0.0.5");
+
+        /** Those that are open without an option. */
+        private static final List<Kind> LIMITING = List.of(TARGET, NAME, ROUTE);
 
         private final String expected;
 
@@ -49,17 +56,18 @@ public record AllowList(
         }
 
         public String option() {
-            return "--allow-" + name().toLowerCase(Locale.ROOT);
+            return "--allow-" + name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
 
-        /** Its key in a config file, and its word in a status. */
+        /** Its key in a config file. */
         public String plural() {
-            return name().toLowerCase(Locale.ROOT) + "s";
+            return this == LOW_PORT ? "lowPorts" : name().toLowerCase(Locale.ROOT) + "s";
         }
 
         private AllowRule parse(String text) {
             return AllowRule.tryParse(text)
                     .filter(rule -> this == TARGET
+                            || this == LOW_PORT
                             || (rule.ports().equals(AllowRule.ALL_PORTS)
                                     && (this == NAME
                                             ? rule.isName()
@@ -160,6 +168,9 @@ public record AllowList(
         if (own != null && own.contains(AllowRule.ANY)) {
             return Optional.empty();
         }
+        if (kind == Kind.LOW_PORT) {
+            return Optional.of(own == null ? List.of() : own);
+        }
         if (!strict || (own != null && own.isEmpty())) {
             return Optional.ofNullable(own);
         }
@@ -174,11 +185,24 @@ public record AllowList(
     }
 
     public boolean isOpen() {
-        return Stream.of(Kind.values()).allMatch(this::isOpen);
+        return Kind.LIMITING.stream().allMatch(this::isOpen);
     }
 
     public boolean isOpen(Kind kind) {
         return rules(kind).isEmpty();
+    }
+
+    /** Whether a rule of this kind has the server, by the host that was dialed or by its address. */
+    public boolean allows(Kind kind, String host, InetAddress address, int port) {
+        return rules(kind)
+                .map(rules -> rules.stream()
+                        .filter(rule -> rule.ports().contains(port))
+                        .anyMatch(rule -> rule.contains(AllowedTargets.range(address))
+                                || (rule.isName()
+                                        && HostNames.normalized(host)
+                                                .filter(rule::covers)
+                                                .isPresent())))
+                .orElse(true);
     }
 
     /** Why the machine hosts nothing at all. */
@@ -208,7 +232,9 @@ public record AllowList(
     /** The same limits without {@code --strict}, which only {@code up} has. */
     public AllowList spelledOut() {
         Map<Kind, List<AllowRule>> all = new EnumMap<>(Kind.class);
-        Stream.of(Kind.values()).forEach(kind -> rules(kind).ifPresent(rules -> all.put(kind, rules)));
+        all.putAll(given);
+        all.keySet().removeAll(Kind.LIMITING);
+        Kind.LIMITING.forEach(kind -> rules(kind).ifPresent(rules -> all.put(kind, rules)));
         return new AllowList(false, all, allowsDirect() ? Optional.empty() : Optional.of(false), webUser);
     }
 
@@ -276,13 +302,15 @@ public record AllowList(
     public String toString() {
         String kinds = isOpen()
                 ? "open, so the network may use any target, name and route"
-                : Stream.of(Kind.values())
+                : Kind.LIMITING.stream()
                         .map(kind -> kind.plural() + " "
                                 + rules(kind)
                                         .map(rules -> text(rules, ", ") + missingFamily(rules))
                                         .orElse("open"))
                         .collect(Collectors.joining("; "));
+        List<AllowRule> lowPorts = given.getOrDefault(Kind.LOW_PORT, List.of());
         return kinds
+                + (lowPorts.isEmpty() ? "" : "; low source ports for " + text(lowPorts, ", "))
                 + (allowsDirect() ? "" : "; no direct paths")
                 + onlyWebUser()
                         .map(name -> "; web apps take only " + WebUser.withRoot(name) + " for the device")

@@ -126,6 +126,13 @@ public final class AllowedTargets {
     }
 
     /** Repeats only a well-formed address, because the owner may paste it into a shell. */
+    public static String needed(Kind kind, String what, String host, PortRange ports) {
+        return kind.needed(
+                what,
+                AllowRule.of(withoutZone(host), ports).map(AllowRule::quoted).orElse("HOST"));
+    }
+
+    /** Like {@link #needed(Kind, String, String, PortRange)}, for a target. */
     static String needed(String what, Optional<AllowRule> server) {
         return server.map(known -> Kind.TARGET.needed(
                         known.ranges().isEmpty() && !known.isWildcard() ? what + " has no known address or" : what,

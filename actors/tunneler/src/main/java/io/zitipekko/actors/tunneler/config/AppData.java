@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.util.ByteString;
@@ -30,8 +31,10 @@ public record AppData(Map<String, String> values) {
 
     static final String SOURCE = "source_addr";
 
+    private static final String SOURCE_PORT = "src_port";
     private static final String SSH_KEYS = "ssh_keys";
 
+    private static final Pattern PORT_NUMBER = Pattern.compile("[0-9]{1,5}");
     private static final ObjectMapper JSON = new ObjectMapper();
 
     public AppData {
@@ -57,13 +60,21 @@ public record AppData(Map<String, String> values) {
         }
         values.put("src_protocol", client.protocol().text());
         values.put("src_ip", AddressText.of(client.source().getAddress()));
-        values.put("src_port", Integer.toString(client.source().getPort()));
+        values.put(SOURCE_PORT, Integer.toString(client.source().getPort()));
         return new AppData(values);
     }
 
     /** The name that the client has dialed, or else the IP address. */
     public Optional<String> host() {
         return find(HOST).or(() -> find(IP));
+    }
+
+    /** The port of the client's program, by the client's word; 0 if it does not tell. */
+    public int sourcePort() {
+        return find(SOURCE_PORT)
+                .filter(PORT_NUMBER.asMatchPredicate())
+                .map(Integer::parseInt)
+                .orElse(0);
     }
 
     /** Fills a template with this client's values. Its destination's name and IP address stand in for each other. */

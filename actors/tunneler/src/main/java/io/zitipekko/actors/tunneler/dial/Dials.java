@@ -108,14 +108,22 @@ public final class Dials {
                 .map(service -> service.service().behindGateway().isPresent()
                                 && client.destination().getPort() == HTTP
                         ? HttpsRedirect.to(service.name())
-                        : dial(
-                                service,
-                                client,
-                                service.intercept().map(Intercept::sourceIp).orElse("")))
+                        : intercepted(service, client))
                 .orElseGet(() -> refuse(
                         "",
                         client,
                         new RouteException(RouteErrorCode.GENERIC, "no service intercepts " + client.target())));
+    }
+
+    private Flow<ByteString, ByteString, Circuit> intercepted(DialedService service, Client client) {
+        Flow<ByteString, ByteString, Circuit> circuit = dial(
+                service, client, service.intercept().map(Intercept::sourceIp).orElse(""));
+        if (!FtpControl.isFor(client)) {
+            return circuit;
+        }
+        String name = service.name();
+        return new FtpControl(client, other -> table.find(other).isPresent(), reason -> tell(name, client, reason))
+                .around(circuit);
     }
 
     /** A circuit to the service of this name, whatever address the client has dialed. Ignores {@code sourceIp}. */

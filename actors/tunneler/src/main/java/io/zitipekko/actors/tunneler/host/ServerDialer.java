@@ -22,6 +22,7 @@ import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.RouteErrorCode;
 import io.zitipekko.transport.control.RouteException;
 import io.zitipekko.transport.dial.DialException;
+import io.zitipekko.transport.dial.LocalEnd;
 import io.zitipekko.transport.dial.TcpConnection;
 import io.zitipekko.transport.ssh.SshNames;
 import io.zitipekko.transport.text.Explanation;
@@ -33,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.util.ByteString;
@@ -47,6 +49,7 @@ public final class ServerDialer {
     private final ClassicActorSystemProvider system;
     private final HostSettings settings;
     private final AllowedTargets targets;
+    private final SpecialPorts ports;
     private final OpenCircuits circuits;
     private final Counts counts;
     private final Upstreams upstreams;
@@ -64,6 +67,7 @@ public final class ServerDialer {
             ClassicActorSystemProvider system,
             HostSettings settings,
             AllowedTargets targets,
+            SpecialPorts ports,
             OpenCircuits circuits,
             Counts counts,
             Optional<SshLogins> ssh) {
@@ -71,16 +75,19 @@ public final class ServerDialer {
         this.system = system;
         this.settings = settings;
         this.targets = targets;
+        this.ports = ports;
         this.circuits = circuits;
         this.counts = counts;
         NameServerSettings dns = settings.nameServer();
         this.upstreams = new Upstreams(system, MachineNameServers.orThoseOf(dns), dns.mode(), dns.addresses());
     }
 
-    void serve(Overlay identity, Wanted terminator, IncomingDial dial) {
+    /** @param current the terminator's config, which may change while a connection lasts */
+    void serve(Overlay identity, Supplier<Wanted> current, IncomingDial dial) {
+        Wanted terminator = current.get();
         Service service = terminator.binding().service();
         if (!service.isSsh()) {
-            serve(identity, terminator, dial, client -> server(terminator.config(), client, dial));
+            serve(identity, terminator, dial, client -> server(terminator, current, client, dial));
             return;
         }
         ssh.orElseThrow()
@@ -143,7 +150,8 @@ public final class ServerDialer {
         });
     }
 
-    private Server server(HostTerminator config, AppData client, IncomingDial dial) {
+    private Server server(Wanted terminator, Supplier<Wanted> current, AppData client, IncomingDial dial) {
+        HostTerminator config = terminator.config();
         if (client.dialed().looksUpNames()) {
             return new Server(
                     RESOLVER,
@@ -167,12 +175,16 @@ public final class ServerDialer {
         if (timeout.isZero()) {
             throw new RouteException(RouteErrorCode.DIAL_TIMED_OUT, "no time left to dial " + server);
         }
-        Optional<InetSocketAddress> source = config.source(client);
+        LocalEnd local =
+                ports.of(terminator.binding().service(), client, config.source(client), server, () -> current.get()
+                        .config()
+                        .target()
+                        .excepted());
         return new Server(
                 server,
                 config.proxy()
                         .map(proxy -> proxy.to(targets.dialer(proxy.port()), server.host(), server.port(), timeout))
                         .orElseGet(() ->
-                                settings.sockets().to(system, targets.dialer(server.port()), server, source, timeout)));
+                                settings.sockets().to(system, targets.dialer(server.port()), server, local, timeout)));
     }
 }

@@ -1,14 +1,13 @@
 package io.zitipekko.actors.tunneler.host;
 
 import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.dial.LocalEnd;
 import io.zitipekko.transport.dial.TcpConnection;
 import io.zitipekko.transport.dial.TcpDialer;
 import io.zitipekko.transport.dial.UdpSocket;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.stream.Attributes;
@@ -19,19 +18,18 @@ import org.apache.pekko.util.ByteString;
 @FunctionalInterface
 public interface ServerSockets {
     /** Ordinary sockets. */
-    ServerSockets PLAIN = (system, dialer, server, source, timeout) -> {
+    ServerSockets PLAIN = (system, dialer, server, local, timeout) -> {
         if (server.type().equals("udp")) {
             CompletionStage<List<InetAddress>> found = dialer.addresses(server.host());
             return Flow.completionStageFlow(found.thenApply(
-                            addresses -> UdpSocket.to(system.classicSystem(), addresses, server.port(), source)))
+                            addresses -> UdpSocket.to(system.classicSystem(), addresses, server.port(), local)))
                     .addAttributes(Attributes.none()
                             .and(Attributes.nestedMaterializationCancellationPolicyPropagateToNested()))
                     // The stream would tell only that it never started, and not why.
                     .mapMaterializedValue(
                             opened -> found.thenCompose(addresses -> opened).thenCompose(connected -> connected));
         }
-        return source.map(own -> dialer.dialFrom(own, server.host(), server.port(), timeout))
-                .orElseGet(() -> dialer.dial(server.host(), server.port(), timeout));
+        return dialer.dialFrom(local, server.host(), server.port(), timeout);
     };
 
     /**
@@ -39,12 +37,11 @@ public interface ServerSockets {
      *
      * @param dialer finds the addresses that may be used
      * @param server of the type tcp or udp
-     * @param source our own address; empty for any
      */
     Flow<ByteString, ByteString, CompletionStage<TcpConnection>> to(
             ClassicActorSystemProvider system,
             TcpDialer dialer,
             TransportAddress server,
-            Optional<InetSocketAddress> source,
+            LocalEnd local,
             Duration timeout);
 }

@@ -186,7 +186,7 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
         Terminator terminator = place.identity()
                 .host(
                         wanted.binding(),
-                        dial -> servers.serve(place.identity(), Objects.requireNonNull(config.get()), dial));
+                        dial -> servers.serve(place.identity(), () -> Objects.requireNonNull(config.get()), dial));
         hosted.put(place, new Hosted(terminator, config, wanted.binding().rank(), Optional.empty()));
         check(place, wanted);
     }

@@ -45,6 +45,7 @@ final class AllowListTest {
             --allow-target=[2001:db8::/32]:1-9,[::1]  | targets [2001:db8::/32]:1-9, ::1; names open; routes open
             --allow-route=::/0                        | targets open; names open; routes ::/0 (no IPv4 address: add 0.0.0.0/0 for those)
             --allow-target=::/0,0.0.0.0/0             | targets ::/0, 0.0.0.0/0; names open; routes open
+            --allow-low-port=192.0.2.9,nas.lan:2049   | open, so the network may use any target, name and route; low source ports for 192.0.2.9, nas.lan:2049
             --allow-name DB.Test. --allow-name=*.b    | targets open; names db.test, *.b; routes open
             """)
     void optionsAreShownAndReadAgain(String options, String shown) {
@@ -104,6 +105,7 @@ final class AllowListTest {
         assertThat(AllowList.OPEN.after(earlier)).isEqualTo(earlier);
         assertThat(limits("--allow-target=b.test").after(earlier))
                 .hasToString("targets localhost, b.test; names *.ziti; routes 192.0.2.0/24; no direct paths");
+        assertThat(AllowList.STRICT.after(limits("--allow-low-port=any"))).isEqualTo(AllowList.STRICT);
         assertThat(AllowList.STRICT.after(earlier)).isEqualTo(AllowList.STRICT);
         assertThat(AllowList.STRICT.after(limits("--no-host")).noHost()).isPresent();
     }

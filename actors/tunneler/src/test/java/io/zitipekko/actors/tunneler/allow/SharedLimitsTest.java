@@ -48,6 +48,8 @@ final class SharedLimitsTest {
     @CsvSource({
         "'', --strict, --strict",
         "--strict, --allow-name=any, --strict",
+        "'', --allow-low-port=any, ''",
+        "--allow-low-port=nas.lan, --allow-low-port=none, --allow-low-port=none",
         "--no-host, --allow-target=nas.lan, --no-host",
         "--allow-target=nas.lan, --allow-target=10.0.0.0/8, --no-host"
     })
