@@ -51,7 +51,7 @@ public record HostPort(String host, int port) {
     }
 
     /** Whether a host has none of the characters that would change the meaning of an address or break its line. */
-    static boolean isHost(String host) {
+    public static boolean isHost(String host) {
         return !host.isEmpty() && host.chars().noneMatch(c -> c <= ' ' || c == 0x7f || "/[]@\\".indexOf(c) >= 0);
     }
 

@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Cancellable;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,8 @@ final class ConnectRace {
 
     private final List<Watch> losers = new ArrayList<>();
     private boolean resolved;
+    /** Null unless the race only finds out whether the server listens. */
+    private volatile @Nullable CompletableFuture<Done> knock;
 
     /** @param local a resolved address is used as it is; an unresolved one names an interface */
     ConnectRace(ActorSystem system, String host, int port, Duration timeout, LocalEnd local) {
@@ -76,6 +79,14 @@ final class ConnectRace {
             }
         });
         return winner;
+    }
+
+    /** Like {@link #run}, but each attempt is {@link HalfOpen}, and none is kept. */
+    CompletionStage<Done> knock(CompletionStage<List<InetAddress>> addresses) {
+        CompletableFuture<Done> answered = new CompletableFuture<>();
+        knock = answered;
+        var unused = run(addresses).whenComplete((never, failure) -> answered.completeExceptionally(failure));
+        return answered;
     }
 
     private void begin(List<InetAddress> addresses) {
@@ -122,6 +133,10 @@ final class ConnectRace {
             SocketChannel channel = local.needsLowPort(address)
                     ? LowPorts.take(own == null ? null : own.getAddress(), low -> connecting(low, true, address))
                     : connecting(own, false, address);
+            // A selector would put off the close until its next round.
+            if (endsKnock(channel)) {
+                return;
+            }
             Watch watch = Selectors.get(system).watch(channel);
             enter(watch);
             watch.tell(ready -> finish(address, channel, watch));
@@ -144,12 +159,27 @@ final class ConnectRace {
             if (own != null) {
                 channel.bind(own);
             }
+            if (knock != null) {
+                HalfOpen.prepare(channel);
+            }
             channel.connect(new InetSocketAddress(address, port));
             return channel;
         } catch (IOException | RuntimeException e) {
             channel.close();
             throw e;
         }
+    }
+
+    /** A channel whose connect has failed closes itself. */
+    private boolean endsKnock(SocketChannel channel) throws IOException {
+        CompletableFuture<Done> answered = knock;
+        if (answered == null || !channel.finishConnect()) {
+            return false;
+        }
+        channel.close();
+        answered.complete(Done.done());
+        winner.cancel(false);
+        return true;
     }
 
     private static InetSocketAddress ownAddress(InetSocketAddress own, InetAddress remote) throws ConnectException {
@@ -162,6 +192,9 @@ final class ConnectRace {
         try {
             if (!channel.finishConnect()) {
                 watch.await(SelectionKey.OP_CONNECT);
+                return;
+            }
+            if (endsKnock(channel)) {
                 return;
             }
             TcpSocket socket = new TcpSocket(channel, watch);

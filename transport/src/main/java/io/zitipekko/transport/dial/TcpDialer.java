@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.AbstractExtensionId;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -126,6 +127,15 @@ public final class TcpDialer implements Extension {
                         new IOException("cannot connect to " + socket + ": " + Explanation.of(e), e));
             }
         });
+    }
+
+    /**
+     * Finds out whether a server listens. Where {@link HalfOpen} works, the server's program does not notice it.
+     *
+     * @return fails with a {@link DialException}
+     */
+    public CompletionStage<Done> knock(String host, int port, Duration timeout) {
+        return new ConnectRace(system, host, port, timeout, LocalEnd.ANY).knock(addresses(host));
     }
 
     /** @param local a resolved address is used as it is; an unresolved one names an interface */

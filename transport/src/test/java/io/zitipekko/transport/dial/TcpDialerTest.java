@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
@@ -34,6 +36,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** The test resolves all names itself, to addresses on loopback. */
 class TcpDialerTest {
@@ -125,6 +129,55 @@ class TcpDialerTest {
                 .satisfies(e -> seen[0] = e.getCause());
         assertThat(seen[0]).isInstanceOf(DialException.class);
         return seen[0].getMessage();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void theProgramOfAServerDoesNotNoticeAKnock() throws Exception {
+        ServerSocket server = listen("127.0.0.3", 0);
+        NAMES.put("knock.test", List.of("127.0.0.2", "127.0.0.3"));
+        assertThat(HalfOpen.works()).isTrue();
+
+        TcpDialer.get(system)
+                .knock("knock.test", server.getLocalPort(), PATIENCE)
+                .toCompletableFuture()
+                .join();
+
+        // Longer than the kernel holds back the last ACK.
+        server.setSoTimeout(400);
+        assertThatThrownBy(server::accept).isInstanceOf(SocketTimeoutException.class);
+    }
+
+    /** Across a real network, the response arrives only after {@code connect} has returned. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aKnockThatHadToWaitStaysUnnoticedToo() throws Exception {
+        int port = fullListener("127.0.0.3");
+        ServerSocket server = servers.get(0);
+        CompletableFuture<?> knock =
+                TcpDialer.get(system).knock("127.0.0.3", port, PATIENCE).toCompletableFuture();
+        assertThatThrownBy(() -> knock.get(200, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
+
+        server.accept().close();
+        server.accept().close();
+        knock.join();
+
+        server.setSoTimeout(400);
+        assertThatThrownBy(server::accept).isInstanceOf(SocketTimeoutException.class);
+    }
+
+    @Test
+    void aKnockFailsWithTheReasonOfADial() throws Exception {
+        int port = fullListener("127.0.0.3");
+        TcpDialer dialer = TcpDialer.get(system);
+
+        assertThatThrownBy(dialer.knock("127.0.0.2", port, PATIENCE).toCompletableFuture()::join)
+                .cause()
+                .hasMessage(failure("127.0.0.2", port, PATIENCE));
+        assertThatThrownBy(
+                        dialer.knock("127.0.0.3", port, Duration.ofMillis(300)).toCompletableFuture()::join)
+                .cause()
+                .hasMessageEndingWith("timed out after 300 ms");
     }
 
     @Test
