@@ -17,6 +17,7 @@ jobs:
           - install servers subnets batches autostart
           - tls faults stalled
           - sick
+          - checks
           - soak sessions direct lines benches
           - openziti apps
           # The independent router is no part of this repository, so only a runner with ZITI_PEKKO_PEERS has it.

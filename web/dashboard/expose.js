@@ -19,6 +19,7 @@ import { own } from './preview.js';
 const LABELS = /** @satisfies {Partial<Record<keyof Api.FileExposed, string>>} */ ({
   on: 'Hosts', to: 'Target', except: 'Except', ssh: 'Unix user', allow: 'Who may reach it', requesters: 'Who may ask for it', approvers: 'Approvers', web: 'Web app', port: 'Port',
   maxDuration: 'Longest request', name: 'DNS names', webName: 'Name in the browser', verified: 'Verified connections', direct: 'Direct paths',
+  healthCheck: 'Health check',
 });
 
 const KINDS = [
@@ -63,10 +64,11 @@ const differ = (one, other) => JSON.stringify([one].flat().sort()) !== JSON.stri
 const exposed = (service) => get('network/exposed', { service });
 
 /** @param {Api.ExposedService} reach */
-const reached = ({ addresses, ports, unenrolledHosts = [], ssh, web }) => [
+const reached = ({ addresses, ports, unenrolledHosts = [], refusals = [], ssh, web }) => [
   ssh?.logins.length ? p('People log in with ', el('code', {}, `ssh ${ssh.logins[0]}`), '.') : p(`Clients reach it at ${addresses.join(' and ')}, port ${ports.join(',')}.`),
   ...(web ? [p(`Browsers open it at ${web.url}, once the DNS record *.${web.domain} leads to this network’s servers.`)] : []),
   ...(web?.advice ? [el('p', { class: 'error' }, sentence(web.advice))] : []),
+  ...refusals.map(({ host, reason }) => el('p', { class: 'error' }, 'Its host ', own(host), ` will not host it: ${reason}.`)),
   ...unenrolledHosts.map((host) => p('Its host ', own(host), ' has not joined yet.')),
 ];
 
@@ -78,6 +80,7 @@ function serviceFields() {
   const lists = { on: picker('on', ['machine', 'role'], { many: true, fresh: true, required: true, placeholder: 'Add a machine or role' }), allow: who('allow'), requesters: who('requesters'), approvers: who('approvers') };
   const verified = el('select', { name: 'verified' }, ...Object.entries(VERIFIED).map(([value, text]) => el('option', { value }, text)));
   const direct = input('direct', { type: 'checkbox' });
+  const healthCheck = input('healthCheck', { type: 'checkbox' });
   const target = field(LABELS.to, texts.to, 'As the hosts reach it, such as 127.0.0.1:5432, udp:10.0.0.2:53 or the subnet 10.0.0.0/24. A web app may have a URL, such as https://nas.lan.');
   const user = field(LABELS.ssh, texts.ssh, 'Such as deploy. Each host must allow this user, which its invitation can do.');
   const webName = field(LABELS.webName, texts.webName, 'The first label of its URL, if that is not the service’s name.');
@@ -98,6 +101,7 @@ function serviceFields() {
     kinds[options.ssh ? 2 : options.web ? 1 : 0].checked = true;
     verified.value = String(options.verified ?? 'auto');
     direct.checked = options.direct !== false;
+    healthCheck.checked = options.healthCheck !== false;
     adapt();
   }
 
@@ -110,6 +114,7 @@ function serviceFields() {
     web: kind() === 'web',
     verified: verified.value,
     direct: direct.checked,
+    healthCheck: healthCheck.checked,
   });
 
   kinds.forEach((each) => each.addEventListener('change', adapt));
@@ -128,7 +133,8 @@ function serviceFields() {
       except,
       webName,
       field(LABELS.verified, verified, 'Both ends prove their identity, so no router can read or forge the traffic. OpenZiti’s tunnelers cannot, so “Always required” keeps them out.'),
-      el('label', { class: 'check' }, 'Allow direct paths, if the network has them on. Clients and hosts then learn each other’s addresses.', direct)),
+      el('label', { class: 'check' }, 'Allow direct paths, if the network has them on. Clients and hosts then learn each other’s addresses.', direct),
+      el('label', { class: 'check' }, 'Let its hosts check a single TCP target every 30 seconds, so that an outage is reported.', healthCheck)),
   ];
   return { fields, fill, values };
 }

@@ -15,7 +15,13 @@ import { sshLogin } from './ssh.js';
 /** @typedef {Api.OwnServicesRow} Row */
 
 /** @type {Record<string, Parameters<typeof state>>} */
-const STATES = { online: ['good', 'Host online'], failing: ['warn', 'Host online, but with errors'], down: ['bad', 'Down: no machine serves it'] };
+const STATES = {
+  online: ['good', 'Host online'],
+  failing: ['warn', 'Host online, but with errors'],
+  server_down: ['bad', 'Down: its server fails the health check'],
+  blocked: ['bad', 'Down: its host’s --allow-target blocks it'],
+  down: ['bad', 'Down: no machine serves it'],
+};
 /** @type {Record<string, (host: string) => string>} */
 const CLIENTS = {
   22: (host) => `ssh ${host}`,

@@ -54,6 +54,7 @@ public final class OptionGroups {
             expose
               Common options: on to ssh allow name port dry-run
               Access requests: requesters approvers max-duration
+              Monitoring: health-check
               Web apps: web.* no-web-trial
               Restrictions: except verified no-verified posture via direct
               Changing a service: add rename replace

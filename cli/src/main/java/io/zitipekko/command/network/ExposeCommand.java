@@ -160,6 +160,13 @@ public final class ExposeCommand extends ServiceCommand {
     Boolean direct;
 
     @Option(
+            names = "--health-check",
+            negatable = true,
+            description = "Whether its hosts check a single TCP target every 30 seconds (default: yes).")
+    @Nullable
+    Boolean healthCheck;
+
+    @Option(
             names = "--web",
             negatable = true,
             description =
@@ -297,6 +304,7 @@ public final class ExposeCommand extends ServiceCommand {
             values.keySet().forEach(fields.putArray("webHeaders")::add);
         }
         put(fields, "direct", direct);
+        put(fields, "healthCheck", healthCheck);
         put(fields, "web", web);
         put(fields, "webName", webName);
         if (webCa != null) {
@@ -395,6 +403,15 @@ public final class ExposeCommand extends ServiceCommand {
                 .forEach(host -> PlanOutput.println(
                         "Its host " + host + " has not enrolled yet: run 'up' there with its token. For a new token: "
                                 + PlanOutput.command("invite", host)));
+        exposed.refusals()
+                .orElse(List.of())
+                .forEach(
+                        refusal -> Invocation.err()
+                                .println(
+                                        TerminalText.line(
+                                                "warning: '" + refusal.host() + "' will not host it: "
+                                                        + refusal.reason()
+                                                        + ". Its owner must restart it with that option, and repeat the values that 'status' shows there")));
         exposed.person()
                 .or(() -> exposed.clients().orElse(List.of()).stream().findFirst())
                 .ifPresent(client -> PlanOutput.println(

@@ -18,7 +18,11 @@ public record ExposedService(
         Optional<Boolean> autoVerified,
         Optional<String> person,
         Optional<Web> web,
-        Optional<Ssh> ssh) {
+        Optional<Ssh> ssh,
+        @Doc("The first hosts whose limits block the target, if the request has asked for a trial.")
+                Optional<List<Refusal>> refusals) {
+    public record Refusal(String host, @Doc("The host's own words, with the option that it needs.") String reason) {}
+
     public record Web(
             String url,
             String domain,

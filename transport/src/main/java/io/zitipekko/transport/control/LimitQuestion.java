@@ -45,7 +45,17 @@ public record LimitQuestion(String identity, boolean hosts, String service, Stri
     }
 
     public boolean isOfPorts() {
-        return hosts && !mayConnect && !appData.isEmpty();
+        return hosts && !mayConnect && !service.isEmpty() && !appData.isEmpty();
+    }
+
+    /** Asks a host whether it would refuse a target, as {@code expose} takes it. Releases before 0.7.0 give no value. */
+    public static LimitQuestion ofTarget(String identity, String target) {
+        return new LimitQuestion(identity, true, "", target, false);
+    }
+
+    /** Then {@link #appData} is the target. */
+    public boolean isOfOneTarget() {
+        return !appData.isEmpty() && equals(ofTarget(identity, appData));
     }
 
     public boolean isOfTargets() {

@@ -97,7 +97,7 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
         Optional<SshLogins> ssh = settings.ssh().map(server -> SshLogins.start(context, server, state::identities));
         AllowedTargets targets = new AllowedTargets(state.settings.allowed(), TcpDialer.get(system));
         ServerProbes probes = new ServerProbes(
-                system, targets, system.dispatchers().lookup(DispatcherSelector.blocking()), SystemRoots::trust);
+                targets, system.dispatchers().lookup(DispatcherSelector.blocking()), SystemRoots::trust);
         return TunnelHosting.create(new TunnelHosting.Parts(
                 state::identities,
                 settings,
@@ -105,6 +105,7 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
                 state.terminators,
                 new ServerDialer(system, settings, targets, state.specialPorts, state.circuits, state.counts, ssh),
                 probes::look,
+                state.counts.incoming(),
                 state.settings.clock()));
     }
 

@@ -1,7 +1,9 @@
 package io.zitipekko.actors.tunneler;
 
+import io.zitipekko.actors.tunneler.allow.AllowedHosting;
 import io.zitipekko.actors.tunneler.allow.AllowedTargets;
 import io.zitipekko.actors.tunneler.config.AppData;
+import io.zitipekko.actors.tunneler.config.HostConfigs;
 import io.zitipekko.actors.tunneler.config.HostTerminator;
 import io.zitipekko.actors.tunneler.dial.DialedService;
 import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
@@ -9,6 +11,7 @@ import io.zitipekko.actors.tunneler.proxy.WebTrial;
 import io.zitipekko.actors.tunneler.status.LastDials;
 import io.zitipekko.bodies.destination.Destination;
 import io.zitipekko.bodies.destination.DialedAddress;
+import io.zitipekko.bodies.destination.Target;
 import io.zitipekko.transport.address.AddressPattern;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.TransportAddress;
@@ -16,8 +19,10 @@ import io.zitipekko.transport.control.LimitQuestion;
 import io.zitipekko.transport.control.RouteException;
 import io.zitipekko.transport.control.WebQuestion;
 import io.zitipekko.transport.dial.LocalEnd;
+import io.zitipekko.transport.dial.TcpDialer;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -47,6 +52,9 @@ record LimitAnswers(ActorSystem<?> system, EngineState state, AllowedTargets tar
         if (question.isOfPorts()) {
             return ofPorts(key, question);
         }
+        if (question.isOfOneTarget()) {
+            return targets.isOpen() ? NOTHING : ofTarget(question.appData());
+        }
         return ofLimits(key, question)
                 .thenApply(reason ->
                         reason.filter(text -> LimitQuestion.option(text).isPresent()))
@@ -70,6 +78,24 @@ record LimitAnswers(ActorSystem<?> system, EngineState state, AllowedTargets tar
                         // The trial connection reports a server without an address.
                         .exceptionally(unknown -> Optional.empty()))
                 .orElseGet(() -> CompletableFuture.completedStage(state.specialPorts.lacking(service)));
+    }
+
+    /** What would keep this machine from binding a service with this target. */
+    private CompletionStage<Optional<String>> ofTarget(String text) {
+        Target target;
+        HostTerminator config;
+        try {
+            target = Target.parse(text);
+            config = HostConfigs.read(Map.of("host.v1", target.hostConfig().toString()))
+                    .get(0);
+        } catch (IllegalArgumentException ofALaterRelease) {
+            return NOTHING;
+        }
+        CompletionStage<List<InetAddress>> found = target.hasManyAddresses()
+                ? CompletableFuture.completedStage(List.of())
+                : TcpDialer.get(system).addresses(config.target().address()).exceptionally(unknown -> List.of());
+        return found.thenApply(
+                addresses -> new AllowedHosting(state.settings.allowed(), name -> addresses).blocked(config));
     }
 
     /** Empty for another question. The host stays silent until it has the config that the question is about. */

@@ -67,7 +67,7 @@ public final class EventStreams implements ManagementRequest {
         AtomicLong dropped = new AtomicLong();
         WaitingEvents waiting = new WaitingEvents();
         return Source.<Event>queue(QUEUED)
-                .mapMaterializedValue(queue -> context.api().events().subscribe(event -> {
+                .mapMaterializedValue(queue -> context.api().events().subscribe(selection.types(), event -> {
                     if (!selection.wants(event)) {
                         return;
                     }

@@ -205,7 +205,7 @@ record Exposure(
         parts.add(config(INTERCEPT, "intercept.v1", intercept));
         // Without a host.v1, no tunneler that is unaware of SSH hosts the service.
         parts.add(ssh.map(login -> config(SSH, SshNames.CONFIG_TYPE, login.config()))
-                .orElseGet(() -> config(HOST, "host.v1", target.hostConfig())));
+                .orElseGet(() -> config(HOST, "host.v1", hostConfig())));
         if (!except.isEmpty()) {
             parts.add(config(EXCEPT, ExceptedTargets.CONFIG_TYPE, ExceptedTargets.config(except)));
         }
@@ -278,6 +278,15 @@ record Exposure(
                             "maxDuration")));
         }
         return parts;
+    }
+
+    /** Hosts add their own check unless the config has a list of them. */
+    private ObjectNode hostConfig() {
+        ObjectNode config = target.hostConfig();
+        if (!fields.path("healthCheck").asBoolean(true)) {
+            config.putArray("portChecks");
+        }
+        return config;
     }
 
     private Entry config(String suffix, String type, ObjectNode data) {

@@ -190,6 +190,9 @@ final class Exposures {
         if (verified.isPresent() || AutoVerification.isOff(service)) {
             out.put("verified", verified.isPresent());
         }
+        if (host.data().has("portChecks")) {
+            out.put("healthCheck", false);
+        }
         if (DirectRule.isOff(service)) {
             out.put("direct", false);
         }

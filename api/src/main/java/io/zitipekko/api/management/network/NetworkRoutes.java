@@ -1,5 +1,6 @@
 package io.zitipekko.api.management.network;
 
+import io.zitipekko.actors.controller.diagnosis.HostLimits;
 import io.zitipekko.actors.controller.diagnosis.WebTrials;
 import io.zitipekko.actors.controller.history.use.UseHistory;
 import io.zitipekko.actors.model.Change;
@@ -32,6 +33,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -208,8 +210,30 @@ public final class NetworkRoutes {
                     throw new CompletionException(Cause.of(failure));
                 })
                 // After the commit, so that a silent controller does not delay the end of access.
+                .thenCompose(applied -> withRefusals(applied, body))
                 .thenCompose(applied -> tried(applied, body))
                 .thenCompose(this::answer);
+    }
+
+    /** Adds the hosts whose limits block the file's only service, if the caller asks for that. */
+    private CompletionStage<Planner.Plan> withRefusals(Planner.Plan plan, PlanRequestBody body) {
+        ModelView view = context.model().view();
+        Optional<ExposedService> exposed = plan.report().effects().flatMap(PlanBody.Effects::exposed);
+        Optional<Service> service = body.rename()
+                .or(() -> body.file().flatMap(file -> file.path(NetworkFile.EXPOSE)
+                        .propertyStream()
+                        .findFirst()
+                        .map(Map.Entry::getKey)))
+                .flatMap(name -> view.find(Services.TYPE, Services.BY_NAME, name));
+        if (!body.trial().orElse(false) || exposed.isEmpty() || service.isEmpty()) {
+            return CompletableFuture.completedStage(plan);
+        }
+        return new HostLimits(view, context.fabric(), context.identities())
+                .against(service.get(), exposed.get().target())
+                .thenApply(refusals ->
+                        plan.with(effects -> effects.exposed(Optional.of(ExposedServiceBuilder.builder(exposed.get())
+                                .refusals(Optional.of(refusals).filter(all -> !all.isEmpty()))
+                                .build()))));
     }
 
     /** Adds what a host says about the file's only web app, if the caller asks for that. */
@@ -218,7 +242,9 @@ public final class NetworkRoutes {
         Optional<WebDomain> domain = sections.settings.webDomain();
         Optional<ExposedService> exposed = plan.report().effects().flatMap(PlanBody.Effects::exposed);
         ExposedService.Web web = exposed.flatMap(ExposedService::web).orElse(null);
-        if (!body.trial().orElse(false) || web == null) {
+        if (!body.trial().orElse(false)
+                || web == null
+                || exposed.flatMap(ExposedService::refusals).isPresent()) {
             return CompletableFuture.completedStage(plan);
         }
         String url = web.url();

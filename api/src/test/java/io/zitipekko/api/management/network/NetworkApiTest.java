@@ -55,6 +55,23 @@ class NetworkApiTest {
     }
 
     @Test
+    void theHealthCheckStaysOffThroughAChangeAndAnExport() {
+        apply("{'expose': {'printer': {'on': 'db1', 'to': '9100', 'healthCheck': false}}}", "");
+        apply("{'expose': {'printer': {'allow': 'bob'}}}", ", 'merge': true");
+
+        assertThat(config("printer.host").path("portChecks")).isEqualTo(json("[]"));
+        assertThat(world.get("network").data().at("/expose/printer/healthCheck").asBoolean(true))
+                .isFalse();
+
+        apply("{'expose': {'printer': {'healthCheck': true}}}", ", 'merge': true");
+
+        assertThat(config("printer.host").has("portChecks")).isFalse();
+        assertThat(world.get("network").data().at("/expose/printer").has("healthCheck"))
+                .isFalse();
+        apply("{}", ", 'unexpose': ['printer']");
+    }
+
+    @Test
     void exposeMakesOrdinaryEntitiesAndUnexposeLeavesTheNetworkAsItWas() {
         JsonNode before = world.get("network").data();
 

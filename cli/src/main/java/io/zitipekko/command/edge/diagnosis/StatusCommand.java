@@ -80,8 +80,8 @@ public final class StatusCommand implements Callable<Integer> {
             print(network);
             Invocation.out()
                     .println(
-                            "Unchecked: clients, web apps without a recent request, and servers that no recent dial through"
-                                    + " this controller has tried. '"
+                            "Unchecked: clients, web apps without a recent request, and servers that have no health check and"
+                                    + " that no recent dial through this controller has tried. '"
                                     + ProgramName.typed() + " explain IDENTITY SERVICE' tries one.");
         }
         return healthy ? 0 : 1;

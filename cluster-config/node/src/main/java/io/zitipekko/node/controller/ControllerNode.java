@@ -213,7 +213,8 @@ public final class ControllerNode {
                                 context.model(),
                                 diagnosis::condition,
                                 context.cluster()::leads,
-                                () -> events.webhooks().subscribes(OutageEvent.NAMESPACE),
+                                () -> events.webhooks().subscribes(OutageEvent.NAMESPACE)
+                                        || context.events().isAwaited(OutageEvent.NAMESPACE),
                                 context.clock())),
                         "ziti-outages",
                         Props.empty());

@@ -32,7 +32,6 @@ import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PolicyType;
-import io.zitipekko.actors.model.entity.Precedence;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.ApiSessionId;
@@ -146,7 +145,7 @@ public final class Diagnosis {
         this.refusals = new RecentRefusals(model);
         events.subscribe(refusals::on);
         this.dials = new DialResults(clock);
-        this.servers = new ServerHealth(this.fabric, dials, clock);
+        this.servers = new ServerHealth(this.fabric, identities, dials, clock);
         this.machines = new MachineGaps(this.fabric, clock);
         this.members = new MemberProblems(cluster, () -> Health.ownProblem(cluster, model, this.fabric.lease(), history)
                 .or(() -> overloaded.getAsBoolean() ? Optional.of(Health.OVERLOADED) : Optional.empty())
@@ -157,6 +156,8 @@ public final class Diagnosis {
         events.subscribe(WebRequest.class, webResults::on);
         events.subscribe(CircuitEvent.class, dials::on);
         events.subscribe(SdkEvent.class, dials::on);
+        events.subscribe(TerminatorEvent.class, dials::on);
+        events.subscribe(TerminatorEvent.class, servers::on);
         events.subscribe(TerminatorEvent.class, event -> remember(event.terminator()));
     }
 
@@ -256,11 +257,12 @@ public final class Diagnosis {
                 .thenCombineAsync(providers.ask(model.view()), (hosts, sso) -> health(limit), Background.THREADS);
     }
 
-    /** What is down, after the servers whose last dial has failed were tried again. */
+    /** What is down, after the hosts were asked, and the servers whose last dial has failed were tried again. */
     public CompletionStage<Condition> condition() {
         ModelView view = model.view();
         return new SpareServers(view, fabric, trials, dials)
                 .retry(new Lookout(view, fabric, dials, clock.instant()).suspects())
+                .thenCombine(servers.askNowAndThen(view, false), (tried, asked) -> tried)
                 .thenApplyAsync(
                         tried -> new Lookout(model.view(), fabric, dials, clock.instant())
                                 .condition(
@@ -309,16 +311,10 @@ public final class Diagnosis {
     public Availability availability(Service service) {
         ModelView view = model.view();
         servers.askNowAndThen(view, false);
-        List<List<Terminator>> online = ServerHealth.servers(view, fabric, service);
-        if (online.isEmpty()) {
-            return Availability.DOWN;
-        }
-        return online.stream().allMatch(server -> server.get(0).precedence() == Precedence.FAILED)
-                        || servers.problem(view, service)
-                                .or(() -> web(view).problem(service))
-                                .isPresent()
+        Availability ofServers = servers.availability(view, service);
+        return ofServers == Availability.ONLINE && web(view).problem(service).isPresent()
                 ? Availability.FAILING
-                : Availability.ONLINE;
+                : ofServers;
     }
 
     private HealthBody health(int limit, boolean mayConnect) {

@@ -2,8 +2,10 @@ package io.zitipekko.actors.controller.diagnosis;
 
 import io.zitipekko.actors.controller.event.access.SdkEvent;
 import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
+import io.zitipekko.actors.controller.event.fabric.TerminatorEvent;
 import io.zitipekko.actors.controller.fabric.circuit.TrialDials;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitFailure;
+import io.zitipekko.actors.model.entity.Precedence;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.transport.refusal.PlainText;
@@ -60,6 +62,9 @@ final class DialResults {
     /** A dial that has failed because its host was silent says nothing once the host is back. */
     private final Map<IdentityId, Outage> outages = new ConcurrentHashMap<>();
 
+    /** The terminators with the precedence {@code failed}. */
+    private final Set<String> marked = ConcurrentHashMap.newKeySet();
+
     private volatile int sweepAt = SMALLEST_SWEEP;
 
     DialResults(InstantSource clock) {
@@ -89,6 +94,18 @@ final class DialResults {
             outages.computeIfPresent(
                     event.identityId(),
                     (host, last) -> last.end().equals(Instant.MAX) ? new Outage(last.begin(), event.at()) : last);
+        }
+    }
+
+    /** A health check that passes again is newer than the dials that failed meanwhile. */
+    void on(TerminatorEvent event) {
+        String id = event.terminator().id().value();
+        if (event.eventType().equals("deleted")) {
+            marked.remove(id);
+        } else if (event.terminator().precedence() == Precedence.FAILED) {
+            marked.add(id);
+        } else if (marked.remove(id)) {
+            byTerminator.computeIfPresent(id, (same, last) -> last.failures() > 0 ? null : last);
         }
     }
 

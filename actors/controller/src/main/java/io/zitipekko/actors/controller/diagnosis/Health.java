@@ -123,7 +123,7 @@ public final class Health {
         return section(
                 view.all(Services.TYPE),
                 Service::name,
-                service -> Optional.of(problem(view, fabric, service))
+                service -> Optional.of(problem(view, fabric, service, servers.refusal(service)))
                         .filter(text -> !text.isEmpty())
                         .or(() -> web.problem(service))
                         .or(() -> hidden.of(service).map(HiddenServices.Rival::text))
@@ -132,7 +132,8 @@ public final class Health {
                 limit);
     }
 
-    static String problem(ModelView view, FabricDirectory fabric, Service service) {
+    /** @param refusal that of a host whose limits block the service */
+    static String problem(ModelView view, FabricDirectory fabric, Service service, Optional<String> refusal) {
         List<Terminator> all = fabric.terminators(service.id()).stream()
                 .map(TerminatorStatus::terminator)
                 .toList();
@@ -149,6 +150,7 @@ public final class Health {
                                     .map(ssh -> unwilling(view, ssh))
                                     .orElseGet(() -> onlyDevices(view, service)))
                             .or(() -> offlineHost(view, fabric, service))
+                            .or(() -> refusal)
                             .map(reason -> ": " + reason)
                             .orElse("");
         }

@@ -217,7 +217,7 @@ record LimitSteps(
         return "ziti-pekko-sdk".equals(identity.sdkInfo().get("type"));
     }
 
-    private static CompletionStage<String> ask(FabricDirectory fabric, Collection<RouterId> routers, String name) {
+    static CompletionStage<String> ask(FabricDirectory fabric, Collection<RouterId> routers, String name) {
         CompletionStage<String> first = CompletableFuture.completedStage("");
         for (RouterId router : routers.stream()
                 .filter(id -> fabric.router(id).filter(RouterStatus::isOurs).isPresent())
@@ -234,6 +234,10 @@ record LimitSteps(
     }
 
     private CompletionStage<Collection<RouterId>> routers(Identity identity) {
+        return routers(view, identities, identity);
+    }
+
+    static CompletionStage<Collection<RouterId>> routers(ModelView view, LiveIdentities identities, Identity identity) {
         if (PolicySteps.isRouter(identity)) {
             return CompletableFuture.completedStage(
                     List.of(new RouterId(identity.id().value())));

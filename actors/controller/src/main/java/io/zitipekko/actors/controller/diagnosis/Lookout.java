@@ -38,7 +38,9 @@ record Lookout(ModelView view, FabricDirectory fabric, DialResults dials, Instan
                                                 Outage.Kind.SERVICE,
                                                 service.id().value()))
                                 .filter(Outage::failing)
-                                .isPresent());
+                                .isPresent())
+                // Hosts whose own checks fail will say when that ends.
+                .filter(service -> Troubles.isOffered(ServerHealth.servers(view, fabric, service)));
     }
 
     private boolean hasFailedSince(Service service, Instant since) {

@@ -1,14 +1,17 @@
 package io.zitipekko.actors.controller.diagnosis;
 
+import io.zitipekko.actors.controller.event.fabric.TerminatorEvent;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
+import io.zitipekko.actors.controller.identity.LiveIdentities;
+import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.controller.status.TerminatorStatus;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.destination.ServiceTargets;
 import io.zitipekko.actors.model.entity.Precedence;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.Terminator;
+import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
-import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.actors.model.type.Services;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +27,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What speaks against the servers behind the hosts of a service. The controller sees only whether a dial is accepted, so it
@@ -36,22 +41,47 @@ final class ServerHealth {
 
     private static final Duration FRESH = Duration.ofSeconds(15);
 
+    /** A busy host may miss a question, which looks like an answer without a problem. */
+    private static final Duration DOUBT = Duration.ofSeconds(40);
+
     private final FabricDirectory fabric;
+    private final LiveIdentities identities;
     private final DialResults dials;
     private final InstantSource clock;
 
-    /** By the first terminator of a server. */
-    private volatile Map<TerminatorId, String> reported = Map.of();
+    /**
+     * @param text empty if the host knows of no problem
+     * @param failed whether the terminator had that precedence, or there was none
+     */
+    private record Report(String text, boolean failed, Instant at) {}
+
+    /** By the id of a server's first terminator, or that of a service without one. */
+    private final Map<EntityId, Report> reports = new ConcurrentHashMap<>();
+
+    /** @param urgency the latest is asked first */
+    private record Suspect(EntityId id, boolean failed, Instant urgency, Supplier<CompletionStage<String>> question) {}
 
     private record Round(Instant began, CompletableFuture<Void> answers) {}
 
     /** The last round of each kind, by whether hosts may connect to their servers. Guarded by this. */
     private final Map<Boolean, Round> rounds = new HashMap<>();
 
-    ServerHealth(FabricDirectory fabric, DialResults dials, InstantSource clock) {
+    /** Whether a terminator has failed, and no round has asked for the reason yet. */
+    private volatile boolean overdue;
+
+    ServerHealth(FabricDirectory fabric, LiveIdentities identities, DialResults dials, InstantSource clock) {
         this.fabric = fabric;
+        this.identities = identities;
         this.dials = dials;
         this.clock = clock;
+    }
+
+    void on(TerminatorEvent event) {
+        if (event.terminator().precedence() == Precedence.FAILED) {
+            overdue = true;
+        } else {
+            reports.remove(event.terminator().serviceId());
+        }
     }
 
     /** The usable terminators by the server that they lead to. A host has one at each of its routers. */
@@ -71,44 +101,114 @@ final class ServerHealth {
                 .values());
     }
 
-    /** For pages that refresh themselves, and for scrapes: they show the answers the next time. */
-    synchronized void askNowAndThen(ModelView view, boolean mayConnect) {
+    /** For pages that refresh themselves, and for scrapes: they need not wait, and show the answers the next time. Never fails. */
+    synchronized CompletionStage<Void> askNowAndThen(ModelView view, boolean mayConnect) {
         Round last = rounds.get(mayConnect);
-        if (last == null || last.began().isBefore(clock.instant().minus(FRESH))) {
-            var unused = ask(view, mayConnect);
-        }
+        return last == null || overdue || last.began().isBefore(clock.instant().minus(FRESH))
+                ? ask(view, mayConnect)
+                : last.answers();
     }
 
-    /** Asks the hosts that were dialed last, and those that have marked themselves as failed. Never fails. */
+    /** Asks the hosts that have marked themselves as failed, those that do not bind, and those that were dialed last. Never fails. */
     synchronized CompletionStage<Void> ask(ModelView view, boolean mayConnect) {
         Round last = rounds.get(mayConnect);
         if (last != null && !last.answers().isDone()) {
             return last.answers();
         }
-        record Suspect(Terminator terminator, Instant since) {}
-        Map<TerminatorId, String> answers = new ConcurrentHashMap<>();
-        CompletableFuture<Void> round = CompletableFuture.allOf(view.all(Services.TYPE).stream()
-                        .flatMap(service -> servers(view, fabric, service).stream()
-                                .flatMap(server -> suspected(server)
-                                        .filter(any -> !ServiceTargets.isChosenByClients(view, service))
-                                        .map(since -> new Suspect(server.get(0), since))
-                                        .stream()))
-                        .sorted(Comparator.comparing(Suspect::since).reversed())
-                        .limit(MOST_ASKED)
-                        .map(each -> LimitSteps.askHost(view, fabric, each.terminator(), "", mayConnect)
-                                .thenAccept(
-                                        reason -> answers.put(each.terminator().id(), reason))
-                                .toCompletableFuture())
-                        .toArray(CompletableFuture<?>[]::new))
-                .thenRun(() -> reported = answers);
+        overdue = false;
+        List<Suspect> suspects = view.all(Services.TYPE).stream()
+                .flatMap(service -> suspects(view, service, mayConnect))
+                .toList();
+        reports.keySet().retainAll(suspects.stream().map(Suspect::id).collect(Collectors.toSet()));
+        // Those that have failed take turns, so that each has a reason even if there are more than a round asks.
+        Map<EntityId, Report> known = Map.copyOf(reports);
+        Comparator<Suspect> order = Comparator.comparing((Suspect each) -> !each.failed())
+                .thenComparing(each -> Optional.ofNullable(known.get(each.id()))
+                        .filter(report -> each.failed() && report.failed())
+                        .map(Report::at)
+                        .orElse(Instant.MIN))
+                .thenComparing(Suspect::urgency, Comparator.reverseOrder());
+        List<Suspect> sorted = suspects.stream().sorted(order).toList();
+        sorted.stream().skip(MOST_ASKED).filter(each -> !each.failed()).forEach(each -> reports.remove(each.id()));
+        CompletableFuture<Void> round = CompletableFuture.allOf(sorted.stream()
+                .limit(MOST_ASKED)
+                .map(each -> each.question()
+                        .get()
+                        .thenAccept(text -> note(each, text))
+                        .toCompletableFuture())
+                .toArray(CompletableFuture<?>[]::new));
         rounds.put(mayConnect, new Round(clock.instant(), round));
         return round;
     }
 
+    private Stream<Suspect> suspects(ModelView view, Service service, boolean mayConnect) {
+        List<List<Terminator>> servers = servers(view, fabric, service);
+        if (servers.isEmpty()) {
+            HostLimits limits = new HostLimits(view, fabric, identities);
+            return Stream.of(new Suspect(service.id(), true, Instant.MIN, () -> limits.against(service)
+                            .thenApply(refusals -> refusals.stream()
+                                    .findFirst()
+                                    .map(first -> Names.quoted(first.host()) + " refuses: " + first.reason())
+                                    .orElse(""))))
+                    .filter(any -> limits.canAsk(service));
+        }
+        return servers.stream()
+                .flatMap(server -> suspected(server)
+                        .filter(any -> hasFailed(server) || !ServiceTargets.isChosenByClients(view, service))
+                        .map(since -> new Suspect(
+                                server.get(0).id(),
+                                hasFailed(server),
+                                since,
+                                () -> LimitSteps.askHost(view, fabric, server.get(0), "", mayConnect)))
+                        .stream());
+    }
+
+    private void note(Suspect suspect, String text) {
+        Instant now = clock.instant();
+        reports.merge(suspect.id(), new Report(text, suspect.failed(), now), (former, next) -> {
+            boolean doubtful = text.isEmpty()
+                    && !former.text().isEmpty()
+                    && former.failed()
+                    && next.failed()
+                    && former.at().isAfter(now.minus(DOUBT));
+            return doubtful ? former : next;
+        });
+    }
+
+    static boolean hasFailed(List<Terminator> server) {
+        return server.get(0).precedence() == Precedence.FAILED;
+    }
+
     private Optional<Instant> suspected(List<Terminator> server) {
-        return server.get(0).precedence() == Precedence.FAILED
+        return hasFailed(server)
                 ? Optional.of(Instant.MAX)
                 : dials.last(server).filter(last -> last.failures() == 0).map(DialResults.Last::time);
+    }
+
+    private Optional<String> reported(EntityId id, boolean failed) {
+        return Optional.ofNullable(reports.get(id))
+                .filter(report -> report.failed() == failed)
+                .map(Report::text)
+                .filter(text -> !text.isEmpty());
+    }
+
+    /** Why a machine that should host this service without a terminator does not, if its limits are the cause. */
+    Optional<String> refusal(Service service) {
+        return reported(service.id(), true);
+    }
+
+    Availability availability(ModelView view, Service service) {
+        List<List<Terminator>> servers = servers(view, fabric, service);
+        if (servers.isEmpty()) {
+            return refusal(service).isPresent() ? Availability.BLOCKED : Availability.DOWN;
+        }
+        if (!servers.stream().allMatch(ServerHealth::hasFailed)) {
+            return problem(view, service).isPresent() ? Availability.FAILING : Availability.ONLINE;
+        }
+        // An administrator can give a working host that precedence too.
+        return servers.stream().allMatch(server -> told(view, server).isPresent())
+                ? Availability.SERVER_DOWN
+                : Availability.FAILING;
     }
 
     Optional<String> problem(ModelView view, Service service) {
@@ -117,21 +217,47 @@ final class ServerHealth {
         Set<Optional<IdentityId>> counted = new HashSet<>();
         List<List<Terminator>> failing = servers.stream()
                 .sorted(Comparator.comparing(server -> failure(server).isEmpty()))
-                .filter(server -> problem(server).isPresent())
+                .filter(server -> problem(view, server).isPresent())
                 .filter(server -> counted.add(Optional.ofNullable(server.get(0).hostId()))
                         || failure(server).isPresent())
-                .filter(server -> !dials.hasSucceeded(server) || !ServiceTargets.isChosenByClients(view, service))
+                .filter(server -> hasFailed(server)
+                        || !dials.hasSucceeded(server)
+                        || !ServiceTargets.isChosenByClients(view, service))
                 .toList();
-        return failing.stream().findFirst().flatMap(first -> problem(first)
+        return failing.stream().findFirst().flatMap(first -> problem(view, first)
                 .map(reason -> servers.size() == 1
                         ? "has a host, but " + reason
                         : "fails at " + failing.size() + " of " + servers.size() + " hosts. At "
                                 + Names.quoted(Names.hostName(view, first.get(0))) + ", " + reason));
     }
 
-    private Optional<String> problem(List<Terminator> server) {
-        return failure(server)
-                .or(() -> Optional.ofNullable(reported.get(server.get(0).id())).filter(text -> !text.isEmpty()));
+    /** A failing check is newer than the last dial, and names the target. */
+    private Optional<String> problem(ModelView view, List<Terminator> server) {
+        return hasFailed(server)
+                ? told(view, server).or(() -> failure(server))
+                : failure(server).or(() -> told(view, server));
+    }
+
+    /** OpenZiti's hosts tell of a failing check only by their precedence. */
+    private Optional<String> told(ModelView view, List<Terminator> server) {
+        Terminator first = server.get(0);
+        return reported(first.id(), hasFailed(server)).or(() -> Optional.of("its health check fails")
+                .filter(any -> hasFailed(server) && !canTell(view, first) && hasOwnChecks(view, first)));
+    }
+
+    private boolean canTell(ModelView view, Terminator terminator) {
+        return LimitSteps.answeringHost(view, terminator).isPresent()
+                && fabric.router(terminator.routerId())
+                        .filter(RouterStatus::isOurs)
+                        .isPresent();
+    }
+
+    private static boolean hasOwnChecks(ModelView view, Terminator terminator) {
+        return view.get(Services.TYPE, terminator.serviceId())
+                .flatMap(service -> ServiceTargets.hostConfig(view, service, Optional.empty()))
+                .filter(config -> !config.path("portChecks").isEmpty()
+                        || !config.path("httpChecks").isEmpty())
+                .isPresent();
     }
 
     private Optional<String> failure(List<Terminator> server) {

@@ -6,7 +6,6 @@ import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Outage.Kind;
 import io.zitipekko.actors.model.entity.PolicyType;
-import io.zitipekko.actors.model.entity.Precedence;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.IdentityId;
@@ -61,7 +60,7 @@ public record Troubles(ModelView view, FabricDirectory fabric) {
                             .services()
                             .add(service.name());
                 } else {
-                    boolean fails = !servers.isEmpty() && failing.test(service);
+                    boolean fails = isOffered(servers) && failing.test(service);
                     own.add(new Trouble(
                             Kind.SERVICE,
                             service.id().value(),
@@ -85,7 +84,7 @@ public record Troubles(ModelView view, FabricDirectory fabric) {
 
     /** Whether a host's own health check has not failed. */
     static boolean isOffered(List<List<Terminator>> servers) {
-        return servers.stream().anyMatch(server -> server.get(0).precedence() != Precedence.FAILED);
+        return servers.stream().anyMatch(server -> !ServerHealth.hasFailed(server));
     }
 
     /** Those that could host it today. */

@@ -3,6 +3,7 @@ package io.zitipekko.actors.controller.event;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,6 +17,8 @@ public final class EventBus {
     private static final Logger LOG = LoggerFactory.getLogger(EventBus.class);
 
     private final List<Consumer<? super Event>> subscribers = new CopyOnWriteArrayList<>();
+
+    private final List<String> awaited = new CopyOnWriteArrayList<>();
 
     /** Passes an event to all subscribers. Never throws. */
     public void publish(Event event) {
@@ -47,6 +50,24 @@ public final class EventBus {
                 subscriber.accept(kind.cast(event));
             }
         });
+    }
+
+    /** Subscribes to all later events, and names those that it waits for. Some cost work, which is done only then. */
+    public Subscription subscribe(List<String> namespaces, Consumer<? super Event> subscriber) {
+        Subscription subscription = subscribe(subscriber);
+        AtomicBoolean open = new AtomicBoolean(true);
+        awaited.addAll(namespaces);
+        return () -> {
+            if (open.getAndSet(false)) {
+                subscription.close();
+                namespaces.forEach(awaited::remove);
+            }
+        };
+    }
+
+    /** Whether a subscriber has named this namespace. */
+    public boolean isAwaited(String namespace) {
+        return awaited.contains(namespace);
     }
 
     /** Ends a subscription when closed. Idempotent. */

@@ -47,6 +47,9 @@ public final class OutageWatch extends AbstractBehavior<OutageWatch.Command> {
     /** Longer than the restart of a machine. */
     static final int LOOKS_UNTIL_DOWN = 13;
 
+    /** Up to 45 s have passed before a health check fails twice, and the message is due within three minutes. */
+    static final int LOOKS_UNTIL_SERVICE_DOWN = 12;
+
     static final int LOOKS_UNTIL_UP = 3;
 
     private static final Logger LOG = LoggerFactory.getLogger(OutageWatch.class);
@@ -73,6 +76,7 @@ public final class OutageWatch extends AbstractBehavior<OutageWatch.Command> {
 
     private final TimerScheduler<Command> timers;
     private final Parts parts;
+    private Instant lookedAt = Instant.EPOCH;
     private Map<OutageId, Streak> down = Map.of();
     private Map<OutageId, Integer> up = Map.of();
 
@@ -99,6 +103,7 @@ public final class OutageWatch extends AbstractBehavior<OutageWatch.Command> {
     }
 
     private Behavior<Command> onLook() {
+        lookedAt = parts.clock().instant();
         ModelView view = parts.model().view();
         if (!parts.wanted().getAsBoolean() || !Controllers.allHave(view, Outages.TYPE.since())) {
             // A later subscriber must hear of what is down then.
@@ -126,7 +131,8 @@ public final class OutageWatch extends AbstractBehavior<OutageWatch.Command> {
             Streak before = down.getOrDefault(id, new Streak(0, now));
             if (view.get(Outages.TYPE, id).isEmpty()) {
                 stillDown.put(id, new Streak(before.looks() + 1, before.since()));
-                if (before.looks() + 1 >= LOOKS_UNTIL_DOWN && (leads || trouble.failing())) {
+                int needed = trouble.kind() == Outage.Kind.SERVICE ? LOOKS_UNTIL_SERVICE_DOWN : LOOKS_UNTIL_DOWN;
+                if (before.looks() + 1 >= needed && (leads || trouble.failing())) {
                     opened.add(outage(id, trouble, before.since()));
                 }
             }
@@ -191,7 +197,9 @@ public final class OutageWatch extends AbstractBehavior<OutageWatch.Command> {
         if (failure != null && !(Cause.of(failure) instanceof ModelException)) {
             LOG.warn("outages cannot be announced now, retrying: {}", Explanation.of(failure));
         }
-        timers.startSingleTimer(new Look(), LOOK_EVERY);
+        // A look that waits for a silent host or server must not delay the message.
+        long took = Duration.between(lookedAt, parts.clock().instant()).toMillis();
+        timers.startSingleTimer(new Look(), LOOK_EVERY.minusMillis(Math.max(0, Math.min(took, LOOK_EVERY.toMillis()))));
         return this;
     }
 }

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.actors.controller.event.access.SdkEvent;
 import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
+import io.zitipekko.actors.controller.event.fabric.TerminatorEvent;
 import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.entity.Precedence;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.IdentityId;
 import java.time.Instant;
@@ -32,6 +34,21 @@ final class DialResultsTest {
                 null,
                 false,
                 reason));
+    }
+
+    @Test
+    void failedDialsSayNothingOnceAHealthCheckPassesAgain() {
+        Terminator healthy = host.get(0);
+        refuse("connection refused");
+        results.on(new TerminatorEvent(Instant.EPOCH, "updated", healthy));
+        assertThat(results.last(host)).isPresent();
+
+        results.on(
+                new TerminatorEvent(Instant.EPOCH, "updated", healthy.withRank(0, Precedence.FAILED, Instant.EPOCH)));
+        assertThat(results.last(host)).isPresent();
+
+        results.on(new TerminatorEvent(Instant.EPOCH, "updated", healthy));
+        assertThat(results.last(host)).isEmpty();
     }
 
     @Test

@@ -71,6 +71,6 @@ final class HealthTest {
                     case "isOnline" -> online;
                     default -> throw new UnsupportedOperationException(method.getName());
                 });
-        return Health.problem(model.view(), fabric, Samples.service("db"));
+        return Health.problem(model.view(), fabric, Samples.service("db"), Optional.empty());
     }
 }

@@ -97,7 +97,7 @@ final class TroublesTest {
                         Health.section(
                                 view.all(Services.TYPE),
                                 Service::name,
-                                service -> Health.problem(view, fabric, service),
+                                service -> Health.problem(view, fabric, service, Optional.empty()),
                                 10),
                         service -> false);
     }

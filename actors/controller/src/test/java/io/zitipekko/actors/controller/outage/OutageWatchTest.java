@@ -9,6 +9,7 @@ import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.Outage;
 import io.zitipekko.actors.model.type.Outages;
 import io.zitipekko.actors.model.writer.InMemoryModel;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +39,17 @@ class OutageWatchTest {
                                 ? "down"
                                 : commit.changeSet().author().equals(Outages.RECOVERY) ? "up" : "removed")));
         IntStream.range(0, 3).forEach(number -> controllers.add(watch(number)));
+    }
+
+    @Test
+    void aServerThatIsCutOffIsAnnouncedWithinThreeMinutes() {
+        // The check's interval, and two timeouts with a pause between them.
+        Duration untilNoticed = Duration.ofSeconds(30 + 5 + 5 + 5);
+
+        look(new Trouble(Outage.Kind.SERVICE, "db", "db", "its health check fails", List.of(), true, false), (int)
+                Duration.ofSeconds(170).minus(untilNoticed).dividedBy(OutageWatch.LOOK_EVERY));
+
+        assertThat(announced).containsExactly("down");
     }
 
     @Test

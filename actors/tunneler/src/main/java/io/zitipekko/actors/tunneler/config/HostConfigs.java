@@ -15,6 +15,7 @@ import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.GoDuration;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -90,15 +91,17 @@ public final class HostConfigs {
                                 check.path("body").asText(""),
                                 check.path("expectStatus").asInt(200),
                                 check.path("expectInBody").asText("")))));
+        HostTarget target = HostTarget.read(json, excepted);
+        Duration connectTimeout = connectTimeout(options);
+        if (checks.isEmpty() && isCheckedAutomatically(json, target)) {
+            checks.add(HealthCheck.automatic(
+                    new TransportAddress("tcp", target.address(), target.port()),
+                    Collections.max(List.of(connectTimeout, HostTerminator.CONNECT_TIMEOUT))));
+        }
         return new HostTerminator(
-                HostTarget.read(json, excepted),
+                target,
                 json.has("proxy") ? Optional.of(proxy(json.path("proxy"))) : Optional.empty(),
-                options.has("connectTimeout")
-                        ? GoDuration.parse(options.path("connectTimeout").asText())
-                        : options.has("connectTimeoutSeconds")
-                                ? Duration.ofSeconds(
-                                        options.path("connectTimeoutSeconds").asInt())
-                                : HostTerminator.CONNECT_TIMEOUT,
+                connectTimeout,
                 options.has("cost") ? OptionalInt.of(cost(options.path("cost"))) : OptionalInt.empty(),
                 options.has("precedence")
                         ? Optional.of(Precedence.valueOf(
@@ -110,6 +113,31 @@ public final class HostConfigs {
                 patterns(json.path("allowedSourceAddresses")),
                 Math.max(1, options.path("maxConnections").asInt(HostTerminator.MAX_ROUTERS)),
                 false);
+    }
+
+    /**
+     * The default is not stored, because OpenZiti's hosts and our older ones would run it with whole connections. An empty
+     * {@code portChecks} turns it off. With a proxy or a client's source address, a check would not go the way of a dial.
+     */
+    private static boolean isCheckedAutomatically(JsonNode json, HostTarget target) {
+        return !json.has("portChecks")
+                && !json.has("proxy")
+                && json.path("allowedSourceAddresses").isEmpty()
+                && !target.isChosenByClients()
+                && target.port() > 0
+                && HostPort.isHost(target.address())
+                && (target.protocol().equals("tcp")
+                        || target.protocol().isEmpty()
+                                && target.allowedProtocols().contains("tcp"));
+    }
+
+    private static Duration connectTimeout(JsonNode options) {
+        if (options.has("connectTimeout")) {
+            return GoDuration.parse(options.path("connectTimeout").asText());
+        }
+        return options.has("connectTimeoutSeconds")
+                ? Duration.ofSeconds(options.path("connectTimeoutSeconds").asInt())
+                : HostTerminator.CONNECT_TIMEOUT;
     }
 
     private static int cost(JsonNode json) {

@@ -2,7 +2,9 @@ package io.zitipekko.actors.tunneler.health;
 
 import io.zitipekko.actors.tunneler.allow.AllowedTargets;
 import io.zitipekko.actors.tunneler.config.HealthCheck;
+import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.dial.DialException;
+import io.zitipekko.transport.dial.HalfOpen;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.SystemRoots;
@@ -28,38 +30,42 @@ import okhttp3.OkHttpClient;
 import okhttp3.Request;
 import okhttp3.RequestBody;
 import okhttp3.Response;
-import org.apache.pekko.actor.ClassicActorSystemProvider;
-import org.apache.pekko.stream.KillSwitches;
-import org.apache.pekko.stream.SharedKillSwitch;
-import org.apache.pekko.stream.SystemMaterializer;
-import org.apache.pekko.stream.javadsl.Keep;
-import org.apache.pekko.stream.javadsl.Sink;
-import org.apache.pekko.stream.javadsl.Source;
-import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Looks at servers once. Thread-safe. */
 public final class ServerProbes {
     private static final int LARGEST_ANSWER = 256 << 10;
 
-    private final ClassicActorSystemProvider system;
+    private static final Logger LOG = LoggerFactory.getLogger(ServerProbes.class);
+
+    /** See {@link HalfOpen#works}. */
+    interface SelfTest {
+        boolean works() throws IOException;
+    }
+
+    private final SelfTest halfOpen;
     private final AllowedTargets targets;
     private final Executor blocking;
     private final Supplier<X509TrustManager> trust;
     /** Null before the first check, because many tunnelers have none, and after a failure of TLS. */
     private volatile @Nullable OkHttpClient http;
 
+    /** Null before the first automatic check. Guarded by this. */
+    private @Nullable CompletionStage<Boolean> unnoticed;
+
     /**
      * @param blocking runs HTTP requests, which block
      * @param trust decides which HTTPS servers prove their names. It is asked again after a failure, because the missing
      *     authority may have been added
      */
-    public ServerProbes(
-            ClassicActorSystemProvider system,
-            AllowedTargets targets,
-            Executor blocking,
-            Supplier<X509TrustManager> trust) {
-        this.system = system;
+    public ServerProbes(AllowedTargets targets, Executor blocking, Supplier<X509TrustManager> trust) {
+        this(targets, blocking, trust, HalfOpen::works);
+    }
+
+    ServerProbes(AllowedTargets targets, Executor blocking, Supplier<X509TrustManager> trust, SelfTest halfOpen) {
+        this.halfOpen = halfOpen;
         this.targets = targets;
         this.blocking = blocking;
         this.trust = trust;
@@ -99,30 +105,48 @@ public final class ServerProbes {
     /** The reason why the server has failed; empty if it is healthy. Never fails. */
     public CompletionStage<Optional<String>> look(HealthCheck check) {
         HealthCheck.Probe probe = check.probe();
-        return probe instanceof HealthCheck.Port port
-                ? look(port, check.timeout())
-                : CompletableFuture.supplyAsync(() -> look((HealthCheck.Http) probe, check.timeout()), blocking);
+        if (!(probe instanceof HealthCheck.Port port)) {
+            return CompletableFuture.supplyAsync(() -> look((HealthCheck.Http) probe, check.timeout()), blocking);
+        }
+        return check.automatic()
+                ? isUnnoticed()
+                        .thenCompose(quiet -> quiet
+                                ? look(port, check.timeout())
+                                : CompletableFuture.completedStage(Optional.empty()))
+                : look(port, check.timeout());
+    }
+
+    /** Whole connections would fill a server's log, and make MySQL and sshd block this machine. */
+    private synchronized CompletionStage<Boolean> isUnnoticed() {
+        if (unnoticed == null) {
+            unnoticed = CompletableFuture.supplyAsync(this::tryHalfOpen, blocking);
+        }
+        return unnoticed;
+    }
+
+    private boolean tryHalfOpen() {
+        String reason = "this system cannot try a port without the server noticing";
+        try {
+            if (halfOpen.works()) {
+                return true;
+            }
+        } catch (IOException e) {
+            reason = "a test on loopback has failed: " + Cause.text(e);
+        }
+        LOG.info("targets are checked only if their host config has a health check, because {}", reason);
+        return false;
     }
 
     private CompletionStage<Optional<String>> look(HealthCheck.Port port, Duration timeout) {
-        // Cancelling the connection at once would also cancel its opening.
-        SharedKillSwitch end = KillSwitches.shared("health-check");
-        return Source.<ByteString>maybe()
-                .via(end.flow())
-                .viaMat(
-                        targets.dialer(port.address().port())
-                                .dial(port.address().host(), port.address().port(), timeout),
-                        Keep.right())
-                .via(end.flow())
-                .to(Sink.ignore())
-                .run(SystemMaterializer.get(system).materializer())
-                .handle((connection, failure) -> {
-                    end.shutdown();
+        TransportAddress server = port.address();
+        return targets.dialer(server.port())
+                .knock(server.host(), server.port(), timeout)
+                .handle((done, failure) -> {
                     if (failure == null) {
                         return Optional.empty();
                     }
                     DialException reason = DialException.in(failure);
-                    return Optional.of(port.address() + ": " + (reason == null ? failure : reason.reason()));
+                    return Optional.of(server + ": " + (reason == null ? Explanation.of(failure) : reason.reason()));
                 });
     }
 

@@ -6,11 +6,13 @@ import io.zitipekko.actors.tunneler.overlay.Rank;
 import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.refusal.NetworkName;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -24,6 +26,9 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * failure; the terminator then has its configured rank again.
  */
 public final class TerminatorHealth extends AbstractBehavior<TerminatorHealth.Command> {
+    private static final Duration UNTIL_SECOND_OPINION = Duration.ofSeconds(5);
+    private static final Duration WHILE_FAILING = Duration.ofSeconds(10);
+
     /** The messages of this actor. */
     public sealed interface Command {}
 
@@ -36,7 +41,7 @@ public final class TerminatorHealth extends AbstractBehavior<TerminatorHealth.Co
         /** The terminator has a new rank. */
         void onRank(Rank rank);
 
-        /** A check has begun to fail for this reason, or all pass again. */
+        /** A check fails for this new reason, or all pass again. */
         void onHealth(Optional<String> failure);
 
         /** The controllers must hear of this result. */
@@ -77,7 +82,15 @@ public final class TerminatorHealth extends AbstractBehavior<TerminatorHealth.Co
         listener.onHealth(Optional.empty());
         for (int i = 0; i < checks.size(); i++) {
             rows.add(new Row());
-            context.getSelf().tell(new Look(i));
+            if (checks.get(i).automatic()) {
+                // A host with hundreds of services must not try them all in the same moment.
+                timers.startSingleTimer(
+                        i,
+                        new Look(i),
+                        Duration.ofMillis(ThreadLocalRandom.current().nextLong(1_000, 3_000)));
+            } else {
+                context.getSelf().tell(new Look(i));
+            }
         }
     }
 
@@ -114,17 +127,21 @@ public final class TerminatorHealth extends AbstractBehavior<TerminatorHealth.Co
         HealthCheck check = checks.get(looked.check());
         Row row = rows.get(looked.check());
         boolean passed = looked.failure().isEmpty();
-        boolean wasPassing = row.isPassing();
         row.add(passed, clock.instant());
-        if (passed != wasPassing) {
-            failures.compute(looked.check(), (index, before) -> looked.failure().orElse(null));
+        Optional<String> failure = looked.failure()
+                .filter(any -> !check.automatic() || row.failures() >= HealthCheck.FAILURES_UNTIL_UNHEALTHY);
+        Optional<String> former = Optional.ofNullable(failures.get(looked.check()));
+        if (!failure.equals(former)) {
+            failures.compute(looked.check(), (index, before) -> failure.orElse(null));
             listener.onHealth(failures.values().stream().findFirst());
+        }
+        if (failure.isPresent() != former.isPresent()) {
             LogLine.info(getContext().getLog())
                     .serviceName(service)
                     .log(
                             "service {}: health check {}",
                             NetworkName.of(service),
-                            looked.failure().map(reason -> "failed: " + reason).orElse("passed"));
+                            failure.map(reason -> "failed: " + reason).orElse("passed"));
         }
         Rank before = verdicts.rank();
         boolean event = verdicts.judge(check, row, clock.instant());
@@ -134,7 +151,15 @@ public final class TerminatorHealth extends AbstractBehavior<TerminatorHealth.Co
         if (event) {
             listener.onEvent(passed);
         }
-        timers.startSingleTimer(looked.check(), new Look(looked.check()), check.interval());
+        timers.startSingleTimer(looked.check(), new Look(looked.check()), pause(check, row));
         return this;
+    }
+
+    /** An automatic check is rare, so it hurries to confirm a failure, and to notice its end. */
+    private static Duration pause(HealthCheck check, Row row) {
+        if (!check.automatic() || row.failures() == 0) {
+            return check.interval();
+        }
+        return row.failures() < HealthCheck.FAILURES_UNTIL_UNHEALTHY ? UNTIL_SECOND_OPINION : WHILE_FAILING;
     }
 }

@@ -23,9 +23,9 @@ final class Verdicts {
             length++;
         }
 
-        /** A server counts as healthy until its first check. */
-        boolean isPassing() {
-            return length == 0 || passing;
+        /** 0 after a check that has passed, and before the first one. */
+        int failures() {
+            return passing ? 0 : length;
         }
 
         private boolean triggers(HealthCheck.Action action, Instant now) {

@@ -93,9 +93,10 @@ public final class HostedTerminators {
                 .filter(each -> each.getKey().identity().equals(identity)
                         && each.getKey().service().equals(service))
                 .map(Map.Entry::getValue)
-                .flatMap(hosted -> dials
-                        .problem(hosted.now().key())
-                        .or(() -> hosted.failedCheck().map(reason -> "its health check fails: " + reason))
+                .flatMap(hosted -> hosted
+                        .failedCheck()
+                        .map(reason -> "its health check fails: " + reason)
+                        .or(() -> dials.problem(hosted.now().key()))
                         .stream())
                 .findFirst();
     }

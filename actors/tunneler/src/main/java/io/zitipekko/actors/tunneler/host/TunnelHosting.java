@@ -11,6 +11,7 @@ import io.zitipekko.actors.tunneler.overlay.Rank;
 import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
 import io.zitipekko.actors.tunneler.overlay.Terminator;
 import io.zitipekko.actors.tunneler.status.ChangeLog;
+import io.zitipekko.actors.tunneler.status.LastDials;
 import io.zitipekko.bodies.destination.ExceptedTargets;
 import io.zitipekko.transport.dial.TcpDialer;
 import io.zitipekko.transport.retry.LogOnce;
@@ -87,6 +88,7 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
             HostedTerminators table,
             ServerDialer servers,
             Function<HealthCheck, CompletionStage<Optional<String>>> probes,
+            LastDials dials,
             Clock clock) {}
 
     private record Checks(Object round, ActorRef<TerminatorHealth.Command> actor) {}
@@ -284,8 +286,12 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
     }
 
     private Behavior<Command> onHealth(Health health) {
-        checked(health.place(), health.round())
-                .ifPresent(known -> rank(health.place(), known, known.rank(), health.failure()));
+        checked(health.place(), health.round()).ifPresent(known -> {
+            if (known.failedCheck().isPresent() && health.failure().isEmpty()) {
+                parts.dials().forget(known.now().key());
+            }
+            rank(health.place(), known, known.rank(), health.failure());
+        });
         return this;
     }
 

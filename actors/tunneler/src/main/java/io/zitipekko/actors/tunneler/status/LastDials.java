@@ -129,6 +129,11 @@ public final class LastDials {
         byService.merge(service, success(), (last, now) -> last.ofRequest() && isRecent(last) ? last : now);
     }
 
+    /** The server was down and is back, so its former dials say nothing about the present. */
+    public void forget(String service) {
+        byService.remove(service);
+    }
+
     private Last success() {
         return new Last(clock.instant(), 0, "", false);
     }

@@ -221,7 +221,7 @@ final class LimitedEngineTest {
     private String check(HealthCheck.Probe probe) {
         AllowedTargets targets =
                 new AllowedTargets(AllowListTest.limits("--allow-target=127.0.0.1:" + good), TcpDialer.get(SYSTEM));
-        return result(new ServerProbes(SYSTEM, targets, Runnable::run, SystemRoots::trust)
+        return result(new ServerProbes(targets, Runnable::run, SystemRoots::trust)
                         .look(new HealthCheck(probe, PATIENCE, PATIENCE, List.of())))
                 .orElse("");
     }

@@ -49,6 +49,33 @@ final class HostConfigsTest {
                 .toString();
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+            'protocol': 'tcp', 'port': 80 | true
+            'protocol': 'tcp', 'port': 80, 'httpChecks': [] | true
+            'forwardProtocol': true, 'allowedProtocols': ['udp', 'tcp'], 'port': 80 | true
+            'protocol': 'tcp', 'port': 80, 'portChecks': [] | false
+            'protocol': 'tcp', 'port': 80, 'httpChecks': [{'url': 'http://db', 'interval': '1s', 'timeout': '1s'}] | false
+            'protocol': 'udp', 'port': 80 | false
+            'protocol': 'tcp', 'forwardPort': true, 'allowedPortRanges': [{'low': 80, 'high': 81}] | false
+            'protocol': 'tcp', 'port': 80, 'forwardAddress': true, 'allowedAddresses': ['10.0.0.0/8'] | false
+            'protocol': 'tcp', 'port': 80, 'proxy': {'type': 'http', 'address': 'proxy:3128'} | false
+            'protocol': 'tcp', 'port': 80, 'allowedSourceAddresses': ['10.0.0.0/8'] | false
+            """)
+    void onlyASingleTcpTargetWithoutChecksGetsOne(String fields, boolean checked) {
+        String json = ("{'address': 'db', " + fields + "}").replace('\'', '"');
+
+        assertThat(read("host.v1", json).get(0).checks().stream()
+                        .filter(HealthCheck::automatic)
+                        .map(check ->
+                                ((HealthCheck.Port) check.probe()).address().toString()))
+                .isEqualTo(checked ? List.of("tcp:db:80") : List.of());
+    }
+
     @Test
     void readsAFixedServerAndItsOptions() {
         HostTerminator terminator = read(

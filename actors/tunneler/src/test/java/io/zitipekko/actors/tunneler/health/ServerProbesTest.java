@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpsServer;
 import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.actors.tunneler.allow.AllowedTargets;
 import io.zitipekko.actors.tunneler.config.HealthCheck;
+import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.dial.TcpDialer;
 import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.CertificateAuthority;
@@ -42,7 +43,6 @@ final class ServerProbesTest {
     private final CertificateAuthority company = authority("company");
     private final AtomicReference<CertificateAuthority> trusted = new AtomicReference<>(company);
     private final ServerProbes probes = new ServerProbes(
-            system,
             new AllowedTargets(AllowList.OPEN, TcpDialer.get(system)),
             Runnable::run,
             () -> SystemRoots.under(List.of(trusted.get().certificate())));
@@ -91,6 +91,20 @@ final class ServerProbesTest {
         return probes.look(new HealthCheck(new HealthCheck.Http(url, "GET", "", 200, ""), DAY, PATIENT, List.of()))
                 .toCompletableFuture()
                 .join();
+    }
+
+    @Test
+    void aSystemThatWouldOpenWholeConnectionsRunsOnlyTheChecksOfTheConfig() {
+        AllowedTargets any = new AllowedTargets(AllowList.OPEN, TcpDialer.get(system));
+        ServerProbes loud = new ServerProbes(any, Runnable::run, SystemRoots::trust, () -> false);
+        ServerProbes quiet = new ServerProbes(any, Runnable::run, SystemRoots::trust, () -> true);
+        HealthCheck automatic = HealthCheck.automatic(
+                new TransportAddress("tcp", "127.0.0.2", server.getAddress().getPort()), PATIENT);
+        HealthCheck configured = new HealthCheck(automatic.probe(), DAY, PATIENT, List.of());
+
+        assertThat(loud.look(automatic).toCompletableFuture().join()).isEmpty();
+        assertThat(loud.look(configured).toCompletableFuture().join()).isPresent();
+        assertThat(quiet.look(automatic).toCompletableFuture().join()).isPresent();
     }
 
     @Test

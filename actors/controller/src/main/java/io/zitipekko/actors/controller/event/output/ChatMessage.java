@@ -16,14 +16,15 @@ import java.util.stream.Collectors;
  * An event as a message for people.
  *
  * @param title has only our own words, as have the link and the commands
- * @param requestId empty unless the event is about an access request
+ * @param subject for a notification: the id of an access request, or the name of what is down. It has no character that a chat parses
  * @param lines have whatever users can choose, so a chat must show them as plain text. None can imitate a second line
  */
-record ChatMessage(String title, String requestId, List<String> lines, Optional<Link> link, List<String> commands) {
+record ChatMessage(String title, String subject, List<String> lines, Optional<Link> link, List<String> commands) {
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9-]{0,63}");
     private static final Set<String> ENVELOPE =
             Set.of("namespace", "event_type", "eventType", "event_src_id", "timestamp");
     private static final int MAX_LINES = 40;
+    private static final int LONGEST_NAME = 64;
 
     record Link(String text, String url) {}
 
@@ -43,7 +44,12 @@ record ChatMessage(String title, String requestId, List<String> lines, Optional<
                     List.of());
         }
         return namespace.equals(OutageEvent.NAMESPACE)
-                ? new ChatMessage(outageTitle(event), "", outageLines(event), Optional.empty(), List.of())
+                ? new ChatMessage(
+                        outageTitle(event),
+                        harmless(event.path("name").asText()),
+                        outageLines(event),
+                        Optional.empty(),
+                        List.of())
                 : new ChatMessage(type, "", fields(event), Optional.empty(), List.of());
     }
 
@@ -81,6 +87,14 @@ record ChatMessage(String title, String requestId, List<String> lines, Optional<
         line(lines, "By", person.isEmpty() ? event.path("decider_identity_name").asText() : person);
         line(lines, "Comment", event.path("comment").asText());
         return lines;
+    }
+
+    /** In a code span, underscores are no markup. */
+    private static String harmless(String name) {
+        String plain = name.replaceAll("[^\\p{L}\\p{N} ._-]", "?");
+        return plain.codePointCount(0, plain.length()) <= LONGEST_NAME
+                ? "`" + plain + "`"
+                : "`" + plain.substring(0, plain.offsetByCodePoints(0, LONGEST_NAME)) + "…`";
     }
 
     private static String outageTitle(JsonNode event) {

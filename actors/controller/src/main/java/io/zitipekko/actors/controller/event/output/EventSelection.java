@@ -40,4 +40,9 @@ public final class EventSelection {
     public Line dropped(long count, Instant now) {
         return new Line("events.dropped", json.dropped(count, now));
     }
+
+    /** The namespaces of its subscriptions. */
+    public List<String> types() {
+        return subscriptions.stream().map(EventSubscription::type).distinct().toList();
+    }
 }

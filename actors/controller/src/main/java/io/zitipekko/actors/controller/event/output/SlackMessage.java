@@ -19,8 +19,8 @@ final class SlackMessage {
         if (!chat.commands().isEmpty()) {
             actions.add("Run `" + String.join("` or `", chat.commands()) + "`");
         }
-        String heading = chat.title() + (chat.requestId().isEmpty() ? "" : ": " + chat.requestId());
-        // Notifications and Mattermost show only this text, and Slack parses it. Ours are the only words in it.
+        String heading = chat.title() + (chat.subject().isEmpty() ? "" : ": " + chat.subject());
+        // Notifications and Mattermost show only this text, and Slack parses it. It has only our words and the subject.
         ObjectNode message = JsonNodeFactory.instance
                 .objectNode()
                 .put("text", (heading + "\n" + String.join("\n", actions)).strip())

@@ -44,6 +44,21 @@ final class SlackMessageTest {
     }
 
     @Test
+    void theNotificationOfAnOutageNamesItsSubjectWithoutMarkup() {
+        ObjectNode event = JsonNodeFactory.instance
+                .objectNode()
+                .put("namespace", "outage")
+                .put("event_type", "down")
+                .put("kind", "service")
+                .put("reason", "has a host, but <!here>");
+
+        assertThat(slack(event.put("name", "büro_db-1")).path("text").asText())
+                .isEqualTo("A service is down: `büro_db-1`");
+        assertThat(slack(event.put("name", "`<!here>\n@all")).path("text").asText())
+                .isEqualTo("A service is down: `???here???all`");
+    }
+
+    @Test
     void aRequestSaysWhoWantsWhatAndHowToApproveIt() {
         JsonNode message = slack(request("alice").put("reason", "incident 412"));
 
