@@ -18,10 +18,22 @@ done
 write_checksums "$files"
 
 list=$(buildah manifest create "$name-$$")
-trap 'buildah manifest rm "$list" >/dev/null' EXIT
+stranger=$(mktemp -d)
+trap 'rm -r "$stranger"; buildah manifest rm "$list" >/dev/null' EXIT
 for archive in "$files"/*.image.tar; do buildah manifest add "$list" "oci-archive:$archive"; done
 buildah manifest push --all "$list" "docker://$image:$version"
 helm push "$files/$name.chart.tgz" "oci://$charts"
+
+# GitHub makes a new package private, even in a public repository.
+private=$(gh repo view --json isPrivate --jq .isPrivate)
+if [ "$private" != true ]; then
+  echo '{"auths": {}}' >"$stranger/config.json"
+  closed=()
+  buildah pull --quiet --policy always --authfile "$stranger/config.json" "docker://$image:$version" || closed+=("$image")
+  DOCKER_CONFIG=$stranger helm pull --registry-config "$stranger/config.json" --destination "$stranger" --version "$version" "oci://$charts/ziti-pekko" \
+    || closed+=("$charts/ziti-pekko")
+  [ ${#closed[@]} = 0 ] || die "users without a login cannot pull ${closed[*]}: make each package public in its settings, and run this again"
+fi
 
 # The release appears last and whole, so that whoever sees it can also pull its image and its chart.
 gh release view "$tag" >/dev/null 2>&1 || gh release create "$tag" --draft --verify-tag --title "ziti-pekko $version" --notes "$(notes)"

@@ -34,6 +34,7 @@ class ReleaseScriptTest {
                         "packaging/release/files.sh",
                         "packaging/release/publish.sh",
                         "packaging/release/advisories.sh",
+                        "packaging/release/accepted-advisories.toml",
                         "packaging/commit.sh",
                         "packaging/maven/address.sh",
                         "packaging/maven/program.sh");
@@ -104,7 +105,7 @@ class ReleaseScriptTest {
     @Test
     void onlyATaggedCommitWithAllItsFilesIsPublishedAndItsReleaseAppearsLast() throws Exception {
         for (String program : new String[] {"buildah", "helm", "gh"}) {
-            tree.write("bin/" + program, "#!/bin/sh\necho \"${0##*/} $*\"\n[ \"$2\" != view ]\n");
+            tree.write("bin/" + program, "#!/bin/sh\necho \"${0##*/} $*\"\n[ \"$1 $2\" != 'release view' ]\n");
         }
         tree.commit();
         String publish = "packaging/release/publish.sh dist/release-0.7.0 example.net/image example.net/charts";
@@ -121,6 +122,12 @@ class ReleaseScriptTest {
 
         assertThat(tree.attempt(publish).output()).contains("lacks ziti-pekko-client-0.7.0-macos-x64.cdx.json");
         tree.run("cd dist/release-0.7.0; touch ziti-pekko-client-0.7.0-{macos-{x64,arm64},windows-x64}.cdx.json");
+
+        tree.run("mkdir -p target; cp bin/helm target/helm; echo '[ $1 != pull ]' >>bin/helm");
+        assertThat(tree.attempt(publish).output())
+                .contains("without a login cannot pull example.net/charts/ziti-pekko:")
+                .doesNotContain("gh release");
+        tree.run("cp target/helm bin/helm");
 
         String calls = tree.run(publish);
 
@@ -173,6 +180,25 @@ class ReleaseScriptTest {
 
         assertThat(result.output()).contains(message);
         assertThat(result.code()).as(result.output()).isEqualTo(code);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "reason = \\\"Disputed.\\\" | 30 | --config packaging/release/accepted-advisories.toml",
+                "'' | 30 | the exception for CVE-1",
+                "reason = \\\"Disputed.\\\" | 400 | the exception for CVE-1"
+            })
+    void anAcceptedAdvisoryNeedsAReasonAndAnExpiry(String reason, int days, String output) throws Exception {
+        tree.write("bin/osv-scanner", "#!/bin/sh\necho \"$*\"\n");
+        tree.run(
+                "printf '%s\\n' '[[IgnoredVulns]]' 'id = \"CVE-1\"' \"" + reason + "\" \"ignoreUntil = $(date -d '"
+                        + days
+                        + " days' +%F)\" >>packaging/release/accepted-advisories.toml; echo '{\"components\": []}' >a.cdx.json");
+
+        assertThat(tree.attempt("packaging/release/advisories.sh a.cdx.json").output())
+                .contains(output);
     }
 
     @Test
