@@ -137,6 +137,8 @@ tunneler:
   tokenSecret: ""
   # The only targets that the network may reach through it, such as "*.shop.svc.cluster.local" or 10.96.0.0/12:5432. If empty, all that a pod can reach.
   allowTargets: []
+  # Further options of 'up', such as --no-direct.
+  options: []
   # Name of a ConfigMap. Its key ca.crt holds additional CAs to trust for join.url.
   authorities: ""
   storage: 100Mi

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks the container image and the Helm chart as far as this machine allows without a container engine: tests/system/image.sh FOLDER-OF-PACKAGES
+# Checks the container image and the Helm chart, first without a container engine: tests/system/image.sh FOLDER-OF-PACKAGES
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 . tests/system/support/steps.sh
@@ -90,6 +90,25 @@ if command -v helm >/dev/null; then
   tests/system/image/chart.sh "$packages.chart.tgz"
 else
   without "the checks of the chart: helm is not on the PATH"
+fi
+
+if [ "$(id -u)" = 0 ] && command -v micromamba >/dev/null; then
+  for tool in runc:runc containerd:containerd dockerd:docker.io; do
+    PATH=$PATH:/usr/sbin from_debian "${tool%:*}" "${tool#*:}"
+    PATH=$PATH:$work/${tool#*:}/usr/bin:$work/${tool#*:}/usr/sbin
+  done
+  micromamba create -y -q -p "$work/engines" -c conda-forge kubernetes-{server,node,client}=1.34 etcd coredns cni-plugins docker-compose >"$work/conda.log" 2>&1
+  export PATH=$work/engines/bin:$PATH CNI_PATH=$work/engines/lib/cni
+fi
+lacking=$(for tool in docker{,d,-compose} containerd iptables pebble coredns helm etcd kube{ctl,let,-{apiserver,controller-manager,scheduler,proxy}}; do
+  PATH=$PATH:/usr/sbin command -v "$tool" >/dev/null || printf ' %s' "$tool"
+done)
+if [ -n "$lacking" ]; then
+  without "a run with Docker and Kubernetes: the PATH lacks$lacking"
+elif ! unshare --net --mount --pid --fork true 2>/dev/null; then
+  without "a run with Docker and Kubernetes: it needs root"
+else
+  tests/system/image/containers.sh "$dist"
 fi
 
 say "the image and the chart work"

@@ -9,8 +9,8 @@
 {{- $home := printf "/var/lib/%s/up" .Chart.Name }}
 {{- /* The audience of a service account's token must be spelled as the network does. */}}
 {{- $url := regexReplaceAll "(:443)?/*(#|$)" ($join.url | default "") "${2}" }}
-{{- $limits := list }}
-{{- range $own.allowTargets }}{{ $limits = append $limits (printf "--allow-target=%s" .) }}{{ end }}
+{{- $options := concat (list "--home" $home "--allow-name=none" "--allow-route=none") ($own.options | default list) }}
+{{- range $own.allowTargets }}{{ $options = append $options (printf "--allow-target=%s" .) }}{{ end }}
 {{- $env := $own.env | default list }}
 {{- $mounts := list (dict "name" "data" "mountPath" (dir $home)) (dict "name" "tmp" "mountPath" "/tmp") }}
 {{- if $own.authorities }}
@@ -63,7 +63,7 @@ spec:
             - -ec
             - |
               former=$(ls {{ $home }}/identities/*.json 2>/dev/null) || true
-              if ! {{ .Chart.Name }} up "$@" --enroll-only --home {{ $home }}; then
+              if ! {{ .Chart.Name }} up "$@" --enroll-only; then
                 # A token that has expired must not stop a replica that needs none.
                 [ -n "$former" ]
                 echo "warning: the token was not used, so this replica keeps its identity"
@@ -71,8 +71,10 @@ spec:
                 # The former identity may be revoked, and the pod would then never be ready.
                 for file in $former; do mv "$file" "$file.old"; done
               fi
+              # 'up' would keep a limit that the values no longer have.
+              rm -f {{ $home }}/limits
             - enroll
-          args: {{ concat (list $url "/run/token/token" | compact) ($limits | default (list "--allow-target=any")) | toJson }}
+          args: {{ concat (list $url "/run/token/token" | compact) $options | toJson }}
           env:
             {{- with $join.token }}
             # Another token restarts the pods.
@@ -88,11 +90,7 @@ spec:
       containers:
         - name: tunneler
           {{- include "image" . | nindent 10 }}
-          {{- if $join.rule }}
-          args: {{ concat (list "up" $url "--join" $join.rule "--oidc-token-file" "/run/token/token" "--home" $home) $limits | toJson }}
-          {{- else }}
-          args: [ tunnel, host, --identity-dir, {{ $home }}/identities{{ range $limits }}, {{ quote . }}{{ end }} ]
-          {{- end }}
+          args: {{ concat (list "up") (empty $join.rule | ternary list (list $url "--join" $join.rule "--oidc-token-file" "/run/token/token")) $options | toJson }}
           env:
             - { name: ZITI_PEKKO_HEAP, value: {{ $own.heap | default "" | quote }} }
             - { name: ZITI_PEKKO_READY_PORT, value: "1281" }

@@ -83,7 +83,7 @@ refuses loadBalancers --set 'loadBalancers={0.0.0.0/0}'
 with
 has_times 0 tunneler
 with --set tunneler.replicas=2,tunneler.tokenSecret=key
-has 'args: [ tunnel, host, --identity-dir, /var/lib/ziti-pekko/up/identities ]'
+has 'args: ["up","--home","/var/lib/ziti-pekko/up",'
 has 'secretName: "key"'
 has_times 1 'mountPath: /run/token'
 has_times 0 NET_ADMIN
@@ -97,15 +97,38 @@ with --set tunneler.replicas=2,tunneler.tokenSecret=key --kube-version v1.33.5
 has 'successThreshold: 3'
 refuses 'needs tunneler.tokenSecret' --set tunneler.replicas=1
 
+token=eyJ.secret.token
+with --set secret=,join.url=https://net.example.com/,join.token=$token,tunneler.authorities=own --set 'tunneler.allowTargets={*.shop.svc.cluster.local}'
+for absent in -controller -router tls.key $token; do has_times 0 "$absent"; done
+has 'replicas: 1'
+has 'args: ["https://net.example.com","/run/token/token",'
+has 'secretName: "net-ziti-pekko-token"'
+for line in '"--allow-target=*.shop.svc.cluster.local"' 'value: /run/authorities/ca.crt'; do has_times 2 "$line"; done
+with --set secret=,join.tokenSecret=key,tunneler.replicas=0
+has 'replicas: 0'
+has_times 0 'kind: Secret'
+with --set 'join.url=https://ziti.example.com:443/#ca=PIN,join.rule=pods'
+has 'audience: "https://ziti.example.com#ca=PIN"'
+has 'serviceAccountName: net-ziti-pekko-tunneler'
+has_times 0 volumeClaimTemplates
+refuses 'needs a token' --set join.url=https://net.example.com
+refuses 'needs join.url' --set join.rule=pods
+refuses 'only one of' --set join.token=$token,join.tokenSecret=key
+refuses 'use --set-file' --set join.token=token.txt
+refuses 'set tunneler.allowTargets' --set "join.token=ziti-pekko up $token --allow-target 10.0.0.1"
+refuses url --set join.url=net.example.com,join.token=$token
+
 for node in controller router tunneler; do
   with --set tunneler.replicas=1,tunneler.tokenSecret=key --set "$node.nodeSelector.disk=ssd,$node.tolerations[0].key=edge,$node.storageClass=fast,$node.podLabels.team=net,$node.podAnnotations.note=own" \
     --set "$node.env[0].name=ZITI_PEKKO_LOG,$node.env[0].value=DEBUG,$node.priorityClassName=high"
   for line in 'nodeSelector: {"disk":"ssd"}' 'tolerations: [{"key":"edge"}]' 'storageClassName: "fast"' 'team: net' 'annotations: {"note":"own"}' \
-    'value: DEBUG' 'priorityClassName: "high"'; do has_times 1 "$line"; done
+    'priorityClassName: "high"'; do has_times 1 "$line"; done
+  # The tunneler's enrollment gets the variables too, because it may need a proxy.
+  has_times "$([ $node = tunneler ] && echo 2 || echo 1)" 'value: DEBUG'
 done
 
 # 'helm upgrade --reuse-values' renders without the keys that a later chart added.
-with --set controller.metrics=null,controller.public=null,loadBalancers=null,controller.podManagementPolicy=null,router.addresses=null,router.service=null,tunneler=null
+with --set controller.metrics=null,controller.public=null,loadBalancers=null,controller.podManagementPolicy=null,router.addresses=null,router.service=null,tunneler=null,join=null
 has_times 2 'podManagementPolicy: Parallel'
 
 # From here on, a value stands in for what 'lookup' finds in the cluster.
@@ -122,4 +145,5 @@ with --set controller.replicas=3,upgradeWhileDegraded=true --set-json "$(found c
 with --set-json "$(found controller 1 0 OrderedReady)"
 has 'podManagementPolicy: OrderedReady'
 refuses 'would lose quorum' --set-json "$(found controller 3 3)"
+refuses 'runs a network of its own' --set join.token=$token --set-json "$(found controller 1 1)"
 echo "the chart works"

@@ -196,11 +196,15 @@ copy_sources() { # FOLDER
   git ls-files -z --cached --others --exclude-standard | tar -c --null --ignore-failed-read -T - | tar -x -C "$1"
 }
 
-# Builds the last release before this commit. On a release's own commit, that is the previous one.
+# Prints the commit of the last release before this one. On a release's own commit, that is the previous one.
+last_release() {
+  # By its subject, because a clone may lack the tags.
+  git -C "$root" log --format='%h %s' 'HEAD^@' | awk '/^[0-9a-f]+ release: make [0-9]/ && !found++ { print $1 }'
+}
+
 build_last_release() { # FOLDER
   local commit
-  # By its subject, because a clone may lack the tags.
-  commit=$(git log --format='%h %s' 'HEAD^@' | awk '/^[0-9a-f]+ release: make [0-9]/ && !found++ { print $1 }')
+  commit=$(last_release)
   [ -n "$commit" ] || fail "the history has no commit 'release: make VERSION': in a shallow clone, run 'git fetch --unshallow'"
   mkdir "$1"
   git archive "$commit" | tar -x -C "$1"

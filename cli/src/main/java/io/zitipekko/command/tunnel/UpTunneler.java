@@ -137,10 +137,13 @@ public final class UpTunneler {
             SocksOptions.Opened proxy = socks.open(tunnel, state, true);
             LocalRequests.serve(tunnel, options.home, Optional.of(proxy.client()));
             ServiceSummary.print(tunnel.engine());
-            Invocation.out()
-                    .println("Programs reach services only through a proxy, because "
-                            + reason(unavailable, identities, limits));
-            Invocation.out().println(proxy.guide());
+            // Neither root nor the proxy would then reach anything.
+            if (!limits.interceptsNothing()) {
+                Invocation.out()
+                        .println("Programs reach services only through a proxy, because "
+                                + reason(unavailable, identities, limits));
+                Invocation.out().println(proxy.guide());
+            }
             return tunnel.untilStopped();
         }
     }

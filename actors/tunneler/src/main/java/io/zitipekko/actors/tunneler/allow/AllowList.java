@@ -205,6 +205,12 @@ public record AllowList(
                 .orElse(true);
     }
 
+    /** Whether the machine's programs may reach no name and no address, as on one that only hosts. */
+    public boolean interceptsNothing() {
+        return Stream.of(Kind.NAME, Kind.ROUTE)
+                .allMatch(kind -> rules(kind).filter(List::isEmpty).isPresent());
+    }
+
     /** Why the machine hosts nothing at all. */
     public Optional<String> noHost() {
         return rules(Kind.TARGET)

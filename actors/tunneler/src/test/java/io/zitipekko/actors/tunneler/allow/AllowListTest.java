@@ -99,6 +99,14 @@ final class AllowListTest {
     }
 
     @Test
+    void aMachineInterceptsNothingOnlyWithoutNamesAndRoutes() {
+        assertThat(limits("--allow-name=none --allow-route=none").interceptsNothing())
+                .isTrue();
+        assertThat(limits("--allow-name=none").interceptsNothing()).isFalse();
+        assertThat(AllowList.STRICT.interceptsNothing()).isFalse();
+    }
+
+    @Test
     void aLaterRunReplacesOnlyItsOwnKindsAndStrictNeverWidens() {
         AllowList earlier = limits("--strict --allow-target=a.test --allow-route=192.0.2.0/24");
 
