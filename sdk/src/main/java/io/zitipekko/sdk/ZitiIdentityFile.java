@@ -12,6 +12,7 @@ import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.identity.pem.WholeFile;
+import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.system.SystemText;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -51,6 +53,8 @@ public record ZitiIdentityFile(
      * @throws IllegalArgumentException when there is no controller, a URL is unusable, or only one of {@code cert} and
      *     {@code key} is given
      */
+    private static final LogOnce DROPPED = LogOnce.daily(InstantSource.system());
+
     public ZitiIdentityFile {
         if (controllers.isEmpty()) {
             throw new IllegalArgumentException("identity without a controller (expected: ztAPI or ztAPIs)");
@@ -77,8 +81,10 @@ public record ZitiIdentityFile(
      */
     public static ZitiIdentityFile read(Path file) throws IOException {
         String text = text(file);
-        JsonText.dropped(text).ifPresent(part -> LoggerFactory.getLogger(ZitiIdentityFile.class)
-                .warn("identity file {}: {}", file, part));
+        JsonText.dropped(text)
+                .ifPresent(part -> DROPPED.log(
+                        line -> LoggerFactory.getLogger(ZitiIdentityFile.class).warn(line),
+                        "identity file " + file.toAbsolutePath() + ": " + part));
         try {
             return parse(text);
         } catch (IllegalArgumentException e) {

@@ -98,7 +98,6 @@ final class RunningServer {
 
     private final Optional<ReadyPort> readyPort = ReadyPort.wanted();
 
-    private volatile List<String> mistakesOfRouter = List.of();
     private Optional<OwnRouter> ownRouter = Optional.empty();
     private CompletableFuture<?> trusting = CompletableFuture.completedFuture(null);
     private final LogOnce untrusted = new LogOnce();
@@ -162,7 +161,6 @@ final class RunningServer {
                                         null, ROUTER_FIRST.toMillis(), TimeUnit.MILLISECONDS));
                     }
                     running = new Controller(config, node);
-                    node.noteMistakesOfRouter(mistakesOfRouter);
                     ready.complete(null);
                 })));
         if (!hasStarted(ready)) {
@@ -188,11 +186,7 @@ final class RunningServer {
             CompletableFuture<Router> listening = new CompletableFuture<>();
             routerStart = CompletableFuture.anyOf(listening, exit);
             inThread("router", () -> {
-                int code = router.run((settings, node) -> {
-                    mistakesOfRouter = RouterConfigReader.readMistakes(home.routerFile());
-                    latest().node().noteMistakesOfRouter(mistakesOfRouter);
-                    listening.complete(new Router(settings, node));
-                });
+                int code = router.run((settings, node) -> listening.complete(new Router(settings, node)));
                 // The network needs its controller also without this router.
                 if (!router.isDecommissioned()) {
                     exit.complete(code);

@@ -123,18 +123,9 @@ public final class RouterConfigReader {
     static RouterSettings readForRun(Path file, Section root, List<String> warnings, Clock clock) {
         RouterConfigReader reader = new RouterConfigReader(file, root);
         RouterSettings settings = reader.settings(clock);
-        warnings.addAll(reader.mistakes());
+        warnings.addAll(settings.mistakes());
         ConfigFiles.ofOpenZiti(root, file).ifPresent(warnings::add);
         return settings;
-    }
-
-    /** The warnings that an administrator should act on. The certificates must exist. */
-    public static List<String> readMistakes(Path file) {
-        return YamlFile.read(file, System.getenv()::get, root -> {
-            RouterConfigReader reader = new RouterConfigReader(file, root);
-            ReloadingIdentity.close(List.of(reader.settings(Clock.systemUTC()).identity()));
-            return reader.mistakes();
-        });
     }
 
     private List<String> mistakes() {
@@ -217,6 +208,8 @@ public final class RouterConfigReader {
                 MaxStaleness.read(root));
         Supplier<Identity> reloading = ReloadingIdentity.start(config, clock);
         Optional<RouterSettings.Edge> edge = edge(identity, reloading, basics.endpointsFile(), clock);
+        Optional<Section> metrics = root.section("metrics");
+        metrics.ifPresent(section -> section.ignore("messageQueueSize", "eventQueueSize"));
         RouterSettings settings = new RouterSettings(
                 new RouterId(identity.token()),
                 reloading,
@@ -230,15 +223,14 @@ public final class RouterConfigReader {
                 forwarding(),
                 basics.csr(),
                 file.toAbsolutePath().resolveSibling(""),
-                root.section("metrics")
-                        .flatMap(m -> m.duration("reportInterval"))
-                        .orElse(Duration.ofMinutes(1)),
+                metrics.flatMap(m -> m.duration("reportInterval")).orElse(Duration.ofMinutes(1)),
                 HealthChecksSection.read(
                         root, WebSection.ofRouter(file, warnings, clock).servers(root, reloading, identity)),
                 FleetSection.ofRouter(root, ctrl),
                 tunnel,
                 AllowSection.read(root),
-                TlsSection.listenerLimits(root));
+                TlsSection.listenerLimits(root),
+                List.of());
         settings.link().listeners().stream()
                 .map(listener -> listener.advertise())
                 .filter(address -> !address.type().equals("tls"))
@@ -248,7 +240,7 @@ public final class RouterConfigReader {
         FixedLimits.checkRouter(root);
         LogConfig.check(root);
         root.ignore("profile", "trace", "plugins", "enableDebugOps");
-        return settings;
+        return settings.withMistakes(mistakes());
     }
 
     private void warnOfLoopback(RouterSettings settings) {

@@ -308,7 +308,7 @@ final class RouterConfigReaderTest {
 
         assertThat(warnings)
                 .anyMatch(w -> w.contains("colour has no effect"))
-                .anyMatch(w -> w.contains("metrics.messageQueueSize has no effect"))
+                .anyMatch(w -> w.contains("these keys have no effect here") && w.contains("metrics.messageQueueSize"))
                 .anyMatch(w -> w.contains("edge.heartbeatIntervalSeconds"))
                 .anyMatch(w -> w.contains("these keys have no effect here")
                         && w.contains("link.listeners[0].options.outQueueSize"))

@@ -16,5 +16,7 @@ public record StatusBody(
         @Doc("Those of the controller that answers.") @Since("0.6.0") Optional<BackupsBody> backups,
         @Doc("Fleets whose routers still run an earlier installation.") @Since("0.6.0")
                 Optional<List<HealthBody.Problem>> restartsDue,
-        @Doc("A recent restore, and the mistakes in the config files of the server that answers.") @Since("0.7.0")
+        @Doc(
+                        "A recent restore, and the mistakes in the config files of the routers and of the controller that answers.")
+                @Since("0.7.0")
                 Optional<List<WarningBody>> warnings) {}

@@ -101,6 +101,8 @@ public final class ControlHeader {
     public static final int RESTART_DUE = 50_013;
     /** 50107: bool. */
     public static final int OVERLOADED = 50_014;
+    /** 50107: string, one mistake on each line. */
+    public static final int CONFIG_MISTAKES = 50_015;
     /** 50180: string. */
     public static final int TERMINATOR_BINDING = 50_180;
     /** 50181: bytes, a bitmap of the buckets whose terminators are all listed. */

@@ -2,6 +2,7 @@ package io.zitipekko.transport.control;
 
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -13,10 +14,17 @@ import java.util.stream.Collectors;
  * @param restartDue whether its installation has changed since it started
  * @param overloaded whether it has turned clients away within the last minute
  * @param unreachable why it cannot dial the link listeners of other routers, by their ids
+ * @param mistakes those of its config file
  */
-public record RouterReport(String absence, boolean restartDue, boolean overloaded, Map<String, String> unreachable) {
-    public static final RouterReport NONE = new RouterReport("", false, false, Map.of());
+public record RouterReport(
+        String absence,
+        boolean restartDue,
+        boolean overloaded,
+        Map<String, String> unreachable,
+        List<String> mistakes) {
+    public static final RouterReport NONE = new RouterReport("", false, false, Map.of(), List.of());
     private static final int MOST_PEERS = 64;
+    private static final int MOST_MISTAKES = 8;
     private static final int LONGEST_TEXT = 400;
 
     public Message toMessage() {
@@ -24,6 +32,12 @@ public record RouterReport(String absence, boolean restartDue, boolean overloade
                 .string(ControlHeader.OUTSIDE_ACTOR_CLUSTER, line(absence))
                 .bool(ControlHeader.RESTART_DUE, restartDue)
                 .bool(ControlHeader.OVERLOADED, overloaded)
+                .string(
+                        ControlHeader.CONFIG_MISTAKES,
+                        mistakes.stream()
+                                .limit(MOST_MISTAKES)
+                                .map(RouterReport::line)
+                                .collect(Collectors.joining("\n")))
                 .build();
         return Message.of(
                 ControlContentType.ROUTER_REPORT,
@@ -47,7 +61,14 @@ public record RouterReport(String absence, boolean restartDue, boolean overloade
                         .limit(MOST_PEERS)
                         .map(peer -> line(peer).split("\t", 2))
                         .filter(peer -> peer.length == 2)
-                        .collect(Collectors.toMap(peer -> peer[0], peer -> peer[1], (first, second) -> first)));
+                        .collect(Collectors.toMap(peer -> peer[0], peer -> peer[1], (first, second) -> first)),
+                message.headers()
+                        .string(ControlHeader.CONFIG_MISTAKES)
+                        .orElse("")
+                        .lines()
+                        .limit(MOST_MISTAKES)
+                        .map(RouterReport::line)
+                        .toList());
     }
 
     private static String line(String text) {

@@ -247,7 +247,7 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
         absence = settings.fleet().map(port -> new Absence(port, FleetMember::warn));
         Overload overload = NodeLoad.get(system).overload();
         metrics.totals(() -> Map.of("handshakes.turned_away", overload.turnedAway()));
-        selfReports = new RouterReports(connections, links, absence, overload);
+        selfReports = new RouterReports(connections, links, absence, overload, settings.mistakes());
         tracer = Tracer.ofNode(context.getSystem());
         ActorRef<Command> self = context.getSelf();
         linkRegistry = context.spawn(
@@ -515,6 +515,11 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
         getContext().watch(controllers);
         settings.fleet().ifPresent(this::join);
         timers.startTimerWithFixedDelay(new ReportSelf(), RouterReports.EVERY);
+        if (!settings.mistakes().isEmpty()) {
+            // Whoever has just edited the file looks at the status at once.
+            ActorRef<Command> own = getContext().getSelf();
+            var unusedRegistration = connections.onChange(controller -> own.tell(new ReportSelf()));
+        }
         timers.startTimerWithFixedDelay(new ReadMetrics(), RouterMetrics.TICK);
         timers.startTimerWithFixedDelay(new ReportMetrics(), settings.metricsInterval());
         timers.startTimerWithFixedDelay(new ReportEnded(), MetricsReports.ENDED_EVERY);

@@ -45,6 +45,7 @@ import java.util.function.Supplier;
  * @param tunnel settings of its tunneler, if it hosts or dials services itself
  * @param allowed the limits that its owner has set, for its tunneler and its terminators
  * @param listenerLimits limits of its TLS listeners
+ * @param mistakes those of its config file, which it tells its controllers
  */
 public record RouterSettings(
         RouterId id,
@@ -62,7 +63,8 @@ public record RouterSettings(
         Optional<FleetPort> fleet,
         Optional<Tunnel> tunnel,
         AllowList allowed,
-        ListenerLimits listenerLimits) {
+        ListenerLimits listenerLimits,
+        List<String> mistakes) {
     public RouterSettings {
         Objects.requireNonNull(id, "id");
         Objects.requireNonNull(identity, "identity");
@@ -100,11 +102,20 @@ public record RouterSettings(
                 fleet,
                 Optional.empty(),
                 AllowList.OPEN,
-                ListenerLimits.DEFAULT);
+                ListenerLimits.DEFAULT,
+                List.of());
     }
 
     /** The same, with these limits in place of those of the same kind. */
     public RouterSettings allowing(AllowList other) {
+        return with(other.over(allowed), mistakes);
+    }
+
+    public RouterSettings withMistakes(List<String> found) {
+        return with(allowed, List.copyOf(found));
+    }
+
+    private RouterSettings with(AllowList limits, List<String> found) {
         return new RouterSettings(
                 id,
                 identity,
@@ -120,8 +131,9 @@ public record RouterSettings(
                 watching,
                 fleet,
                 tunnel,
-                other.over(allowed),
-                listenerLimits);
+                limits,
+                listenerLimits,
+                found);
     }
 
     /** A router without web servers that joins no actor cluster. */

@@ -141,6 +141,7 @@ public final class StatusCommand implements Callable<Integer> {
                                 backups.problem().isPresent()
                                         ? "none"
                                         : "none yet: the first follows a minute after the start");
+        text += backups.problem().isPresent() ? " (the controller's problem is above)" : "";
         String verdict =
                 backups.problem().isPresent() ? "PROBLEM" : backups.latest().isPresent() ? "ok" : "warning";
         Invocation.out().printf("%-8s %-13s %s%n", verdict, "backups", Terminal.text(text));

@@ -94,11 +94,12 @@ public final class WebSection {
         List<WebServer> out = new ArrayList<>();
         for (Section w : root.sections("web")) {
             String name = w.requiredText("name");
+            List<Section> bindPoints = w.sections("bindPoints");
             Optional<IdentityConfig> own = w.section("identity")
                     .map(IdentitySection::read)
                     .map(config -> presented.apply(
                             config,
-                            w.sections("bindPoints").stream()
+                            bindPoints.stream()
                                     .filter(b -> !b.has("identity"))
                                     .map(b -> hostAndPort(b, "address"))
                                     .toList()));
@@ -110,7 +111,7 @@ public final class WebSection {
                 continue;
             }
             List<BindPoint> points = new ArrayList<>();
-            for (Section b : w.sections("bindPoints")) {
+            for (Section b : bindPoints) {
                 if (b.has("identity")) {
                     b.tolerate("identity");
                     warnings.add(file + ": " + b.at("identity")

@@ -218,7 +218,7 @@ public final class ControllerNode {
                                 context.clock())),
                         "ziti-outages",
                         Props.empty());
-        diagnosis.noteConfigMistakes("controller", file.mistakes());
+        diagnosis.noteConfigMistakes(file.mistakes());
         diagnosis.watchSettings(new MemberSettings(context.cluster(), SettingsDigests.of(file))::problem);
         Optional<ControllerMetrics> metrics =
                 file.web().stream().anyMatch(web -> web.bindings().contains("metrics"))
@@ -263,11 +263,6 @@ public final class ControllerNode {
     /** Shows the state of scheduled backups in {@code status}. */
     public void watchBackups(Supplier<BackupsBody> state) {
         controller.running().diagnosis().watchBackups(state);
-    }
-
-    /** Shows the mistakes in the config file of the router in this process in {@code status}. */
-    public void noteMistakesOfRouter(List<String> mistakes) {
-        controller.running().diagnosis().noteConfigMistakes("router", mistakes);
     }
 
     public ControllerContext context() {

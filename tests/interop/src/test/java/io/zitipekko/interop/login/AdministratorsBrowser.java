@@ -63,6 +63,7 @@ abstract class AdministratorsBrowser {
                 home.controllerFile(),
                 """
 
+                History: {}
                 events:
                   chat:
                     subscriptions: [{type: alert}]

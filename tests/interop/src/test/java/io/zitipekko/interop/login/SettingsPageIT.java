@@ -189,8 +189,7 @@ final class SettingsPageIT extends AdministratorsBrowser {
                         Optional.of("has no recent backup: the disk is full"),
                         Optional.of(new BackupsBody.Schedule(now, 7, true))));
         checks("Folder /mnt/<b>nas</b>", "Encrypted Yes", "Next", "the disk is full", "on the same disk");
-        network.controller().noteMistakesOfRouter(List.of("router.yml: Allow has no effect"));
-        open("overview", "A config file has a mistake", "router.yml: Allow has no effect");
+        open("overview", "A config file has a mistake", "History has no effect: did you mean history?");
         checks();
     }
 

@@ -2,6 +2,7 @@ package io.zitipekko.local.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
 import io.zitipekko.bodies.BackupsBody;
@@ -122,8 +123,9 @@ final class ScheduledBackupsIT {
             assertThat(status.out())
                     .containsPattern("warning +restore .* from " + missing.group(1) + " to .* revoke again")
                     .containsPattern("PROBLEM +backups")
-                    .containsPattern("warning +config .*controller.yml: line .* remove the line '---'")
-                    .containsPattern("warning +config .*router.yml: Allow has no effect: did you mean allow");
+                    .containsPattern("warning +config .*controller.yml: line .* remove the line '---'");
+            await().untilAsserted(() -> assertThat(other.attempt("status").out())
+                    .containsPattern("warning +config +router 'router1' .* Allow has no effect: did you mean allow"));
         }
     }
 

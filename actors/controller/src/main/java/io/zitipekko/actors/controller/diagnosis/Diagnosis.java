@@ -110,11 +110,11 @@ public final class Diagnosis {
     private final ProviderHealth providers;
     private final MachineGaps machines;
     private final MemberProblems members;
-    private final Warnings warnings = new Warnings();
 
     /** A host that loses its right leaves no other trace, and the fix must name it. */
     private final Map<ServiceId, IdentityId> lastHosts = new ConcurrentHashMap<>();
 
+    private volatile List<String> ownMistakes = List.of();
     private volatile List<Webhook> webhooks = List.of();
     private volatile BooleanSupplier overloaded = () -> false;
     private volatile History history = History.OFF;
@@ -273,13 +273,13 @@ public final class Diagnosis {
                         Background.THREADS);
     }
 
-    /** @param node this controller, or the router in its process */
-    public void noteConfigMistakes(String node, List<String> mistakes) {
-        warnings.ofConfigFile(node, mistakes);
+    /** @param mistakes those of this controller's config file */
+    public void noteConfigMistakes(List<String> mistakes) {
+        ownMistakes = List.copyOf(mistakes);
     }
 
     public List<WarningBody> warnings() {
-        return warnings.all(model.view(), clock.instant());
+        return Warnings.of(model.view(), fabric, ownMistakes, clock.instant());
     }
 
     /** The routers that wait for a restart with a new release. */

@@ -1,35 +1,41 @@
 package io.zitipekko.actors.controller.diagnosis;
 
+import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.EdgeRouter;
+import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.HistoryLosses;
 import io.zitipekko.bodies.WarningBody;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 
-/** What an administrator should act on, although the network is healthy. Thread-safe. */
+/** What an administrator should act on, although the network is healthy. */
 final class Warnings {
     /** The history shows the gap for as long as it keeps that time. */
     private static final Duration RESTORE_SHOWN_FOR = Duration.ofDays(7);
 
-    private final Map<String, List<String>> mistakes = new ConcurrentSkipListMap<>();
+    /** The routers of a fleet may all have the same mistake. */
+    private static final int MOST_OF_ROUTERS = 20;
 
-    /** @param node this controller, or the router in its process */
-    void ofConfigFile(String node, List<String> texts) {
-        mistakes.put(node, List.copyOf(texts));
-    }
+    private Warnings() {}
 
-    List<WarningBody> all(ModelView view, Instant now) {
+    /** @param mistakes those of this controller's config file */
+    static List<WarningBody> of(ModelView view, FabricDirectory fabric, List<String> mistakes, Instant now) {
+        Stream<String> ofRouters = view.all(EdgeRouters.TYPE).stream()
+                .sorted(Comparator.comparing(EdgeRouter::name))
+                .flatMap(router -> fabric.reportOf(router.id()).mistakes().stream()
+                        .map(text -> "router " + Names.quoted(router.name()) + " reports: " + text))
+                .limit(MOST_OF_ROUTERS);
         return Stream.concat(
                         HistoryLosses.restores(view).stream()
                                 .filter(restore ->
                                         restore.at().plus(RESTORE_SHOWN_FOR).isAfter(now))
                                 .map(Warnings::of),
-                        mistakes.values().stream().flatMap(List::stream).map(text -> new WarningBody("config", text)))
+                        Stream.concat(mistakes.stream(), ofRouters).map(text -> new WarningBody("config", text)))
                 .toList();
     }
 

@@ -9,6 +9,7 @@ import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.control.RouterReport;
 import io.zitipekko.transport.overload.Overload;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -21,11 +22,17 @@ public final class RouterReports {
     private final LinkTable links;
     private final Optional<Absence> absence;
     private final Overload overload;
+    private final List<String> mistakes;
     private final CompletableFuture<String> fleet = new CompletableFuture<>();
 
     /** @param absence empty unless the router should join the actor cluster */
     public RouterReports(
-            ControllerConnections controllers, LinkTable links, Optional<Absence> absence, Overload overload) {
+            ControllerConnections controllers,
+            LinkTable links,
+            Optional<Absence> absence,
+            Overload overload,
+            List<String> mistakes) {
+        this.mistakes = mistakes;
         this.overload = overload;
         this.controllers = controllers;
         this.links = links;
@@ -37,7 +44,8 @@ public final class RouterReports {
                 absence.flatMap(Absence::reason).orElse(""),
                 Installation.hasChanged(),
                 overload.isOngoing(),
-                links.unreachable());
+                links.unreachable(),
+                mistakes);
         if (controllers.allHave(CapabilityLevel.DESTINATIONS)) {
             controllers.connected().forEach(controller -> controllers
                     .request(ControllerPreference.only(controller), Lane.DEFAULT, report.toMessage(), EVERY)

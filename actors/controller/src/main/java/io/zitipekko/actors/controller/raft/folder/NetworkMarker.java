@@ -133,7 +133,9 @@ public final class NetworkMarker {
         NetworkMarker marker = new NetworkMarker(folder, values);
         // The copy of a backup is no newer than that backup.
         marker.dateBackup();
-        values.putIfAbsent(BACKUP_TIME, Instant.now().toString());
+        if (!marker.isBackup() && !marker.isRestored()) {
+            values.setProperty(BACKUP_TIME, Instant.now().toString());
+        }
         values.setProperty(BACKUP, "true");
         return marker.content();
     }
