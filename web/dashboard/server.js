@@ -30,8 +30,11 @@ function backupsCard({ controller, ofCluster, state: { directory, encrypted, lat
   const notes = [
     problem && p('Controller ', own(controller), ' ', own(problem), '.'),
     schedule.sameDisk &&
-      hint('They are on the same disk as the data, and would be lost with it. Set backup.directory to a mounted folder.'),
-    ofCluster && hint('These are the backups of ', own(controller), '. The overview names any controller whose backups fail.'),
+      hint(
+        'They are on the same disk as the data, and would be lost with it. Set backup.directory to a mounted folder.',
+      ),
+    ofCluster &&
+      hint('These are the backups of ', own(controller), '. The overview names any controller whose backups fail.'),
   ].flatMap((note) => (note ? [note] : []));
   return card(
     'Backups',
@@ -55,12 +58,26 @@ export const backups = () => part(async () => [backupsCard(await data('backups',
 function hardeningCard({ strict, passwords, shortestPassword, expiredCertificates }) {
   /** @type {[isClosed: boolean, closed: string, open: string][]} */
   const settings = [
-    [!passwords, 'No administrator can log in with an identity’s password.', 'An administrator can log in with a password.'],
+    [
+      !passwords,
+      'No administrator can log in with an identity’s password.',
+      'An administrator can log in with a password.',
+    ],
     [strict, 'Strict mode is on.', 'Strict mode is off.'],
-    [shortestPassword >= 15, `New passwords need ${shortestPassword} characters.`, `New passwords need only ${shortestPassword} characters.`],
-    [!expiredCertificates, 'The default auth policy refuses expired certificates.', 'The default auth policy accepts expired certificates.'],
+    [
+      shortestPassword >= 15,
+      `New passwords need ${shortestPassword} characters.`,
+      `New passwords need only ${shortestPassword} characters.`,
+    ],
+    [
+      !expiredCertificates,
+      'The default auth policy refuses expired certificates.',
+      'The default auth policy accepts expired certificates.',
+    ],
   ];
-  const rows = settings.map(([isClosed, closed, open]) => el('li', {}, state(isClosed ? 'good' : 'warn', isClosed ? closed : open)));
+  const rows = settings.map(([isClosed, closed, open]) =>
+    el('li', {}, state(isClosed ? 'good' : 'warn', isClosed ? closed : open)),
+  );
   const done = settings.filter(([isClosed]) => isClosed).length;
   return card('Hardening', `${done} of ${settings.length} closed`, el('ul', { class: 'entries' }, ...rows));
 }
@@ -73,7 +90,14 @@ const KINDS = { config: 'A config file has a mistake', restore: 'Changes are mis
 export const warnings = () =>
   part(async () => {
     const rows = (await data('warnings', {})).map(({ kind, text }) =>
-      el('li', {}, lines(state('warn', KINDS[kind] ?? label(kind)), own(kind === 'restore' ? `${text[0].toUpperCase()}${text.slice(1)}.` : text))),
+      el(
+        'li',
+        {},
+        lines(
+          state('warn', KINDS[kind] ?? label(kind)),
+          own(kind === 'restore' ? `${text[0].toUpperCase()}${text.slice(1)}.` : text),
+        ),
+      ),
     );
     return rows.length > 0 ? [card('Warnings', '', el('ul', { class: 'entries' }, ...rows))] : [];
   });
