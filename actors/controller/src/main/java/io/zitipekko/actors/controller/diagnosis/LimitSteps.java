@@ -15,6 +15,7 @@ import io.zitipekko.actors.model.policy.Vouching;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.ssh.SshService;
+import io.zitipekko.bodies.destination.DialedAddress;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.control.LimitQuestion;
 import io.zitipekko.transport.edge.EdgeHeader;
@@ -38,6 +39,9 @@ record LimitSteps(
     private static final int MOST_ROUTERS = 16;
     private static final String LOW_PORT = "--allow-low-port";
     private static final String TARGET = "--allow-target";
+    private static final String NFS_PORT = "2049";
+    private static final String TFTP_PORT = "69";
+    private static final String INSECURE = " Or add 'insecure' to the NFS export.";
 
     /** The step for a host whose limits block the service. The identity itself learns only the option. */
     static Optional<Step> ofHost(Step.Kind kind, String host, String reason) {
@@ -74,19 +78,42 @@ record LimitSteps(
     /** A trial connection also succeeds at a server whose protocol needs a port that the host withholds. */
     private CompletionStage<Void> correctPorts(List<Step> steps, Terminator terminator) {
         Step last = steps.get(steps.size() - 1);
-        return answeringHost(view, terminator)
-                .filter(host -> last.kind() == Step.Kind.TARGET
-                        && last.result() != Step.Result.FAILED
-                        && ServiceTargets.hostConfig(view, service, Optional.of(host))
-                                .isPresent())
-                .map(host -> ask(
-                                fabric,
-                                List.of(terminator.routerId()),
-                                LimitQuestion.ofPorts(
-                                                host.id().value(), service.id().value(), appData())
-                                        .name())
-                        .thenAccept(reason -> steps.set(steps.size() - 1, withPorts(last, reason))))
-                .orElse(CompletableFuture.completedStage(null));
+        Optional<Identity> tunneler = Optional.ofNullable(terminator.hostId())
+                .flatMap(id -> view.get(Identities.TYPE, id))
+                .filter(host -> ServiceTargets.hostConfig(view, service, Optional.of(host))
+                        .isPresent());
+        if (last.kind() != Step.Kind.TARGET || last.result() == Step.Result.FAILED || tunneler.isEmpty()) {
+            return CompletableFuture.completedStage(null);
+        }
+        if (answeringHost(view, terminator).isEmpty()) {
+            steps.set(steps.size() - 1, atForeignHost(last));
+            return CompletableFuture.completedStage(null);
+        }
+        String name = LimitQuestion.ofPorts(
+                        tunneler.get().id().value(), service.id().value(), appData())
+                .name();
+        return ask(fabric, List.of(terminator.routerId()), name)
+                .thenAccept(reason -> steps.set(steps.size() - 1, withPorts(last, reason)));
+    }
+
+    /** Other tunnelers use no low source port, and do not follow a TFTP server. */
+    private Step atForeignHost(Step last) {
+        DialTarget target = DialTarget.of(view, question.identity(), service, Optional.empty(), question.address());
+        String port = target.appData().getOrDefault(DialedAddress.PORT, "");
+        if (target.undecided() || !(port.equals(NFS_PORT) || (port.equals(TFTP_PORT) && target.datagrams()))) {
+            return last;
+        }
+        boolean nfs = port.equals(NFS_PORT);
+        String reason = (nfs ? RefusalCode.LOW_SOURCE_PORT : RefusalCode.TFTP_PORT).phrase()
+                + ", and the host's tunneler cannot carry that";
+        return doubted(last, reason, reason).fix("Host the service with ziti-pekko." + (nfs ? INSECURE : ""));
+    }
+
+    private static Step doubted(Step last, String reason, String own) {
+        return Step.Kind.TARGET
+                .unknown(last.text() + "; " + reason)
+                .own(last.ownText() + "; " + own)
+                .with(last.details());
     }
 
     private static Step withPorts(Step last, String reason) {
@@ -95,19 +122,15 @@ record LimitSteps(
         if (RefusalCode.LOW_SOURCE_PORT.isIn(reason)) {
             own = RefusalCode.LOW_SOURCE_PORT.phrase() + ": the host then needs " + LOW_PORT
                     + ", and root or CAP_NET_BIND_SERVICE";
-            advice = advice("the host's", LOW_PORT)
-                    + " A router's config file has the key allow.lowPorts for it. Or add 'insecure' to the NFS export.";
+            advice = advice("the host's", LOW_PORT) + " A router's config file has the key allow.lowPorts for it."
+                    + INSECURE;
         } else if (RefusalCode.TFTP_PORT.isIn(reason)) {
             own = RefusalCode.TFTP_PORT.phrase() + ": the host's owner must extend the list of " + TARGET;
             advice = advice("the host's", TARGET);
         } else {
             return last;
         }
-        return Step.Kind.TARGET
-                .unknown(last.text() + "; " + reason)
-                .own(last.ownText() + "; " + own)
-                .with(last.details())
-                .fix(advice);
+        return doubted(last, reason, own).fix(advice);
     }
 
     /** Of a last step that has found no host, or could not try its server. */

@@ -177,6 +177,8 @@ final class SpecialPortsTest {
             assertThat(result(host.blocked("gateway", new LimitQuestion("id", true, "office", "", false))))
                     .as("the question behind an outage")
                     .isEmpty();
+            assertThat(LimitQuestion.ofTarget("id", "127.0.0.1:2049").isOfPorts())
+                    .isFalse();
         }
     }
 
