@@ -74,6 +74,19 @@ class EnrollmentTest {
     }
 
     @Test
+    void eachWayToJoinNamesAProxyIfNoNodeHasAnswered() throws Exception {
+        try (FakeController proxy = new FakeController(new TestKeys())) {
+            String token = proxy.enrollmentToken("ott", keys.serverKeys.getPrivate(), later);
+
+            assertThatThrownBy(() -> Enrollment.withOneTimeToken(token)).hasMessageContaining("reverse proxy");
+            assertThatThrownBy(NetworkUrl.pinned(proxy.uri(), keys.authority.chain())::networkToken)
+                    .hasMessageContaining("reverse proxy");
+            assertThatThrownBy(NetworkUrl.parse(proxy.uri().toString())::networkToken)
+                    .hasMessageContainingAll("reverse proxy", "SSL_CERT_FILE");
+        }
+    }
+
+    @Test
     void aTokenOfAnotherControllerUnderTheSameRootEnrolls() throws Exception {
         RootPins roots = RootPins.of(keys.authority.chain());
         PrivateKey other = KeyPairs.p256().getPrivate();
@@ -82,7 +95,8 @@ class EnrollmentTest {
         ZitiIdentityFile file = Enrollment.withOneTimeToken(controller.enrollmentToken("ott", other, later, roots));
 
         assertThat(file.trust().certificates()).containsExactly(keys.authority.certificate());
-        assertThatThrownBy(() -> Enrollment.withOneTimeToken(old)).hasMessageContaining("has expired");
+        assertThatThrownBy(() -> Enrollment.withOneTimeToken(old))
+                .hasMessageContainingAll("has expired", "this machine's clock shows");
     }
 
     @Test
@@ -158,7 +172,8 @@ class EnrollmentTest {
         String old = controller.enrollmentToken(
                 "ott", keys.serverKeys.getPrivate(), Instant.now().minusSeconds(1));
 
-        assertThatThrownBy(() -> Enrollment.withOneTimeToken(old)).hasMessageContaining("has expired");
+        assertThatThrownBy(() -> Enrollment.withOneTimeToken(old))
+                .hasMessageContainingAll("has expired", "this machine's clock shows");
         assertThat(controller.requests).isEmpty();
     }
 

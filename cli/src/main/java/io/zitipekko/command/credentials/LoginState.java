@@ -10,6 +10,7 @@ import io.zitipekko.transport.identity.LoginRefusal;
 import io.zitipekko.transport.identity.LoginRefusal.Reason;
 import io.zitipekko.transport.text.ConnectionFailure;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.tls.ServerMismatch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -47,8 +48,26 @@ public record LoginState(Optional<PersonLogin> login, Optional<LoginRefusal> ref
         return Stream.concat(Stream.of(failure.getSuppressed()), Stream.of(failure))
                 .filter(each -> ConnectionFailure.of(each) == ConnectionFailure.CERTIFICATE_REFUSED)
                 .findFirst()
-                .map(refused -> new LoginRefusal(
-                        Reason.UNTRUSTED_CONTROLLER, "it does not trust the server (" + Explanation.of(refused) + ")"));
+                .map(refused -> ServerMismatch.Refusal.in(refused)
+                        .map(known -> distrust(reason(known.mismatch()), known.finding()))
+                        .orElseGet(() -> distrust(Reason.UNTRUSTED_CONTROLLER, Explanation.of(refused))));
+    }
+
+    private static LoginRefusal distrust(Reason reason, String finding) {
+        return new LoginRefusal(reason, "it does not trust the server (" + finding + ")");
+    }
+
+    private static Reason reason(ServerMismatch mismatch) {
+        return switch (mismatch) {
+            case OTHER_PROGRAM -> Reason.OTHER_SERVER;
+            case DATES -> Reason.CONTROLLER_DATES;
+            case OTHER_NETWORK -> Reason.UNTRUSTED_CONTROLLER;
+        };
+    }
+
+    /** Whether it comes from {@link #untrusted}. */
+    public boolean isUntrusted() {
+        return is(Reason.UNTRUSTED_CONTROLLER) || is(Reason.OTHER_SERVER) || is(Reason.CONTROLLER_DATES);
     }
 
     /** Whether nothing was refused, and this answer for {@link PersonLogin#PATH} tells nothing new. */
@@ -101,8 +120,12 @@ public record LoginState(Optional<PersonLogin> login, Optional<LoginRefusal> ref
                     case AUTH_POLICY -> "Ask an administrator, whom '" + program + " explain' shows the fix";
                     case IDENTITY_DELETED ->
                         "To join again, " + (network(file).isEmpty() ? again + stop : "run '" + up + "' at a terminal");
+                    case OTHER_SERVER ->
+                        ServerMismatch.OTHER_PROGRAM.advice(Instant.now()) + ". If a portal's page does not open, run '"
+                                + insteadOfUp(up, "down") + "', log in there, and run '" + up + "' again";
+                    case CONTROLLER_DATES -> ServerMismatch.DATES.advice(Instant.now());
                     case UNTRUSTED_CONTROLLER ->
-                        "A proxy or a captive portal may be in the way. If the server was reinstalled, run '" + up
+                        "Its address may lead to another network. If the server was reinstalled, run '" + up
                                 + "' with its new URL, which ends in #ca=PIN, or with a new token. For a URL without a"
                                 + " pin, run '" + forget + "' first" + stop;
                     case APPS_FORBIDDEN -> "To join again, " + withUrl;

@@ -23,6 +23,7 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Collections;
 import java.util.List;
@@ -37,6 +38,7 @@ import java.util.Optional;
  * @param controller the client API that has answered
  * @param signer the person's provider
  * @param obstacle why the device cannot log in, unless that is only the end of this login
+ * @param clocksDiffer whether this machine's clock is far from the controller's. A new login then seems to end as early as this one
  */
 public record PersonLogin(
         Path file,
@@ -46,10 +48,12 @@ public record PersonLogin(
         Instant expiresAt,
         Duration period,
         JsonNode signer,
-        Optional<LoginRefusal> obstacle) {
+        Optional<LoginRefusal> obstacle,
+        boolean clocksDiffer) {
     /** Where the client API tells it. */
     public static final String PATH = "/sso/login";
 
+    private static final Duration USUAL_SKEW = Duration.ofMinutes(5);
     private static final Duration LONGEST_NOTICE = Duration.ofDays(1);
 
     /**
@@ -113,7 +117,22 @@ public record PersonLogin(
                 Instant.parse(login.path("expiresAt").asText()),
                 Duration.ofSeconds(login.path("periodSeconds").asLong()),
                 login.path("signer"),
-                refusal(login.path("refusal")).filter(told -> told.reason() != LoginRefusal.Reason.LOGIN_EXPIRED));
+                refusal(login.path("refusal")).filter(told -> told.reason() != LoginRefusal.Reason.LOGIN_EXPIRED),
+                clocksDiffer(answer, Instant.now()));
+    }
+
+    static boolean clocksDiffer(HttpAnswer answer, Instant now) {
+        try {
+            return answer.header("Date")
+                    .map(date -> Duration.between(
+                            ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME)
+                                    .toInstant(),
+                            now))
+                    .filter(skew -> skew.abs().compareTo(USUAL_SKEW) > 0)
+                    .isPresent();
+        } catch (DateTimeException unreadable) {
+            return false;
+        }
     }
 
     /** Logs in at the provider, and starts a new period. */
@@ -165,6 +184,13 @@ public record PersonLogin(
         if (obstacle.isPresent()) {
             return LoginState.advise(obstacle.get(), command, file);
         }
+        return period(now, command)
+                + (clocksDiffer
+                        ? " But this machine's clock differs from the server's: correct the one that is wrong."
+                        : "");
+    }
+
+    private String period(Instant now, String command) {
         String at = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm z", Locale.ROOT)
                 .format(expiresAt.atZone(ZoneId.systemDefault()));
         String of = "login of " + NetworkText.of(person);

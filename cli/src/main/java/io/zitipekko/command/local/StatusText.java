@@ -12,6 +12,7 @@ import io.zitipekko.transport.text.RefusalCode;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -35,16 +36,35 @@ public record StatusText(TunnelerStatus status, int limit, PrintStream out) {
 
     private static final int MAX_VALUES = 3;
 
+    /** The whole internet, or a half of it, as VPNs route it. */
+    private static final Pattern WIDE_ROUTE = Pattern.compile(".*/[01]");
+
     /** The TLS engines word it differently. */
     private static final Pattern SILENT_HANDSHAKE = Pattern.compile("handshake.*tim(ed |e)out");
 
-    /** A path that drops large packets passes ping and the TCP handshake, and then stalls in that of TLS. */
-    public static Optional<String> hint(String problem) {
-        return RefusalCode.NO_RESPONSE.isIn(problem)
-                        || RefusalCode.NO_COMPLETE_RESPONSE.isIn(problem)
-                        || SILENT_HANDSHAKE.matcher(problem).find()
-                ? Optional.of("If ping reaches the server, the path may drop large packets: try an MTU of 1280.")
-                : Optional.empty();
+    /**
+     * What else may keep a machine from its server. A captive portal drops or refuses connections, and its page needs a request that leaves the
+     * machine. A path that drops large packets passes ping and the TCP handshake, and then stalls in that of TLS.
+     *
+     * @param intercepted the addresses of the tunneler's services
+     */
+    public static Optional<String> hint(String problem, Stream<String> intercepted) {
+        List<String> hints = new ArrayList<>();
+        boolean silent = RefusalCode.NO_RESPONSE.isIn(problem)
+                || RefusalCode.NO_COMPLETE_RESPONSE.isIn(problem)
+                || SILENT_HANDSHAKE.matcher(problem).find();
+        if (!problem.isEmpty()
+                && intercepted.anyMatch(address -> WIDE_ROUTE.matcher(address).matches())) {
+            hints.add(
+                    "In a hotel or guest network, a captive portal may be in the way. Its page cannot open while the tunneler takes all traffic:"
+                            + " stop that with 'down', log in there, and run 'up' again.");
+        } else if (silent) {
+            hints.add("The server may be down, or a firewall or a captive portal may be in the way.");
+        }
+        if (silent) {
+            hints.add("If ping reaches the server, the path may drop large packets: try an MTU of 1280.");
+        }
+        return Optional.of(String.join(" ", hints)).filter(text -> !text.isEmpty());
     }
 
     /** The number of identities that their networks serve. */
@@ -130,7 +150,9 @@ public record StatusText(TunnelerStatus status, int limit, PrintStream out) {
     private void printProblems(String program) {
         status.engine().problems().stream().limit(limit).forEach(problem -> line("PROBLEM", problem));
         identities()
-                .flatMap(identity -> hint(problem(identity)).stream())
+                .flatMap(identity ->
+                        hint(problem(identity), status.dialed().flatMap(service -> service.addresses().stream()))
+                                .stream())
                 .findFirst()
                 .ifPresent(hint -> line("hint", hint));
         each(status.warnings()).forEach(warning -> line("WARNING", warning));

@@ -212,7 +212,7 @@ public final class InviteCommand implements Runnable {
                 "no name given: pass one, as in 'invite db1' for a machine, or 'invite --person alice'");
         refuse(
                 router && ofIdentities,
-                "--uses and --ephemeral are for identities: for many routers, see 'fabric create fleet'");
+                "--uses and --ephemeral are for identities: for many routers, see 'fabric fleet create'");
         refuse(!router && !address.isEmpty(), "--address needs --router: identities open no port");
         refuse(uses != null && reEnroll, "--re-enroll is for one identity: leave out --uses");
         refuse(uses != null && uses < 1, "--uses " + uses + " (expected: 1 or more)");

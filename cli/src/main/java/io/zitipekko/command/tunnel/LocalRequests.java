@@ -27,6 +27,7 @@ import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.OwnServices;
 import io.zitipekko.command.local.ProxyClient;
 import io.zitipekko.command.local.StatusScreen;
+import io.zitipekko.command.local.StatusText;
 import io.zitipekko.command.local.TunnelerStatus;
 import io.zitipekko.command.local.UpFolder;
 import io.zitipekko.command.run.Foreground;
@@ -347,6 +348,12 @@ final class LocalRequests {
                 : way.failed("gateway", NetworkText.of(refusal), "An administrator's 'status' may tell more.");
     }
 
+    private Stream<String> intercepted() {
+        return table().services().stream()
+                .flatMap(service -> service.intercept().stream())
+                .flatMap(intercept -> intercept.addresses().stream());
+    }
+
     private Steps explain(String name, String address) {
         Optional<DialedService> app = webApp(name).filter(any -> table().named(name)
                 .filter(other -> other.service().behindGateway().isEmpty())
@@ -364,8 +371,12 @@ final class LocalRequests {
                                 "login",
                                 state.expired() ? "your login has expired" : "your login is refused",
                                 state.text()))
-                        .orElseGet(() ->
-                                none.failed("network", NetworkText.of(problem.get()), "The tunneler's log has more."));
+                        .orElseGet(() -> none.failed(
+                                "network",
+                                NetworkText.of(problem.get()),
+                                StatusText.hint(problem.get(), intercepted())
+                                                .map(hint -> hint + " ")
+                                                .orElse("") + "The tunneler's log has more."));
             }
         }
         if (found.isEmpty()) {

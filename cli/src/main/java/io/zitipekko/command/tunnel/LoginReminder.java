@@ -133,7 +133,7 @@ public final class LoginReminder {
         } catch (IOException e) {
             LOG.debug("cannot ask for the SSO login of {}: {}", file, Explanation.of(e));
             Optional<LoginRefusal> untrusted = LoginState.untrusted(e);
-            LoginState state = untrusted.isPresent() || last.state().is(LoginRefusal.Reason.UNTRUSTED_CONTROLLER)
+            LoginState state = untrusted.isPresent() || last.state().isUntrusted()
                     ? new LoginState(Optional.empty(), untrusted)
                     : last.state();
             return new Known(written, now.plus(RETRY), state, last.warning());

@@ -20,6 +20,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
@@ -85,6 +86,30 @@ final class LoginStateTest {
     }
 
     @Test
+    void aLoginThatHasExpiredByAWrongClockNamesTheClock() throws Exception {
+        HttpAnswer answer = new HttpAnswer(200, "", Map.of("date", List.of("Tue, 1 Jan 2030 00:00:00 GMT")));
+        Instant there = Instant.parse("2030-01-01T00:00:00Z");
+        URI controller = URI.create("https://net.test");
+        DeviceCalls calls = new DeviceCalls(List.of(controller), SSLContext.getDefault(), ROOT.getPublicKey());
+
+        for (Duration ahead : List.of(Duration.ofMinutes(2), Duration.ofDays(60))) {
+            Instant now = there.plus(ahead);
+            PersonLogin login = new PersonLogin(
+                    folder,
+                    controller,
+                    calls,
+                    "alice",
+                    there.plusSeconds(60),
+                    Duration.ofDays(1),
+                    JsonNodeFactory.instance.objectNode(),
+                    Optional.empty(),
+                    PersonLogin.clocksDiffer(answer, now));
+
+            assertThat(login.describe(now, "up").contains("clock")).isEqualTo(ahead.toDays() > 0);
+        }
+    }
+
+    @Test
     void onlyTheSameLoginConfirmsALogin() throws Exception {
         URI controller = URI.create("https://net.test");
         String end = "2030-01-01T00:00:00Z";
@@ -97,7 +122,8 @@ final class LoginStateTest {
                         Instant.parse(end),
                         Duration.ofSeconds(60),
                         JsonNodeFactory.instance.objectNode(),
-                        Optional.empty())),
+                        Optional.empty(),
+                        false)),
                 Optional.empty());
 
         assertThat(state.isConfirmedBy(login(end, ""))).isTrue();

@@ -7,11 +7,14 @@ import io.zitipekko.command.credentials.LoginState;
 import io.zitipekko.command.tunnel.StoredLimits;
 import io.zitipekko.transport.identity.LoginRefusal;
 import io.zitipekko.transport.identity.LoginRefusal.Reason;
+import io.zitipekko.transport.identity.trust.UntrustedPeerException;
+import io.zitipekko.transport.tls.ServerMismatch;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
+import java.time.Instant;
 import java.util.List;
 import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.Test;
@@ -45,6 +48,27 @@ final class DeviceAdviceTest {
         assertThat(LoginState.untrusted(failure).orElseThrow().text())
                 .contains("CN=ctrl1")
                 .doesNotContain("unknown host");
+    }
+
+    private static String adviceFor(ServerMismatch mismatch) {
+        IOException failure = new SSLHandshakeException("refused");
+        failure.initCause(
+                new ServerMismatch.Refusal(mismatch, new UntrustedPeerException("not trusted"), Instant.now()));
+        return LoginState.advise(LoginState.untrusted(failure).orElseThrow(), "sudo z up", Path.of("db1.json"));
+    }
+
+    @Test
+    void onlyANodeWithOtherKeysIsAReasonToForgetTheNetwork() {
+        assertThat(adviceFor(ServerMismatch.OTHER_NETWORK))
+                .contains("reinstalled", "down --forget")
+                .doesNotContain("proxy", "clock");
+        assertThat(adviceFor(ServerMismatch.DATES))
+                .containsOnlyOnce("correct the clock")
+                .doesNotContain("--forget", "proxy");
+        assertThat(adviceFor(ServerMismatch.OTHER_PROGRAM))
+                .containsOnlyOnce("reverse proxy")
+                .contains("captive portal", "'sudo z down'")
+                .doesNotContain("--forget");
     }
 
     @Test

@@ -218,6 +218,20 @@ class StatusTextTest {
     }
 
     @Test
+    void aTunnelerThatTakesAllTrafficSaysHowToGetPastACaptivePortal() {
+        String status = "{'identities': [{'problem': '%s', 'dialed': [{'service': 'net', 'addresses': ['%s']}]}]}";
+
+        assertThat(text(status.formatted("no response within 4s", "0.0.0.0/0")))
+                .contains("captive portal", "'down'", "MTU");
+        assertThat(text(status.formatted("nothing is listening there", "0.0.0.0/0")))
+                .contains("captive portal", "'down'");
+        assertThat(text(status.formatted("no response within 4s", "10.0.0.0/10")))
+                .contains("captive portal")
+                .doesNotContain("'down'");
+        assertThat(text(status.formatted("", "0.0.0.0/0"))).doesNotContain("captive portal");
+    }
+
+    @Test
     void onlyASilentControllerGetsAHintAtTheMtu() {
         String status = "{'identities': [{'problem': 'no controller is reachable: %s'}]}";
 

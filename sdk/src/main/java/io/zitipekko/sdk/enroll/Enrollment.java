@@ -402,7 +402,8 @@ public final class Enrollment {
         HttpAnswer response = send(tls, "POST", uri, headers, body);
         JsonNode answer = json(response.body());
         if (response.status() != 200 || answer == null) {
-            Refusal refusal = Refusal.of(response.status(), JsonText.orMissing(response.body()));
+            Refusal refusal =
+                    TokenRefusals.explained(Refusal.of(response.status(), JsonText.orMissing(response.body())));
             throw new RefusedException(refusal.code(), refusal.text("enrollment at " + uri.getAuthority()));
         }
         return answer.path("data");

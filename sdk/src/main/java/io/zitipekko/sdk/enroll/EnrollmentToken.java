@@ -19,6 +19,7 @@ import java.security.interfaces.RSAPublicKey;
 import java.text.ParseException;
 import java.time.Clock;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Date;
 import java.util.List;
 import java.util.Objects;
@@ -72,19 +73,8 @@ record EnrollmentToken(SignedJWT jwt, URI issuer, String subject, String method,
      * @throws ZitiException when the issuer's key did not sign the token, or the token has expired
      */
     void verify(X509Certificate leaf, Clock clock) {
-        try {
-            if (!jwt.verify(verifier(leaf.getPublicKey()))) {
-                throw new ZitiException(
-                        "the enrollment token is not signed by the controller at " + issuer.getAuthority()
-                                + ": it is forged, or the controller's key has changed since; request the token"
-                                + " again");
-            }
-        } catch (JOSEException e) {
-            throw new ZitiException(
-                    "the enrollment token's signature (" + jwt.getHeader().getAlgorithm()
-                            + ") cannot be checked with the "
-                            + leaf.getPublicKey().getAlgorithm() + " key of the controller at " + issuer.getAuthority(),
-                    e);
+        if (!isSignedBy(leaf.getPublicKey())) {
+            throw new ZitiException(TokenRefusals.notSigned(issuer.getAuthority(), leaf, clock.instant()));
         }
         requireUnexpired(clock);
     }
@@ -112,11 +102,22 @@ record EnrollmentToken(SignedJWT jwt, URI issuer, String subject, String method,
             Instant now = clock.instant();
             if (expires == null || !now.isBefore(expires.toInstant())) {
                 throw new ZitiException("the enrollment token has expired"
-                        + (expires == null ? " (it has no expiry time)" : " at " + expires.toInstant())
-                        + ": request a new one");
+                        + (expires == null
+                                ? " (it has no expiry time): request a new one"
+                                : " at " + expires.toInstant() + ": request a new one. But this machine's clock shows "
+                                        + now.truncatedTo(ChronoUnit.SECONDS)
+                                        + ": if that is wrong, correct it instead"));
             }
         } catch (ParseException e) {
             throw new IllegalStateException("the claims were read before", e);
+        }
+    }
+
+    private boolean isSignedBy(PublicKey key) {
+        try {
+            return jwt.verify(verifier(key));
+        } catch (JOSEException ofAnotherType) {
+            return false;
         }
     }
 

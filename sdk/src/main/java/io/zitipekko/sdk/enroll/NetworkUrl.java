@@ -10,11 +10,13 @@ import io.zitipekko.sdk.json.JsonText;
 import io.zitipekko.transport.address.ControllerUrl;
 import io.zitipekko.transport.identity.RootPins;
 import io.zitipekko.transport.text.ConnectionFailure;
+import io.zitipekko.transport.tls.ServerMismatch;
 import io.zitipekko.transport.tls.SystemRoots;
 import java.io.IOException;
 import java.net.URI;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,15 +85,13 @@ public record NetworkUrl(URI address, RootPins pins) {
                             Map.of("Accept", "application/json"),
                             null);
             return tokenIn(answer)
-                    .orElseThrow(() -> new ZitiException(
-                            address + " sent no network token (HTTP " + answer.status() + "): check the URL"));
+                    .orElseThrow(() -> new ZitiException(address + " sent no network token (HTTP " + answer.status()
+                            + "): check the URL. Another program or a captive portal may have answered"));
         } catch (IOException e) {
             throw new ZitiException(
                     ConnectionFailure.of(e) == ConnectionFailure.CERTIFICATE_REFUSED
                                     && pins.digests().isEmpty()
-                            ? address
-                                    + " has no certificate that this machine trusts: use the network's public name, or"
-                                    + " its URL with " + PINS + "PIN (" + SystemRoots.explained(e) + ")"
+                            ? untrusted(e)
                             : address + " cannot be reached: " + SystemRoots.explained(e),
                     e);
         } catch (InterruptedException e) {
@@ -104,10 +104,38 @@ public record NetworkUrl(URI address, RootPins pins) {
         if (pins.digests().isEmpty()) {
             return SystemRoots.tls(SystemRoots.trust());
         }
-        return PinnedRoots.trustAt(address.toString(), pins, Optional.empty())
-                .orElseThrow(() -> new ZitiException("the server at " + address
-                        + " is no controller with a SPIFFE id under the pinned CA: check the address, and ask whether"
-                        + " the network's root CA has changed"));
+        Optional<SSLContext> pinned = PinnedRoots.trustAt(address.toString(), pins, Optional.empty());
+        if (pinned.isPresent()) {
+            return pinned.get();
+        }
+        Instant now = Instant.now();
+        ServerMismatch mismatch = ServerMismatch.of(PinnedRoots.leafAt(address), now);
+        throw new ZitiException("the server at " + address + " is no controller with a SPIFFE id under the pinned CA. "
+                + mismatch.advice(now)
+                + (mismatch == ServerMismatch.OTHER_NETWORK
+                        ? ": check the address, and ask for the network's present URL"
+                        : ""));
+    }
+
+    /** A pin helps only if a node has answered, and a CA in the system's store only if the address is a public name. */
+    private String untrusted(IOException failure) {
+        String finding = address + " has no certificate that this machine trusts";
+        String withPin = "use the network's public name, or its URL with " + PINS + "PIN";
+        String detail = " (" + SystemRoots.explained(failure) + ")";
+        try {
+            Instant now = Instant.now();
+            X509Certificate leaf = PinnedRoots.leafAt(address);
+            boolean ofNode = ServerMismatch.of(leaf, now) != ServerMismatch.OTHER_PROGRAM;
+            return finding
+                    + (ofNode ? ": " + withPin : detail)
+                    + (ServerMismatch.isCurrent(leaf, now) ? "" : ". " + ServerMismatch.DATES.advice(now))
+                    + (ofNode ? "" : ". " + ServerMismatch.OTHER_PROGRAM.advice(now));
+        } catch (IOException gone) {
+            failure.addSuppressed(gone);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return finding + ": " + withPin + detail;
     }
 
     private static Optional<String> tokenIn(HttpAnswer answer) {

@@ -5,12 +5,14 @@ import io.zitipekko.sdk.http.HttpsCalls;
 import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.PeerTrust;
+import io.zitipekko.transport.tls.ServerMismatch;
 import io.zitipekko.transport.tls.SslContexts;
 import java.net.URI;
 import java.security.MessageDigest;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
@@ -74,10 +76,16 @@ final class PinnedLeaf {
                         "the controller presented a different key from the one that signed the token");
             }
             if (host == null || !CertificateNames.covers(chain[0], host)) {
-                throw new CertificateException("the controller's certificate is not for host '" + host + "' but for "
-                        + CertificateNames.hosts(chain[0]));
+                throw new CertificateException("its certificate is not for host '" + host + "' but for "
+                        + CertificateNames.hosts(chain[0]) + causes(chain[0]));
             }
             seen.set(chain[0]);
+        }
+
+        private static String causes(X509Certificate leaf) {
+            Instant now = Instant.now();
+            ServerMismatch mismatch = ServerMismatch.of(leaf, now);
+            return mismatch == ServerMismatch.OTHER_PROGRAM ? ". " + mismatch.advice(now) : "";
         }
     }
 }

@@ -18,6 +18,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -105,8 +106,19 @@ public final class PinnedRoots {
         return token;
     }
 
+    /** What the server presents, for a message about it. Sends no request. Blocks. */
+    static X509Certificate leafAt(URI server) throws IOException, InterruptedException {
+        AnyServer any = new AnyServer();
+        new HttpsCalls(SslContexts.anonymousClient(any), TIMEOUT, 0).handshakeAndWait(server);
+        return Objects.requireNonNull(any.leaf, "a handshake always presents a certificate");
+    }
+
     private static final class AnyServer extends PeerTrust {
+        private volatile @Nullable X509Certificate leaf;
+
         @Override
-        protected void checkServer(X509Certificate[] chain, @Nullable String host) {}
+        protected void checkServer(X509Certificate[] chain, @Nullable String host) {
+            leaf = chain[0];
+        }
     }
 }

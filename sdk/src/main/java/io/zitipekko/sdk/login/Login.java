@@ -195,7 +195,8 @@ public final class Login {
 
     private String likelyReason() {
         return credentials instanceof Credentials.Certificate
-                ? "the controller does not tell why it refuses this certificate: ask an administrator, because its log has the reason"
+                ? "the controller does not tell why it refuses this certificate: ask an administrator, because its log has the reason."
+                        + " If a proxy in front of it ends TLS, the certificate never arrives: the proxy must pass TLS through"
                 : "wrong username or password, or the identity is disabled or locked out: the"
                         + " controller's log has the reason";
     }

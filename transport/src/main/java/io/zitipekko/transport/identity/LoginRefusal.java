@@ -23,8 +23,12 @@ public record LoginRefusal(Reason reason, String text) {
         APPS_FORBIDDEN,
         AUTH_POLICY,
         CERTIFICATE_DATES,
-        /** The device itself refuses the controller's certificate. No controller sends this. */
-        UNTRUSTED_CONTROLLER
+        /** The device itself refuses the controller's certificate. No controller sends this, nor the next two. */
+        UNTRUSTED_CONTROLLER,
+        /** The same, if something else than a node has answered. */
+        OTHER_SERVER,
+        /** The same, if the certificate is not valid at the device's time. */
+        CONTROLLER_DATES
     }
 
     /** Reads what a controller has sent. Empty if this release does not know the code. */

@@ -161,14 +161,14 @@ public final class Explanation {
                     + "): use a name that the certificate lists";
         }
         if (t instanceof SSLException && message.contains("Unsupported or unrecognized SSL message")) {
-            return "it does not speak TLS: is this the right port?";
+            return "it does not speak TLS: is this the right port? A proxy or a captive portal may also have answered";
         }
         return null;
     }
 
     private static @Nullable String network(Throwable t) {
         if (t instanceof UnknownHostException || t instanceof UnresolvedAddressException) {
-            return "unknown host: check its spelling, and the DNS server";
+            return "unknown host: check its spelling, and this machine's network and DNS server";
         }
         if (ConnectionFailure.ofOne(t) == ConnectionFailure.TIMED_OUT
                 || t instanceof ConnectException && SystemError.TIMED_OUT.isReportedBy(t)) {

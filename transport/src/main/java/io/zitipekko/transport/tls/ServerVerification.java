@@ -52,20 +52,9 @@ final class ServerVerification extends PeerTrust {
                         + "' is not for host '" + host + "' but for " + CertificateNames.hosts(leaf));
             }
         } catch (UntrustedPeerException e) {
-            throw new CertificateException(
-                    e.hasUnknownIssuer() && !isOfAnOverlay(chain[0])
-                            ? "the server's certificate is from an unknown CA: if you are behind a captive portal, log in there first ("
-                                    + e.getMessage() + ")"
-                            : e.getMessage(),
-                    e);
-        }
-    }
-
-    private static boolean isOfAnOverlay(X509Certificate leaf) {
-        try {
-            return CertificateNames.spiffeId(leaf).isPresent();
-        } catch (UntrustedPeerException malformed) {
-            return true;
+            throw ServerMismatch.of(e, chain[0])
+                    .<CertificateException>map(mismatch -> new ServerMismatch.Refusal(mismatch, e, clock.instant()))
+                    .orElseGet(() -> new CertificateException(e.getMessage(), e));
         }
     }
 

@@ -258,7 +258,7 @@ class TlsConnectionTest {
         assertThatThrownBy(
                         () -> await(exchange(dial(CLIENT, "x"), Source.empty()).first()))
                 .isInstanceOf(TlsException.class)
-                .hasMessageContainingAll("behind a captive portal, log in there first", "is not trusted");
+                .hasMessageContainingAll("Behind a captive portal, log in there first", "is not trusted");
     }
 
     @Test

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -169,7 +170,7 @@ public final class ExplainCommand implements Callable<Integer> {
     private static CommandFailure withAdvice(CommandFailure failure, Path identity) {
         String reason = String.valueOf(failure.getMessage());
         if (!(failure.getCause() instanceof LoginException)) {
-            return StatusText.hint(reason)
+            return StatusText.hint(reason, Stream.empty())
                     .map(hint -> new CommandFailure(reason + ". " + hint, failure))
                     .orElse(failure);
         }
@@ -267,9 +268,7 @@ public final class ExplainCommand implements Callable<Integer> {
                 .println(((failed ? identity + " cannot dial " : "It is not certain that " + identity + " can dial ")
                                 + service + ". " + advice)
                         .strip());
-        if (worst.step().equals("network")) {
-            StatusText.hint(worst.text()).ifPresent(Invocation.out()::println);
-        }
+
         for (String command : worst.commands()) {
             Invocation.out().println("  " + ProgramName.typed() + " " + Terminal.text(command));
         }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.nimbusds.jose.JOSEException;
-import com.nimbusds.jose.JWSVerifier;
 import com.nimbusds.jose.crypto.factories.DefaultJWSVerifierFactory;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
@@ -17,6 +16,7 @@ import io.zitipekko.node.PinnedHttp;
 import io.zitipekko.pki.FileOwner;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.sdk.auth.Refusal;
+import io.zitipekko.sdk.enroll.TokenRefusals;
 import io.zitipekko.sdk.http.HttpAnswer;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.CertificateNames;
@@ -39,7 +39,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
+import java.security.cert.X509Certificate;
 import java.text.ParseException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -169,22 +171,19 @@ public final class RouterEnrollment {
     private static PinnedHttp verified(SignedJWT jwt, RootPins roots, String base, RouterConfig file) {
         return PinnedHttp.under(roots, base, file.proxy()).orElseGet(() -> {
             PinnedHttp http = new PinnedHttp(base, file.proxy());
-            verify(jwt, http);
+            X509Certificate leaf = http.leaf();
+            if (!isSignedBy(jwt, leaf)) {
+                throw new NodeException(TokenRefusals.notSigned(base, leaf, Instant.now()));
+            }
             return http;
         });
     }
 
-    private static void verify(SignedJWT jwt, PinnedHttp http) {
+    private static boolean isSignedBy(SignedJWT jwt, X509Certificate leaf) {
         try {
-            JWSVerifier verifier = new DefaultJWSVerifierFactory()
-                    .createJWSVerifier(jwt.getHeader(), http.leaf().getPublicKey());
-            if (!jwt.verify(verifier)) {
-                throw new NodeException(
-                        "the token was not signed by the controller at its address: it is forged, or the"
-                                + " controller's certificate has changed since; request a new one");
-            }
-        } catch (JOSEException e) {
-            throw new NodeException("the token's signature cannot be checked: " + e.getMessage(), e);
+            return jwt.verify(new DefaultJWSVerifierFactory().createJWSVerifier(jwt.getHeader(), leaf.getPublicKey()));
+        } catch (JOSEException ofAnotherType) {
+            return false;
         }
     }
 
@@ -262,10 +261,7 @@ public final class RouterEnrollment {
         try {
             JsonNode json = JSON.readTree(answer.body());
             if (answer.status() != 200) {
-                Refusal refusal = Refusal.of(answer.status(), json);
-                if (refusal.code().equals("INVALID_ENROLLMENT_TOKEN")) {
-                    refusal = refusal.withMessage(refusal.message() + ": if it was used or revoked, request a new one");
-                }
+                Refusal refusal = TokenRefusals.explained(Refusal.of(answer.status(), json));
                 throw refused(refusal.text("enrollment"), answer);
             }
             return json.path("data");

@@ -229,7 +229,8 @@ class ServerIT {
                     .isEqualTo(200);
             assertThat(new Commands(folder.resolve("wary"))
                             .refusal("login", byAddress, "--yes", "-u", "admin", "-p", password))
-                    .contains("has no certificate that this machine trusts");
+                    .contains("has no certificate that this machine trusts", "#ca=PIN")
+                    .doesNotContain("proxy");
         } finally {
             server.close();
             serve();

@@ -1,6 +1,7 @@
 package io.zitipekko.transport.identity.trust;
 
 import io.zitipekko.transport.identity.TrustAnchors;
+import io.zitipekko.transport.identity.trust.UntrustedPeerException.Fault;
 import io.zitipekko.transport.text.Cause;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPath;
@@ -57,6 +58,8 @@ public final class CertificatePath {
     private int stepsLeft = MAX_STEPS;
     /** The reason why the last tried path failed. The exception names it when no path holds. */
     private String reason;
+
+    private Fault fault = Fault.UNKNOWN_ISSUER;
     /** Validity of the issuers on the path that held. */
     private Validity issuersValid = Validity.ALWAYS;
 
@@ -135,7 +138,7 @@ public final class CertificatePath {
             String reason = search.retired == null ? search.reason : search.retired;
             throw new UntrustedPeerException(
                     "certificate '" + leaf.getSubjectX500Principal() + "' is not trusted: " + reason,
-                    reason.equals(noIssuer));
+                    search.retired == null ? search.fault : Fault.OTHER);
         }
         return search.issuersValid;
     }
@@ -165,10 +168,15 @@ public final class CertificatePath {
             return false;
         }
         if (leafDatesCount && !isValidAt(leaf, now)) {
-            reason = datesReason(leaf);
-            return false;
+            return fails(Fault.DATES, datesReason(leaf));
         }
         return true;
+    }
+
+    private boolean fails(Fault newFault, String newReason) {
+        fault = newFault;
+        reason = newReason;
+        return false;
     }
 
     private boolean isRetired(List<X509Certificate> certificates) {
@@ -205,19 +213,18 @@ public final class CertificatePath {
             return false;
         }
         if (!mayIssue(issuer)) {
-            reason = "'" + issuer.getSubjectX500Principal() + "' is not a CA";
-            return false;
+            return fails(Fault.OTHER, "'" + issuer.getSubjectX500Principal() + "' is not a CA");
         }
         if (usesBrokenHash(certificate)) {
-            reason = "'" + certificate.getSubjectX500Principal() + "' is signed with " + certificate.getSigAlgName()
-                    + " (expected: SHA-256 or better)";
-            return false;
+            return fails(
+                    Fault.OTHER,
+                    "'" + certificate.getSubjectX500Principal() + "' is signed with " + certificate.getSigAlgName()
+                            + " (expected: SHA-256 or better)");
         }
         byte[] wanted = KeyIdentifiers.ofIssuer(certificate);
         byte[] found = KeyIdentifiers.stated(issuer);
         if (wanted != null && found != null && !Arrays.equals(wanted, found)) {
-            reason = notSigned(certificate, issuer);
-            return false;
+            return fails(Fault.OTHER_KEY, notSigned(certificate, issuer));
         }
         return stepsLeft-- > 0;
     }
@@ -230,8 +237,7 @@ public final class CertificatePath {
     /** Whether a path whose names fit also passes every check. */
     private boolean holds(List<X509Certificate> path, X509Certificate anchor) {
         if (triesLeft-- <= 0) {
-            reason = "more than " + MAX_TRIES + " paths would have to be tried";
-            return false;
+            return fails(Fault.OTHER, "more than " + MAX_TRIES + " paths would have to be tried");
         }
         X509Certificate leaf = path.get(0);
         List<X509Certificate> issuers = new ArrayList<>(path.subList(1, path.size()));
@@ -241,20 +247,19 @@ public final class CertificatePath {
         }
         for (X509Certificate issuer : issuers) {
             if (!isValidAt(issuer, now)) {
-                reason = datesReason(issuer);
-                return false;
+                return fails(Fault.DATES, datesReason(issuer));
             }
         }
         if (leafDatesCount && !isValidAt(leaf, now)) {
-            reason = datesReason(leaf);
-            return false;
+            return fails(Fault.DATES, datesReason(leaf));
         }
         long authoritiesBelowAnchor =
                 path.stream().skip(1).filter(c -> !isSelfIssued(c)).count();
         if (authoritiesBelowAnchor > anchor.getBasicConstraints()) {
-            reason = "'" + anchor.getSubjectX500Principal() + "' allows " + anchor.getBasicConstraints()
-                    + " intermediate CAs below it, found " + authoritiesBelowAnchor;
-            return false;
+            return fails(
+                    Fault.OTHER,
+                    "'" + anchor.getSubjectX500Principal() + "' allows " + anchor.getBasicConstraints()
+                            + " intermediate CAs below it, found " + authoritiesBelowAnchor);
         }
         try {
             CertPath certPath = CertificateFactory.getInstance("X.509").generateCertPath(path);
@@ -267,16 +272,13 @@ public final class CertificatePath {
         } catch (CertPathValidatorException e) {
             int index = e.getIndex();
             if (e.getReason() == BasicReason.INVALID_SIGNATURE && index >= 0 && index < issuers.size()) {
-                reason = notSigned(path.get(index), issuers.get(index));
-                return false;
+                return fails(Fault.OTHER_KEY, notSigned(path.get(index), issuers.get(index)));
             }
             String at =
                     index >= 0 && index < path.size() ? "'" + path.get(index).getSubjectX500Principal() + "': " : "";
-            reason = at + e.getMessage();
-            return false;
+            return fails(Fault.OTHER, at + e.getMessage());
         } catch (GeneralSecurityException | IllegalArgumentException e) {
-            reason = "the path cannot be checked: " + Cause.text(e);
-            return false;
+            return fails(Fault.OTHER, "the path cannot be checked: " + Cause.text(e));
         }
     }
 
@@ -296,7 +298,11 @@ public final class CertificatePath {
         return "'" + certificate.getSubjectX500Principal() + "' is valid from "
                 + certificate.getNotBefore().toInstant() + " to "
                 + certificate.getNotAfter().toInstant()
-                + ", but the current time is " + now;
+
+                // With the time in it, a log would take each retry for a new reason.
+                + (now.isBefore(certificate.getNotBefore().toInstant())
+                        ? ", so it is not valid yet"
+                        : ", so it has expired");
     }
 
     private static boolean isValidAt(X509Certificate certificate, Instant now) {

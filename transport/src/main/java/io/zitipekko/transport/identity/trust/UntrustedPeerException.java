@@ -9,26 +9,40 @@ import java.util.Objects;
 public final class UntrustedPeerException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    private final boolean unknownIssuer;
+    /** The failures that have a usual cause. */
+    public enum Fault {
+        UNKNOWN_ISSUER,
+        /** A trusted CA has the issuer's name, but another key. */
+        OTHER_KEY,
+        /** A certificate of the path has expired, or is not valid yet. */
+        DATES,
+        OTHER
+    }
+
+    private final Fault fault;
 
     /** Has no stack trace, because each log-in with a leaf alone causes one, and the message tells everything. */
     public UntrustedPeerException(String message) {
-        this(message, false);
+        this(message, Fault.OTHER);
     }
 
-    UntrustedPeerException(String message, boolean unknownIssuer) {
+    UntrustedPeerException(String message, Fault fault) {
         super(message, null, false, false);
-        this.unknownIssuer = unknownIssuer;
+        this.fault = fault;
     }
 
     public UntrustedPeerException(String message, Throwable cause) {
         super(message, cause);
-        this.unknownIssuer = false;
+        this.fault = Fault.OTHER;
     }
 
     /** Whether the peer is under another CA, rather than under ours with a fault such as an expired certificate. */
     public boolean hasUnknownIssuer() {
-        return unknownIssuer;
+        return fault == Fault.UNKNOWN_ISSUER;
+    }
+
+    public Fault fault() {
+        return fault;
     }
 
     /** Never null. */
