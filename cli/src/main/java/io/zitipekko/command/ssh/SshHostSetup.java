@@ -43,6 +43,8 @@ public final class SshHostSetup {
     private static final Path OPTIONS = UNIT.folder().resolve("sshd_config");
     private static final Path LOGINS = Path.of("/run", UNIT.name());
 
+    private static final SelinuxModule SELINUX = new SelinuxModule(UNIT.folder(), SystemProgram::run);
+
     private SshHostSetup() {}
 
     /**
@@ -119,6 +121,7 @@ public final class SshHostSetup {
         Rollback.link(SSHD, sshd());
         PkiFolder.write(USERS, String.join("\n", users) + "\n", ScriptUnit.READABLE);
         UNIT.install(tunneler);
+        SELINUX.install().ifPresent(Invocation.err()::println);
         Files.deleteIfExists(PAM);
         Optional<String> type =
                 settings(users.get(0)).typeInPlaceOf(HOST_KEY.publicKey().toString());
@@ -182,9 +185,7 @@ public final class SshHostSetup {
     }
 
     private static String cause(Instant since) throws IOException {
-        return (SystemProgram.run("getenforce").output().equals("Enforcing")
-                        ? ". SELinux is enforcing: 'ausearch -m avc -ts recent' shows what it has denied"
-                        : "")
+        return SELINUX.advice().map(advice -> ". " + advice).orElse("")
                 + ". The log ends with:\n"
                 + SystemProgram.run(
                                 "journalctl",
@@ -224,6 +225,7 @@ public final class SshHostSetup {
     /** Also stops the commands of all logins. The owner's options stay. */
     public static void remove() throws IOException {
         Files.deleteIfExists(USERS);
+        SELINUX.remove().ifPresent(Invocation.err()::println);
         UNIT.remove(List.of(PAM, SSHD, Path.of(OPTIONS + ".checked"), HOST_KEY.file(), HOST_KEY.publicFile()));
     }
 
