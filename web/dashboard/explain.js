@@ -37,28 +37,22 @@ export const question = (identity = '', service = '') => {
 };
 
 /**
- * The form that does what a command of the advice does, if there is one.
- * @type {(command: string) => Parameters<typeof actions>[0] | undefined}
+ * The forms that do what the commands of the advice do, by the codes of Remedy.java.
+ * @type {Record<string, [string, string]>}
  */
-function formOf(command) {
-  const [name, first, ...rest] = (command.match(/(?:'[^']*'|\\'|\S)+/g) ?? []).map((word) => word.replace(/'([^']*)'|\\(')/g, '$1$2'));
-  if (!session()?.admin || first?.startsWith('id:')) return undefined;
-  if (name === 'expose' && /^--(allow|on|to|verified)\b/.test(rest[0])) return ['Change the service', 'expose', { service: first }];
-  if (name === 'approve') return ['Approve', 'approve', { id: first }];
-  if (name === 'revoke' && first === '--undo') return ['Undo the revocation', 'restore', { who: rest[0] }];
-  if (/^edge update identity .* --disabled=false$/.test(command) && !rest[1].startsWith('id:')) return ['Undo the revocation', 'restore', { who: `name:${rest[1]}` }];
-  return command === 'edge list services' ? ['All services', 'services'] : undefined;
-}
+const FORMS = {
+  CHANGE_SERVICE: ['Change the service', 'expose'], APPROVE: ['Approve', 'approve'],
+  UNDO_REVOCATION: ['Undo the revocation', 'restore'], LIST_SERVICES: ['All services', 'services'],
+};
 
 /**
  * @param {Omit<Step, 'step' | 'details'> & {step: string}} step
  * @param {import('../shared/dom.js').Child} name
  */
-function row({ step, result, text, advice, commands }, name = STEPS[step] ?? step) {
+function row({ step, result, text, advice, commands, remedy }, name = STEPS[step] ?? step) {
   const detail = el('div', {}, el('p', {}, ...told(text)));
   if (advice) detail.append(el('p', { class: 'muted' }, ...told(advice)));
-  const form = commands.length === 1 ? formOf(commands[0]) : undefined;
-  if (form) detail.append(actions(form));
+  if (remedy && remedy.code in FORMS && session()?.admin) detail.append(actions([...FORMS[remedy.code], remedy.values]));
   else if (commands.length > 0) detail.append(el('pre', {}, commands.map((command) => `ziti-pekko ${command}`).join('\n')));
   return el('li', {}, state(RESULTS[result][0], RESULTS[result][1]), el('b', {}, name), detail);
 }

@@ -32,10 +32,9 @@ const KINDS = [
 const VERIFIED = { auto: 'Required if all ends can', true: 'Always required', false: 'Not required' };
 
 /** @type {(finding: Finding, atField?: boolean) => string} */
-function worded({ pointer, message: forCommands, reason }, atField) {
+function worded({ pointer, message: forCommands, predicate, reason }, atField) {
   const message = inWords(forCommands, reason);
   const key = pointer.split('/')[3];
-  const predicate = /^(is|has|needs|refuses) /.test(message);
   return !key || (atField && key in LABELS && !predicate) ? sentence(message) : sentence(`${LABELS[key] ?? key}${predicate ? '' : ':'} ${message}`);
 }
 

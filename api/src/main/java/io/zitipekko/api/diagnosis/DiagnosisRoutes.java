@@ -34,6 +34,7 @@ import io.zitipekko.api.management.ManagementApi;
 import io.zitipekko.bodies.ExplanationBody;
 import io.zitipekko.bodies.HealthBody;
 import io.zitipekko.bodies.PublicUrlBody;
+import io.zitipekko.bodies.ReasonBody;
 import io.zitipekko.bodies.RequestableService;
 import io.zitipekko.bodies.StatusBody;
 import io.zitipekko.transport.address.TransportAddress;
@@ -215,7 +216,8 @@ public final class DiagnosisRoutes {
                 step.text(),
                 step.advice(),
                 step.commands(),
-                new TreeMap<>(step.details()));
+                new TreeMap<>(step.details()),
+                step.remedy().map(remedy -> new ReasonBody(remedy.code().name(), remedy.values())));
     }
 
     private static TransportAddress address(String text) {

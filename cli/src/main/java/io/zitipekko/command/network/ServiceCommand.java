@@ -80,8 +80,8 @@ abstract class ServiceCommand implements Runnable {
                                 .replaceAll("(?=[A-Z])", "-")
                                 .toLowerCase(Locale.ROOT)
                         + " ";
-        String message = finding.message();
+
         return TerminalText.line(
-                (option.isEmpty() || message.startsWith("is ") ? option : option.strip() + ": ") + message);
+                (option.isEmpty() || finding.predicate() ? option : option.strip() + ": ") + finding.message());
     }
 }

@@ -29,7 +29,9 @@ public record ExplanationBody(
             String text,
             String advice,
             List<String> commands,
-            Map<String, String> details) {}
+            Map<String, String> details,
+            @Doc("What the command does, for pages: CHANGE_SERVICE, APPROVE, UNDO_REVOCATION or LIST_SERVICES.")
+                    Optional<ReasonBody> remedy) {}
 
     public record Device(
             @Doc("Null for a device that does not exist yet.") @Nullable String identity,

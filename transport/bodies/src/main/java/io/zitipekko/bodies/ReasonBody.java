@@ -9,7 +9,7 @@ import java.util.Optional;
 public record ReasonBody(@Doc("It never changes, but there may be new ones.") String code, Map<String, String> values) {
     /** Empty if the message says all. */
     public static Optional<ReasonBody> of(Reason reason) {
-        return reason.code() == Reason.Code.OTHER
+        return reason.code() == Reason.Code.OTHER || reason.code() == Reason.Code.PREDICATE
                 ? Optional.empty()
                 : Optional.of(new ReasonBody(reason.code().name(), reason.values()));
     }

@@ -1,8 +1,6 @@
 package io.zitipekko.transport.control;
 
 import java.util.Optional;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 
 /**
  * The name of an inspection: whether the limits of a tunneler's machine block a service, or else what its host knows
@@ -22,8 +20,6 @@ public record LimitQuestion(String identity, boolean hosts, String service, Stri
 
     /** The answer to {@link #ofTargets} where the owner has named none. */
     public static final String ANY_TARGET = "any target";
-
-    private static final Pattern OPTION = Pattern.compile("--allow-(?:target|name|route|ssh)");
 
     public LimitQuestion(String identity, boolean hosts, String service, String appData) {
         this(identity, hosts, service, appData, true);
@@ -79,10 +75,5 @@ public record LimitQuestion(String identity, boolean hosts, String service, Stri
     public String name() {
         String kind = hosts ? (mayConnect ? "host" : "known") : (mayConnect ? "dial" : "paths");
         return INSPECTION + String.join("\n", identity, kind, service, appData);
-    }
-
-    /** The option that a reason names as missing. Empty for any other failure. */
-    public static Optional<String> option(String reason) {
-        return OPTION.matcher(reason).results().findFirst().map(MatchResult::group);
     }
 }

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -15,11 +16,15 @@ public record Reason(Code code, Map<String, String> values) {
     private static final Pattern VALUE = Pattern.compile("\\{(\\w+)}");
     private static final String ASK = ": ask an administrator";
     private static final String FINDING = "finding";
+    private static final Set<Code> PREDICATES =
+            Set.of(Code.PREDICATE, Code.NOBODY_ALLOWED, Code.URL_WITHOUT_WEB, Code.NAME_PER_MACHINE);
 
     /** The names are in responses and in the history, so they never change. */
     public enum Code {
         /** Nothing acts on it, and it reads the same everywhere. */
         OTHER("{text}", ""),
+        /** The same, for a {@linkplain Reason#isPredicate predicate}. */
+        PREDICATE("{text}", ""),
         WRONG_PASSWORD("wrong password for identity {id}", ""),
         PASSWORD_NOT_ALLOWED("the authentication policy of identity {id} does not allow password login", ""),
         LOGIN_ENDED("identity {id} may not log in: its {cause}", ""),
@@ -93,6 +98,16 @@ public record Reason(Code code, Map<String, String> values) {
 
     public static Reason other(String text) {
         return Code.OTHER.with(text);
+    }
+
+    /** A reason without a code, whose words continue the name of a key or an option, as "is required" does. */
+    public static Reason predicate(String text) {
+        return Code.PREDICATE.with(text);
+    }
+
+    /** Whether its words need the name of their key or option as a subject. Any others follow that name after a colon. */
+    public boolean isPredicate() {
+        return PREDICATES.contains(code);
     }
 
     /** A reason without a code, whose advice has a command that only an administrator can run. */

@@ -39,7 +39,11 @@ public enum RefusalCode {
     // OpenZiti's tunnelers send the texts of their own dials.
     NO_SUCH_HOST("no such host", "server misbehaving"),
     PORT_NOT_ALLOWED("not in allowed port ranges"),
-    REJECTED("rejected by application");
+    REJECTED("rejected by application"),
+    // OwnerLimit writes and reads these three.
+    OUTSIDE_LIMITS(" is outside the machine's limits: it needs "),
+    HOSTS_NOTHING("the machine hosts nothing without "),
+    MALFORMED_TARGET(" has a malformed address, which no ");
 
     /** An apostrophe within a word neither begins nor ends a name. The bound keeps the search linear. */
     private static final Pattern QUOTED = Pattern.compile("(?<!\\w)'.{0,1024}?'(?!\\w)");
@@ -72,6 +76,14 @@ public enum RefusalCode {
 
     public boolean isIn(String text) {
         return text.contains(phrase) || text.contains(ofOpenZiti);
+    }
+
+    /** The value that follows the phrase, up to the next space. */
+    public Optional<String> wordAfter(String text) {
+        int at = text.indexOf(phrase);
+        return at < 0
+                ? Optional.empty()
+                : Optional.of(text.substring(at + phrase.length()).split(" ", 2)[0]);
     }
 
     public boolean caused(Throwable failure) {

@@ -16,6 +16,7 @@ import io.zitipekko.transport.address.AddressPattern;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.LimitQuestion;
+import io.zitipekko.transport.control.OwnerLimit;
 import io.zitipekko.transport.control.RouteException;
 import io.zitipekko.transport.control.WebQuestion;
 import io.zitipekko.transport.dial.LocalEnd;
@@ -56,8 +57,7 @@ record LimitAnswers(ActorSystem<?> system, EngineState state, AllowedTargets tar
             return targets.isOpen() ? NOTHING : ofTarget(question.appData());
         }
         return ofLimits(key, question)
-                .thenApply(reason ->
-                        reason.filter(text -> LimitQuestion.option(text).isPresent()))
+                .thenApply(reason -> reason.filter(text -> OwnerLimit.in(text).isPresent()))
                 .thenCompose(limit -> limit.isPresent() || !question.hosts()
                         ? CompletableFuture.completedStage(limit)
                         : ofWebApp(key, question)

@@ -14,6 +14,7 @@ import io.zitipekko.bodies.destination.ExceptedTargets;
 import io.zitipekko.bodies.destination.PortRange;
 import io.zitipekko.bodies.destination.Target;
 import io.zitipekko.transport.ssh.SshNames;
+import io.zitipekko.transport.text.Reason;
 import io.zitipekko.transport.verified.Verification;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,7 +74,7 @@ record Exposure(
         if (fields.has("ssh")) {
             Exposure exposure = ofSsh(service, fields, SshExposure.read(service, fields, findings));
             if (!fields.path("except").isEmpty()) {
-                findings.problem(at.key("except"), "needs a target: an SSH service has none");
+                findings.problem(at.key("except"), Reason.predicate("needs a target: an SSH service has none"));
             }
             if (findings.count() == before) {
                 WebExposure.config(service, fields, exposure.target(), findings);
@@ -82,7 +83,7 @@ record Exposure(
         }
         if (!fields.has("to")) {
             if (!findings.hasProblem(at.key("to")) && !findings.hasProblem(at.key("ssh"))) {
-                findings.problem(at.key("to"), "is required");
+                findings.problem(at.key("to"), Reason.predicate("is required"));
             }
             return Optional.empty();
         }
@@ -116,7 +117,8 @@ record Exposure(
         Target excepted = Target.parsePattern(text);
         if (!target.hasManyAddresses() && target.hasOnePort()) {
             throw new IllegalArgumentException(
-                    "needs a subnet, a wildcard or a port range as the target, but that is " + target + ": clear it");
+                    "an exception needs a subnet, a wildcard or a port range as the target, but that is " + target
+                            + ": clear it");
         }
         if (!target.addresses().covers(excepted.addresses())
                 || excepted.atPortsOf(target).isEmpty()) {
@@ -137,8 +139,9 @@ record Exposure(
 
     private static List<String> addresses(String service, List<String> names, Target target) {
         if (target.hasManyAddresses() && !names.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "clients reach " + target.address() + " under its own addresses: remove the name");
+            throw new IllegalArgumentException("clients reach " + target.address()
+                    + " under its own addresses, and expose cannot map those to others: remove the name."
+                    + " If two sites have the same addresses, " + SharedAddresses.FOR_TWO_SITES);
         }
         List<String> addresses = names.isEmpty() ? List.of(usualAddress(service, target)) : names;
         addresses.forEach(Target::checkAddress);

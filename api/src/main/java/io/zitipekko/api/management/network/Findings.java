@@ -86,7 +86,7 @@ final class Findings {
     }
 
     static Finding finding(Place at, Reason reason) {
-        return new Finding(at.pointer(), at.name(), reason.text(), ReasonBody.of(reason));
+        return new Finding(at.pointer(), at.name(), reason.text(), reason.isPredicate(), ReasonBody.of(reason));
     }
 
     private static Reason cut(Reason reason) {

@@ -3,6 +3,7 @@ package io.zitipekko.api.management.network;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.api.http.Json;
+import io.zitipekko.transport.text.Reason;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -68,7 +69,9 @@ final class NetworkFile {
             }
         } else if (!value.isObject() && !value.isNull()) {
             findings.problem(
-                    at, "is '" + value.asText() + "' (expected: a line 'NAME:' for each " + section.noun() + ")");
+                    at,
+                    Reason.predicate(
+                            "is '" + value.asText() + "' (expected: a line 'NAME:' for each " + section.noun() + ")"));
         }
         value.properties()
                 .forEach(each -> readEntity(section, each.getKey(), each.getValue(), at.key(each.getKey()), false));

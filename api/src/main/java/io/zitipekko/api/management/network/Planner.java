@@ -398,7 +398,9 @@ final class Planner {
         }
         if (entry.section().equals(Sections.IDENTITIES)
                 && fields.path("typeId").asText().equals(Identities.TYPE_ROUTER)) {
-            findings.problem(entry.place(), "is the identity of a router, but no router of this name has a tunneler");
+            findings.problem(
+                    entry.place(),
+                    Reason.predicate("is the identity of a router, but no router of this name has a tunneler"));
             return true;
         }
         return entry.listed()

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.transport.text.Reason;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -127,7 +128,7 @@ public final class Shape {
             return value;
         }
         if (!allows(typeOf(value))) {
-            findings.problem(at, shown(value) + " (expected: " + expected() + ")");
+            findings.problem(at, Reason.predicate(shown(value) + " (expected: " + expected() + ")"));
             return null;
         }
         if (value.isObject()) {
@@ -145,7 +146,7 @@ public final class Shape {
             return null;
         }
         if (node.has("enum") && node.path("enum").valueStream().noneMatch(value::equals)) {
-            findings.problem(at, shown(value) + " (expected: " + expected() + ")");
+            findings.problem(at, Reason.predicate(shown(value) + " (expected: " + expected() + ")"));
             return null;
         }
         return value;
@@ -183,7 +184,7 @@ public final class Shape {
         }
         for (JsonNode key : node.path("required")) {
             if (!out.has(key.asText()) && !findings.hasProblem(at.key(key.asText()))) {
-                findings.problem(at.key(key.asText()), "is required");
+                findings.problem(at.key(key.asText()), Reason.predicate("is required"));
             }
         }
         return out;

@@ -8,24 +8,25 @@ import io.zitipekko.actors.model.type.Services;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 
 /** Warns if an exposed service has the address, protocol and port of another service. */
 final class SharedAddresses {
     private record Claim(String service, int low, int high) {}
 
-    private final Set<String> exposed = new HashSet<>();
+    static final String FOR_TWO_SITES =
+            "expose the servers of one site each by itself, which gives them names, or let different people reach each site";
+
+    private final Map<String, Exposure> exposed = new HashMap<>();
 
     /** By protocol and address, for those that the exposed services use. */
     private final Map<String, List<Claim>> claims = new HashMap<>();
 
     SharedAddresses(List<Exposure> exposures) {
         for (Exposure exposure : exposures) {
-            exposed.add(exposure.service());
+            exposed.put(exposure.service(), exposure);
             for (String protocol : exposure.target().protocols()) {
                 exposure.addresses().forEach(address -> claims.putIfAbsent(key(protocol, address), new ArrayList<>(1)));
             }
@@ -64,6 +65,18 @@ final class SharedAddresses {
         }
     }
 
+    /** Names only the keys that this service accepts. */
+    private static String advice(Exposure exposure) {
+        if (exposure.ssh().isPresent()) {
+            return "the address of an SSH service follows from its name, so give the other service another address";
+        }
+        if (exposure.target().hasManyAddresses()) {
+            return "expose cannot map a subnet or a wildcard to other addresses. If they are at two sites, "
+                    + FOR_TWO_SITES;
+        }
+        return "change the name" + (exposure.target().hasOnePort() ? " or the port" : "");
+    }
+
     private void sweep(String address, List<Claim> all, Findings findings) {
         all.sort(Comparator.comparingInt(Claim::low).thenComparing(Claim::service));
         Claim farthest = null;
@@ -71,13 +84,18 @@ final class SharedAddresses {
             if (farthest != null
                     && claim.low() <= farthest.high()
                     && !claim.service().equals(farthest.service())) {
-                String own = exposed.contains(claim.service()) ? claim.service() : farthest.service();
-                if (exposed.contains(own)) {
+                String own = exposed.containsKey(claim.service()) ? claim.service() : farthest.service();
+                Exposure exposure = exposed.get(own);
+                if (exposure != null) {
                     findings.warning(
-                            Exposure.place(own).key("name"),
+                            Exposure.place(own)
+                                    .key(
+                                            exposure.ssh().isPresent()
+                                                    ? "ssh"
+                                                    : exposure.target().hasManyAddresses() ? "to" : "name"),
                             "'" + farthest.service() + "' and '" + claim.service() + "' both use " + address + ":"
                                     + claim.low()
-                                    + ", so a client that may dial both reaches only one: change the name or the port");
+                                    + ", so a client that may dial both reaches only one: " + advice(exposure));
                 }
             }
             farthest = farthest == null || claim.high() > farthest.high() ? claim : farthest;

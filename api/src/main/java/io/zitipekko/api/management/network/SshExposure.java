@@ -38,9 +38,9 @@ record SshExposure(String user, List<String> names, boolean perMachine) {
             if (fields.has(key) && (!key.equals("web") || fields.path(key).asBoolean())) {
                 findings.problem(
                         at.key(key),
-                        "is not for an SSH service, whose hosts start sshd themselves: remove it ("
+                        Reason.predicate("is not for an SSH service, whose hosts start sshd themselves: remove it ("
                                 + (key.equals("web") ? "--no-web" : "--" + key + " ''")
-                                + "), or remove ssh (--ssh '')");
+                                + "), or remove ssh (--ssh '')"));
             }
         }
         String user = fields.path("ssh").asText();
@@ -85,7 +85,7 @@ record SshExposure(String user, List<String> names, boolean perMachine) {
             own.keySet()
                     .forEach(service -> findings.problem(
                             Exposure.place(service).key("ssh"),
-                            "needs a newer release at some controllers: finish the upgrade"));
+                            Reason.predicate("needs a newer release at some controllers: finish the upgrade")));
         }
         Map<String, Claim> claims = new HashMap<>();
         for (SshService ssh : SshService.all(view)) {

@@ -10,6 +10,7 @@ import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.bodies.destination.Target;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
+import io.zitipekko.transport.text.Reason;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +52,7 @@ final class TargetOverlaps {
                         && !Controllers.allHave(entities, CapabilityLevel.DESTINATIONS))
                 .forEach(exposure -> findings.problem(
                         Exposure.place(exposure.service()).key("except"),
-                        "needs release 0.6.0 at all controllers: finish the upgrade"));
+                        Reason.predicate("needs release 0.6.0 at all controllers: finish the upgrade")));
     }
 
     /** Of the services that the file declares, and of any others that the plan opens further. */

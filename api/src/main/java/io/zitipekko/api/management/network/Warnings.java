@@ -70,10 +70,13 @@ final class Warnings {
             Place at = Exposure.place(exposure.service());
             boolean askable = !exposure.list("requesters").isEmpty();
             if (askable && exposure.list("approvers").isEmpty()) {
-                findings.warning(at.key("approvers"), "is empty, so only administrators can approve requests");
+                findings.warning(
+                        at.key("approvers"), Reason.predicate("is empty, so only administrators can approve requests"));
             }
             if (!askable && !exposure.list("approvers").isEmpty()) {
-                findings.warning(at.key("requesters"), "is empty, so nobody may ask for '" + exposure.service() + "'");
+                findings.warning(
+                        at.key("requesters"),
+                        Reason.predicate("is empty, so nobody may ask for '" + exposure.service() + "'"));
             }
             if (exposure.list("allow").isEmpty() && !askable) {
                 findings.warning(at.key("allow"), Reason.Code.NOBODY_ALLOWED.with(exposure.service()));
@@ -83,13 +86,16 @@ final class Warnings {
                     && exposure.list("except").isEmpty()) {
                 findings.warning(
                         at.key("except"),
-                        "is not set, so clients also reach the host itself and its private networks: cut them out, such as "
-                                + (exposure.target().address().contains(":")
-                                        ? "::1, fc00::/7 and fe80::/10"
-                                        : "127.0.0.0/8, 169.254.0.0/16 and 10.0.0.0/8"));
+                        Reason.predicate(
+                                "is not set, so clients also reach the host itself and its private networks: cut them out, such as "
+                                        + (exposure.target().address().contains(":")
+                                                ? "::1, fc00::/7 and fe80::/10"
+                                                : "127.0.0.0/8, 169.254.0.0/16 and 10.0.0.0/8")));
             }
             if (exposure.list("on").isEmpty()) {
-                findings.warning(at.key("on"), "is empty, so it allows nobody to host '" + exposure.service() + "'");
+                findings.warning(
+                        at.key("on"),
+                        Reason.predicate("is empty, so it allows nobody to host '" + exposure.service() + "'"));
             }
             if (exposure.list("name").isEmpty()
                     && exposure.web().isEmpty()
@@ -99,9 +105,9 @@ final class Warnings {
                             .anyMatch(ports -> ports.low() == ports.high() && TlsPorts.isHttps(ports.low()))) {
                 findings.warning(
                         at.key("name"),
-                        "is not set, so HTTPS clients need "
+                        Reason.predicate("is not set, so HTTPS clients need "
                                 + exposure.addresses().get(0)
-                                + " in the server's certificate: set it to a name that the certificate has");
+                                + " in the server's certificate: set it to a name that the certificate has"));
             }
             if (exposure.web()
                             .filter(data -> data.path("target").asText().startsWith("http:"))
@@ -109,13 +115,15 @@ final class Warnings {
                     && TlsPorts.isHttps(exposure.target().ports().get(0).low())) {
                 findings.warning(
                         at.key("to"),
-                        "has a port of HTTPS, but gets plain HTTP: if the web app speaks HTTPS, write https://"
-                                + exposure.target());
+                        Reason.predicate(
+                                "has a port of HTTPS, but gets plain HTTP: if the web app speaks HTTPS, write https://"
+                                        + exposure.target()));
             }
             if (restricted && !exposure.fields().has("via")) {
                 findings.warning(
                         at.key("via"),
-                        "is not set, so clients and hosts may use every router, although other policies of this network choose among them");
+                        Reason.predicate(
+                                "is not set, so clients and hosts may use every router, although other policies of this network choose among them"));
             }
         }
     }

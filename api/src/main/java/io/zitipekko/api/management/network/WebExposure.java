@@ -69,8 +69,9 @@ final class WebExposure {
             KEYS.stream()
                     .filter(key ->
                             !fields.path(key).isMissingNode() && !Json.array().equals(fields.get(key)))
-                    .forEach(key ->
-                            findings.problem(at.key(key), "is only for a web app: add --web (in a file, 'web: true')"));
+                    .forEach(key -> findings.problem(
+                            at.key(key),
+                            Reason.predicate("is only for a web app: add --web (in a file, 'web: true')")));
             if (URL.matcher(to).matches()) {
                 findings.problem(at.key("to"), Reason.Code.URL_WITHOUT_WEB.with(target));
             }
@@ -148,7 +149,10 @@ final class WebExposure {
     /** Without a key that the same file may have. */
     private static String ca(String pem, boolean tls, Place at, Findings findings) {
         if (!tls) {
-            findings.problem(at, "needs a target that begins with https://: change --to, or clear it with --web-ca ''");
+            findings.problem(
+                    at,
+                    Reason.predicate(
+                            "needs a target that begins with https://: change --to, or clear it with --web-ca ''"));
         }
         try {
             return Pem.write(Pem.certificates(pem));
@@ -215,7 +219,8 @@ final class WebExposure {
                                 .ifPresent(text -> findings.warning(at, "the app " + text));
                         if (!exposure.list("posture").isEmpty()) {
                             findings.warning(
-                                    at.key("posture"), "refuses all browsers, because they pass no posture check");
+                                    at.key("posture"),
+                                    Reason.predicate("refuses all browsers, because they pass no posture check"));
                         }
                         exposure.list("allow").stream()
                                 .filter(who -> !selectsBrowsers(who, entities))

@@ -272,6 +272,22 @@ class NetworkApiTest {
     }
 
     @Test
+    void twoSitesWithOneSubnetGetAdviceThatExposeAccepts() {
+        apply("{'expose': {'north': {'on': 'db1', 'to': '10.50.0.0/24'}}}", "");
+
+        assertThat(apply("{'expose': {'south': {'on': 'db1', 'to': '10.50.0.0/24'}}}", "")
+                        .path("warnings")
+                        .toString())
+                .contains("both use", "cannot map a subnet", "each by itself")
+                .doesNotContain("change the name");
+        assertThat(apply("{'expose': {'south': {'on': 'db1', 'to': '10.50.0.7:445'}}}", "")
+                        .path("warnings")
+                        .toString())
+                .doesNotContain("both use");
+        apply("{}", ", 'unexpose': ['north', 'south']");
+    }
+
+    @Test
     void twoServicesWithOneNameAndPortGetAWarning() {
         apply("{'expose': {'wiki': {'on': 'db1', 'to': '8000-8100'}}}", "");
         String second = "{'expose': {'blog': {'on': 'db1', 'name': 'Wiki.ziti', 'to': '%s'}}}";

@@ -57,7 +57,8 @@ record NetworkSteps(String service) {
             advice = "Only the system's service sees the processes of other users. To install it: sudo "
                     + Launcher.typed() + " up --service";
         }
-        return new ExplanationBody.Step(kind, result(told.result()), text, advice, commands, told.details());
+        return new ExplanationBody.Step(
+                kind, result(told.result()), text, advice, commands, told.details(), Optional.empty());
     }
 
     private static Optional<Duration> mayAskFor(ExplanationBody.Step told) {

@@ -56,7 +56,8 @@ public record Steps(ObjectNode json) {
 
     private Steps add(String step, String result, String text, String advice) {
         json.withArray("steps")
-                .add(Bodies.json(new ExplanationBody.Step(step, result, text, advice, List.of(), Map.of())));
+                .add(Bodies.json(
+                        new ExplanationBody.Step(step, result, text, advice, List.of(), Map.of(), Optional.empty())));
         return worsen(result);
     }
 

@@ -69,14 +69,15 @@ final class DeviceAnswers {
                 .map(refusal ->
                         checked.stream().map(one -> one.sharing(refusal)).toList())
                 .orElse(checked);
+        Answer best = Collections.min(all, BEST_FIRST).answer();
         List<DeviceVerdict> verdicts = all.stream()
                 .map(one -> new DeviceVerdict(
                         one.imagined() ? null : one.device().name(),
                         DeviceNames.of(view, one.device()),
                         one.inUse(),
-                        one.answer().steps()))
+                        OtherWays.below(best.steps(), one.answer().steps())))
                 .toList();
-        Answer best = Collections.min(all, BEST_FIRST).answer();
+
         List<Step> steps = new ArrayList<>(best.steps());
         first(all, Step.Kind.WEB, Step.Result.OK)
                 .filter(web -> !steps.contains(web))

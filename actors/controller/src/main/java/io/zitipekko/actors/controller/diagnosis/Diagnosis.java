@@ -443,7 +443,7 @@ public final class Diagnosis {
         return Step.Kind.DIAL_POLICY
                 .failed(text)
                 .own(text + ", or no policy lets you dial it")
-                .fix("See the services:", "edge list services");
+                .fix("See the services:", Remedy.LIST_SERVICES, "edge list services");
     }
 
     private Optional<Identity> lastHost(ModelView view, Service service) {

@@ -113,14 +113,12 @@ public record Fixes(ModelView view) {
         if (!checks.isEmpty() && identity.filter(PolicySteps::isRouter).isPresent()) {
             return fault.fix("The service requires posture checks, which a router cannot pass. Use another identity.");
         }
-        return fault.fix(
-                advice,
-                present.stream()
-                        .filter(policy ->
-                                isExposed(policy, service) && checks(policy).containsAll(checks))
-                        .findAny()
-                        .flatMap(policy -> expose(policy, identity, service))
-                        .orElseGet(() -> create(type, identity, service, checks)));
+        return present.stream()
+                .filter(policy -> isExposed(policy, service) && checks(policy).containsAll(checks))
+                .findAny()
+                .flatMap(policy -> expose(policy, identity, service))
+                .map(command -> fault.fix(advice, Remedy.changeService(service.name()), command))
+                .orElseGet(() -> fault.fix(advice, create(type, identity, service, checks)));
     }
 
     private List<PostureCheck> checks(ServicePolicy policy) {

@@ -18,6 +18,7 @@ import io.zitipekko.actors.model.type.ssh.SshService;
 import io.zitipekko.bodies.destination.DialedAddress;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.control.LimitQuestion;
+import io.zitipekko.transport.control.OwnerLimit;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.text.RefusalCode;
@@ -45,7 +46,7 @@ record LimitSteps(
 
     /** The step for a host whose limits block the service. The identity itself learns only the option. */
     static Optional<Step> ofHost(Step.Kind kind, String host, String reason) {
-        return LimitQuestion.option(reason).map(option -> kind.failed(host + " refuses: " + reason)
+        return OwnerLimit.in(reason).map(OwnerLimit::option).map(option -> kind.failed(host + " refuses: " + reason)
                 .own("the limits of the host's machine block it: its owner must extend the list of " + option)
                 .fix(advice("the host's", option)));
     }
@@ -162,9 +163,10 @@ record LimitSteps(
             return CompletableFuture.completedStage(Optional.empty());
         }
         return ask(question.identity(), false, question.address().isPresent() ? appData() : "")
-                .thenApply(reason -> LimitQuestion.option(reason).map(option -> Step.Kind.ADDRESS
-                        .failed(Names.quoted(view, question.identity()) + " does not intercept it: " + reason)
-                        .fix(advice("that", option))));
+                .thenApply(
+                        reason -> OwnerLimit.in(reason).map(OwnerLimit::option).map(option -> Step.Kind.ADDRESS
+                                .failed(Names.quoted(view, question.identity()) + " does not intercept it: " + reason)
+                                .fix(advice("that", option))));
     }
 
     /** Whether the identity's connections take a direct path. Only their ends know what a search has found. Never fails. */

@@ -139,14 +139,13 @@ record LoginSteps(ModelView view, Identity identity, boolean connected, Instant 
         }
         // A credential that fails does not rule out a login by a third party.
         return best.filter(step -> step.result() == Step.Result.UNKNOWN || !isExternal())
-                .orElseGet(() -> LOGIN.unknown(
-                                best.map(step -> step.text() + "; ").orElse("") + name()
-                                        + " is not connected, and only a login shows whether its identity provider or CA accepts it")
-                        .fix(
-                                best.map(Step::advice).orElse(""),
-                                best.stream()
-                                        .flatMap(step -> step.commands().stream())
-                                        .toArray(String[]::new)));
+                .orElseGet(() -> {
+                    Step unknown = LOGIN.unknown(
+                            best.map(step -> step.text() + "; ").orElse("") + name()
+                                    + " is not connected, and only a login shows whether its identity provider or CA accepts it");
+                    return best.map(step -> unknown.fixLike(step, step.advice()))
+                            .orElse(unknown);
+                });
     }
 
     private Step refusal(EndCause cause) {
@@ -159,7 +158,10 @@ record LoginSteps(ModelView view, Identity identity, boolean connected, Instant 
                         .orElseThrow();
             case IDENTITY_DISABLED ->
                 LOGIN.failed(name() + " is disabled" + (until == null ? "" : " or locked out until " + until))
-                        .fix("If it should have all its access again, enable it:", fixes().enable(identity));
+                        .fix(
+                                "If it should have all its access again, enable it:",
+                                Remedy.undoRevocation("name:" + identity.name()),
+                                fixes().enable(identity));
             case APPS_FORBIDDEN ->
                 LOGIN.failed(name() + " runs OpenZiti's tunneler, which provider '" + provider() + "' does not allow")
                         .fix(
@@ -251,7 +253,7 @@ record LoginSteps(ModelView view, Identity identity, boolean connected, Instant 
         if (totp.filter(mfa -> mfa.paused(now)).isPresent() && !connected && asked) {
             return MFA.failed(name() + " gave too many wrong TOTP codes, and must wait until "
                             + totp.get().pausedUntil())
-                    .fix("End the wait:", fixes().enable(identity));
+                    .fix("End the wait:", Remedy.undoRevocation("name:" + identity.name()), fixes().enable(identity));
         }
         ExternalJwtSignerId required = policy().secondary().requiredSigner();
         if (required != null) {

@@ -10,6 +10,7 @@ import io.zitipekko.actors.model.policy.ClientKind;
 import io.zitipekko.actors.model.policy.PolicyIndex;
 import io.zitipekko.actors.model.writer.Draft;
 import io.zitipekko.bodies.destination.Destination;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** "Cannot dial" would mislead if another service leads to the same target. Only administrators are told. */
 final class OtherWays {
@@ -25,6 +27,11 @@ final class OtherWays {
 
     private static final String PERHAPS_THROUGH = "perhapsThrough";
 
+    /** The detail with the clause about other services. */
+    private static final String ASIDE = "otherWay";
+
+    private static final String BUT = ", but ";
+
     /** These faults stop the identity at every service. */
     private static final Set<Step.Kind> OF_IDENTITY =
             EnumSet.of(Step.Kind.PEOPLE, Step.Kind.ENROLLMENT, Step.Kind.LOGIN, Step.Kind.MFA, Step.Kind.CLIENT);
@@ -32,15 +39,37 @@ final class OtherWays {
     private OtherWays() {}
 
     /**
-     * The steps, of which a failed one names the other service.
+     * The steps, of which the first failed one names the other service. Neither its advice nor a later step repeats that.
      *
      * @param identity may be imagined
      * @param typed the address that the question is about
      */
     static List<Step> noted(
             List<Step> steps, ModelView view, Identity identity, Service service, Optional<Destination> typed) {
-        return steps.stream()
-                .map(step -> isAboutService(step) ? noted(step, view, identity, service, typed) : step)
+        List<Step> all = new ArrayList<>(steps);
+        for (int i = 0; i < all.size(); i++) {
+            Step step = all.get(i);
+            all.set(i, isAboutService(step) ? noted(step, view, identity, service, typed) : step);
+            if (!all.get(i).equals(step)) {
+                break;
+            }
+        }
+        return all;
+    }
+
+    private static Step aside(Step fault, String clause) {
+        Map<String, String> details = new HashMap<>(fault.details());
+        details.put(ASIDE, clause);
+        return fault.with(details).and(BUT + clause);
+    }
+
+    /** The steps of one device, without the aside that the whole answer has. */
+    static List<Step> below(List<Step> answer, List<Step> ofDevice) {
+        List<String> said = answer.stream()
+                .flatMap(step -> Stream.ofNullable(step.details().get(ASIDE)))
+                .toList();
+        return ofDevice.stream()
+                .map(step -> said.isEmpty() ? step : step.without(BUT + said.get(0)))
                 .toList();
     }
 
@@ -62,7 +91,7 @@ final class OtherWays {
             return (parts.isEmpty()
                             ? overlaps.unknownWayTo(service, open).filter(any -> fault.kind() == Step.Kind.DIAL_POLICY)
                             : Optional.of(Overlap.parts(parts)))
-                    .map(text -> fault.and(", but " + text))
+                    .map(text -> aside(fault, text))
                     .orElse(fault);
         }
         Overlap overlap = way.get();
@@ -70,25 +99,23 @@ final class OtherWays {
         Map<String, String> details = new HashMap<>(fault.details());
         details.put(
                 overlap.certain() ? THROUGH : PERHAPS_THROUGH, overlap.wider().name());
-        Step noted = fault.with(details)
-                .and(", but they may dial " + other
+        Step noted = aside(
+                fault.with(details),
+                "they may dial " + other
                         + (policies.allowsUnchecked(
                                         identity.id(), overlap.wider().id(), PolicyType.DIAL)
                                 ? ""
                                 : " after its posture checks")
                         + ", which " + overlap.reach());
-        String but = "But " + other + (overlap.certain() ? " leads" : " may lead") + " to the same target. ";
-        String[] commands = fault.commands().toArray(String[]::new);
         if (fault.kind() != Step.Kind.DIAL_POLICY || !overlap.certain()) {
-            return noted.fix((but + fault.advice()).strip(), commands);
+            return noted;
         }
         return overlap.cure().isEmpty()
-                ? noted.fix(
-                        but + overlap.remedy() + "."
-                                + (fault.advice().isEmpty() ? "" : " Otherwise: " + fault.advice()),
-                        commands)
+                ? noted.fixLike(
+                        fault,
+                        overlap.remedy() + "." + (fault.advice().isEmpty() ? "" : " Otherwise: " + fault.advice()))
                 : noted.fix(
-                        but + "If they should not reach it, cut it out:",
+                        "If they should not reach its target, cut that out of " + other + ":",
                         Fixes.line(overlap.cure().toArray(String[]::new)));
     }
 }

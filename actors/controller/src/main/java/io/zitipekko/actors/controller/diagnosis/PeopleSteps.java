@@ -144,13 +144,12 @@ record PeopleSteps(ModelView view, FabricDirectory fabric, Selection who, Instan
     static Optional<Step> blocked(Step.Kind kind, Person person, ModelView view) {
         String name = "person " + Names.quoted(person.name());
         if (Verdicts.of(person).endedBy(EndCause.PERSON_REVOKED)) {
+            String who = Selection.written(view, "#" + new Selection.OfPerson(person).attribute());
             return Optional.of(kind.failed(name + " is revoked")
                     .fix(
                             "If they should have all their access again:",
-                            Fixes.line(
-                                    "revoke",
-                                    "--undo",
-                                    Selection.written(view, "#" + new Selection.OfPerson(person).attribute()))));
+                            Remedy.undoRevocation(who),
+                            Fixes.line("revoke", "--undo", who)));
         }
         return person.active()
                 ? Optional.empty()
@@ -178,7 +177,7 @@ record PeopleSteps(ModelView view, FabricDirectory fabric, Selection who, Instan
             if (known.result() == Step.Result.FAILED) {
                 return List.of(Step.Kind.DIAL_POLICY
                         .unknown(known.text() + " so far, but only their first login shows their groups")
-                        .fix(known.advice(), known.commands().toArray(String[]::new)));
+                        .fixLike(known, known.advice()));
             }
         }
         List<Step> steps = new ArrayList<>();
@@ -212,11 +211,11 @@ record PeopleSteps(ModelView view, FabricDirectory fabric, Selection who, Instan
         }
         return names.isEmpty()
                 ? dial
-                : dial.fix(
+                : dial.fixLike(
+                        dial,
                         "But " + names.size() + " of its " + members.size()
                                 + " members " + how + ": " + Names.some(names.stream()) + ". "
-                                + dial.advice(),
-                        dial.commands().toArray(String[]::new));
+                                + dial.advice());
     }
 
     private List<String> dialers(List<Person> members, Stream<Service> services) {

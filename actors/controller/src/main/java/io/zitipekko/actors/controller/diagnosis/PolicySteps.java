@@ -312,8 +312,7 @@ record PolicySteps(ModelView view, FabricDirectory fabric, Service service, Opti
         Optional<Step> unwilling = ssh.flatMap(login -> SshSteps.host(view, login, host));
         for (Step need : needs) {
             if (need.result() == Step.Result.FAILED) {
-                return HOST.failed(text + ": " + need.text())
-                        .fix(need.advice(), need.commands().toArray(String[]::new));
+                return HOST.failed(text + ": " + need.text()).fixLike(need, need.advice());
             }
         }
         if (unwilling.isPresent()) {

@@ -51,10 +51,11 @@ final class RequestSteps {
                         "The request " + request.id() + " for "
                                 + DayDuration.text(Duration.ofSeconds(request.durationSeconds()))
                                 + " waits for an approver. To approve it:",
+                        Remedy.approve(request.id().value()),
                         Fixes.line("approve", request.id().value())))
                 .or(() -> RequestRights.longest(view, identity, service)
                         .map(longest -> BrowserDevices.isOne(view, identity.id())
-                                ? fault.fix("Its person may ask for up to " + DayDuration.text(longest)
+                                ? fault.fix("They may ask for up to " + DayDuration.text(longest)
                                         + " of access, in the portal.")
                                 : fault.fix(
                                         (identity.id().equals(Subject.IMAGINED)

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -14,6 +15,7 @@ import java.util.Set;
  * @param details values for programs
  * @param advice what to do; empty if nothing
  * @param commands the commands that follow the advice: quoted for a shell, without the program's name
+ * @param remedy what they do; empty unless a page can do that too
  */
 public record Step(
         Kind kind,
@@ -22,7 +24,8 @@ public record Step(
         String ownText,
         Map<String, String> details,
         String advice,
-        List<String> commands) {
+        List<String> commands,
+        Optional<Remedy> remedy) {
 
     /** The detail that names a missing parameter of the question. The identity itself gets it too. */
     static final String NEEDS = "needs";
@@ -65,15 +68,23 @@ public record Step(
         }
 
         Step ok(String text) {
-            return new Step(this, Result.OK, text, holds, Map.of(), "", List.of());
+            return new Step(this, Result.OK, text, holds, Map.of(), "", List.of(), Optional.empty());
         }
 
         Step failed(String text) {
-            return new Step(this, Result.FAILED, text, fails, Map.of(), "", List.of());
+            return new Step(this, Result.FAILED, text, fails, Map.of(), "", List.of(), Optional.empty());
         }
 
         Step unknown(String text) {
-            return new Step(this, Result.UNKNOWN, text, "this cannot be checked now", Map.of(), "", List.of());
+            return new Step(
+                    this,
+                    Result.UNKNOWN,
+                    text,
+                    "this cannot be checked now",
+                    Map.of(),
+                    "",
+                    List.of(),
+                    Optional.empty());
         }
     }
 
@@ -98,16 +109,30 @@ public record Step(
     }
 
     Step fix(String newAdvice, String... newCommands) {
-        return new Step(kind, result, text, ownText, details, newAdvice, List.of(newCommands));
+        return new Step(kind, result, text, ownText, details, newAdvice, List.of(newCommands), Optional.empty());
+    }
+
+    Step fix(String newAdvice, Remedy newRemedy, String command) {
+        return new Step(kind, result, text, ownText, details, newAdvice, List.of(command), Optional.of(newRemedy));
+    }
+
+    /** With the commands of another step. */
+    Step fixLike(Step other, String newAdvice) {
+        return new Step(kind, result, text, ownText, details, newAdvice, other.commands, other.remedy);
     }
 
     /** Adds a clause that only administrators get. */
     Step and(String clause) {
-        return new Step(kind, result, text + clause, ownText, details, advice, commands);
+        return new Step(kind, result, text + clause, ownText, details, advice, commands, remedy);
+    }
+
+    /** Undoes {@link #and}. */
+    Step without(String clause) {
+        return new Step(kind, result, text.replace(clause, ""), ownText, details, advice, commands, remedy);
     }
 
     Step own(String newOwnText) {
-        return new Step(kind, result, text, newOwnText, details, advice, commands);
+        return new Step(kind, result, text, newOwnText, details, advice, commands, remedy);
     }
 
     /** For a text that the identity itself may read. */
@@ -116,7 +141,7 @@ public record Step(
     }
 
     Step with(Map<String, String> newDetails) {
-        return new Step(kind, result, text, ownText, newDetails, advice, commands);
+        return new Step(kind, result, text, ownText, newDetails, advice, commands, remedy);
     }
 
     /** All that the identity itself may learn. */
@@ -126,6 +151,6 @@ public record Step(
         }
         Map<String, String> kept = new HashMap<>(details);
         kept.keySet().retainAll(Set.of(NEEDS));
-        return new Step(kind, result, ownText, ownText, kept, "", List.of());
+        return new Step(kind, result, ownText, ownText, kept, "", List.of(), Optional.empty());
     }
 }

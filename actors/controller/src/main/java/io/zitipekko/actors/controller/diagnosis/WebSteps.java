@@ -127,6 +127,7 @@ record WebSteps(
                     .failed("the device " + Names.quoted(view, device.get()) + " is revoked")
                     .fix(
                             "To let their browsers in again:",
+                            Remedy.undoRevocation("name:" + device.get().name()),
                             Fixes.line("revoke", "--undo", device.get().name()));
         }
         ModelView having = device.isPresent() ? view : Draft.having(view, standIn);

@@ -118,18 +118,27 @@ final class PeopleStepsTest {
                 .toList();
         Service stored = draft.entities().get(Services.TYPE, payroll.id()).orElseThrow();
 
-        assertThat(OtherWays.noted(faults, draft.view(), Subject.newDevice(ben), stored, Optional.empty()))
-                .allSatisfy(step -> {
-                    assertThat(step.text())
-                            .isEqualTo(
-                                    "no, but they may dial 'books', which also reaches 10.0.0.5:80, the target of 'payroll'");
-                    assertThat(step.advice())
-                            .isEqualTo("But 'books' leads to the same target."
-                                    + (step.kind() == Step.Kind.DIAL_POLICY
-                                            ? " If they should not reach it, take them out of 'books', or remove that service."
-                                            : ""));
-                    assertThat(step.redacted().toString()).doesNotContain("books");
-                });
+        for (Step fault : faults) {
+            Step step = OtherWays.noted(List.of(fault), draft.view(), Subject.newDevice(ben), stored, Optional.empty())
+                    .get(0);
+            assertThat(step.text())
+                    .isEqualTo(
+                            "no, but they may dial 'books', which also reaches 10.0.0.5:80, the target of 'payroll'");
+            assertThat(step.advice())
+                    .isEqualTo(
+                            step.kind() == Step.Kind.DIAL_POLICY
+                                    ? "If they should not reach it, take them out of 'books', or remove that service."
+                                    : "");
+            assertThat(step.redacted().toString()).doesNotContain("books");
+        }
+        List<Step> all = OtherWays.noted(faults, draft.view(), Subject.newDevice(ben), stored, Optional.empty());
+        assertThat(all)
+                .as("an answer says it once")
+                .filteredOn(step -> step.text().contains("books"))
+                .hasSize(1);
+        assertThat(OtherWays.below(all, all))
+                .as("and no device's row repeats it")
+                .allMatch(step -> step.text().equals("no"));
         assertThat(OtherWays.noted(faults, draft.view(), Subject.newDevice(gil), stored, Optional.empty()))
                 .isEqualTo(faults);
     }

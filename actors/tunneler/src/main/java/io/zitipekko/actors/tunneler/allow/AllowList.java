@@ -2,6 +2,7 @@ package io.zitipekko.actors.tunneler.allow;
 
 import io.zitipekko.actors.tunneler.dns.HostNames;
 import io.zitipekko.transport.address.AddressRange;
+import io.zitipekko.transport.control.OwnerLimit;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -78,9 +79,9 @@ public record AllowList(
                             "'" + text + "' (expected: " + expected + "; or any, or none)"));
         }
 
-        /** The sentence for something that the limits block. Controllers look for the option in it. */
+        /** The sentence for something that the limits block. */
         String needed(String what, String value) {
-            return what + " is outside the machine's limits: it needs " + option() + " " + value;
+            return new OwnerLimit(option()).refusal(what, value);
         }
     }
 
@@ -215,8 +216,7 @@ public record AllowList(
     public Optional<String> noHost() {
         return rules(Kind.TARGET)
                 .filter(List::isEmpty)
-                .map(none -> "the machine hosts nothing without " + Kind.TARGET.option()
-                        + " HOST:PORT, because it is a person's device or runs with " + NO_HOST);
+                .map(none -> OwnerLimit.hostsNothing("it is a person's device or runs with " + NO_HOST));
     }
 
     /** Whether an option names these addresses as a route. */

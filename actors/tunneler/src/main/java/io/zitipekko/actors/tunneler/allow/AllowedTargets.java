@@ -4,6 +4,7 @@ import io.zitipekko.actors.tunneler.allow.AllowList.Kind;
 import io.zitipekko.bodies.destination.PortRange;
 import io.zitipekko.transport.address.AddressRange;
 import io.zitipekko.transport.address.IpLiteral;
+import io.zitipekko.transport.control.OwnerLimit;
 import io.zitipekko.transport.dial.TcpDialer;
 import io.zitipekko.transport.text.Cause;
 import java.net.InetAddress;
@@ -137,6 +138,6 @@ public final class AllowedTargets {
         return server.map(known -> Kind.TARGET.needed(
                         known.ranges().isEmpty() && !known.isWildcard() ? what + " has no known address or" : what,
                         known.quoted()))
-                .orElse(what + " has a malformed address, which no " + Kind.TARGET.option() + " can cover");
+                .orElse(OwnerLimit.malformedTarget(what));
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.tunneler.overlay.Catalog;
 import io.zitipekko.actors.tunneler.overlay.Service;
+import io.zitipekko.transport.control.OwnerLimit;
 import io.zitipekko.transport.ssh.SshNames;
 import java.util.Optional;
 
@@ -25,12 +26,11 @@ public record SshConfig(String user, boolean perMachine) {
         }
     }
 
-    /** Why this machine does not host it. Controllers look for the option in the sentence. */
+    /** Why this machine does not host it. */
     public Optional<String> blocked(Optional<SshServer> server) {
         return server.filter(own -> own.users().contains(user)).isPresent()
                 ? Optional.empty()
-                : Optional.of("the Unix user " + user + " is outside the machine's limits: it needs --allow-ssh "
-                        + SshNames.typed(user));
+                : Optional.of(OwnerLimit.SSH.refusal("the Unix user " + user, SshNames.typed(user)));
     }
 
     public String instance(Service service, Catalog host) {
