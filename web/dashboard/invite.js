@@ -142,5 +142,5 @@ export function giveAccount(wanted, lost) {
     field('Groups', groups.element, 'Optional. They replace the groups that the person has.'),
     check('They have lost their password or their authenticator app.', reset),
   ];
-  return { title: 'Give a person an account', tab: 'people', parts: [change(fields, prepare)] };
+  return { title: lost ? 'Reset an account' : 'Give a person an account', tab: 'people', parts: [change(fields, prepare)] };
 }

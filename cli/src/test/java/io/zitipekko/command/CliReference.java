@@ -66,8 +66,9 @@ final class CliReference {
         }
         page.append(text(command.usageMessage().description()));
         if (command.usageMessage().footer().length > 0) {
-            String[] footer = String.join(" ", command.usageMessage().footer()).split("%nExample:%n +", 2);
-            page.append(" ").append(footer.length == 2 ? "Example: `" + footer[1] + "`" : text(footer));
+            Stream.of(command.usageMessage().footer())
+                    .filter(part -> !part.isBlank())
+                    .forEach(part -> page.append(" ").append(footer(part)));
         }
         if (command.aliases().length > 0) {
             page.append(" Alias: ")
@@ -169,6 +170,15 @@ final class CliReference {
     private static int place(CommandSpec command) {
         int index = Overview.text().indexOf("\n  " + command.name() + " ");
         return index < 0 ? Integer.MAX_VALUE : index;
+    }
+
+    /** The examples of a footer are indented lines below their heading. */
+    private static String footer(String part) {
+        String[] lines = part.split("%n  +", -1);
+        String heading = text(new String[] {lines[0].replace("%n", " ")});
+        return lines.length == 1
+                ? heading
+                : heading + " " + code(Stream.of(lines).skip(1)) + ".";
     }
 
     /** The help quotes commands and values with apostrophes. */

@@ -25,5 +25,6 @@ final class CliReferenceTest {
                         REGENERATE)
                 .usingCharset(StandardCharsets.UTF_8)
                 .hasContent(generated);
+        assertThat(generated).doesNotContain("%n");
     }
 }

@@ -204,7 +204,10 @@ record Entrance(
                         ? "a page of another origin, whose Referrer-Policy hides its name, may not send requests to this web app:"
                                 + " an administrator can allow its forms with 'expose --web-form-path'"
                         : "a page of " + request.sender()
-                                + " may not send requests to this web app: an administrator can allow that with 'expose --web-origin'",
+                                + " may not send requests to " + origin()
+                                + ". If that is a web app, an administrator can allow them with"
+                                + " 'expose --web-origin'. No option opens the login or the portal at " + portal
+                                + " to other origins",
                 request.wantsPage());
     }
 

@@ -195,8 +195,8 @@ public final class ManagementClient {
             HttpAnswer answer = HttpsCalls.ofAdministrator(context, TIMEOUT, LARGEST_ANSWER)
                     .sendAndWait("GET", URI.create(url + "/.well-known/est/cacerts"), Map.of(), null);
             if (answer.status() != 200) {
-                throw new ManagementException(
-                        url + " did not send its CA bundle (status " + answer.status() + "): is it a controller?");
+                throw new ManagementException(url + " did not send its CA bundle (status " + answer.status()
+                        + "): is it a controller? A proxy or a captive portal may also have answered");
             }
             return CertsOnlyPkcs7.decodeBase64(answer.body());
         } catch (IOException e) {
@@ -696,11 +696,10 @@ public final class ManagementClient {
                     "the login has expired or was revoked, or this identity is not an administrator: run '"
                             + ProgramName.typed() + " edge login' again");
         }
+        String text = refusal.text(
+                method + " " + path.replaceFirst("^" + MANAGEMENT, "").replaceFirst("\\?.*", ""));
         return new ManagementException(
-                refusal.text(
-                        method + " " + path.replaceFirst("^" + MANAGEMENT, "").replaceFirst("\\?.*", "")),
-                status,
-                refusal.code());
+                text, status, refusal.code(), refusal.cause().isEmpty() ? text : refusal.cause());
     }
 
     private static ManagementException unreachable(String url, IOException e) {

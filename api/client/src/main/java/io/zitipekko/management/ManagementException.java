@@ -10,6 +10,7 @@ public final class ManagementException extends RuntimeException {
     private final int status;
 
     private final String code;
+    private final String reason;
 
     public ManagementException(String message) {
         this(message, 0);
@@ -21,7 +22,12 @@ public final class ManagementException extends RuntimeException {
 
     /** The controller responded with an error. */
     public ManagementException(String message, int status, String code) {
+        this(message, status, code, message);
+    }
+
+    ManagementException(String message, int status, String code, String reason) {
         super(message);
+        this.reason = reason;
         this.code = code;
         this.status = status;
     }
@@ -30,11 +36,17 @@ public final class ManagementException extends RuntimeException {
         super(message, cause);
         this.status = 0;
         this.code = "";
+        this.reason = message;
     }
 
     /** The HTTP status of the controller's response; 0 if there was none. */
     public int status() {
         return status;
+    }
+
+    /** The controller's reason, without the request and its codes. The whole message if it gave none. */
+    public String reason() {
+        return reason;
     }
 
     /** The error code of that response; empty if there was none. */

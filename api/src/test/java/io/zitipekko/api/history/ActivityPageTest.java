@@ -341,6 +341,20 @@ final class ActivityPageTest {
                                 .fact(),
                         "turned off forwarding of groups for db"),
                 arguments(
+                        updated("auth policy", "strict", "certAllowExpired")
+                                .replaced("certAllowExpired", plain("true"), plain("false"))
+                                .fact(),
+                        "turned off login with expired certificates for the auth policy strict"),
+                arguments(
+                        updated("auth policy", "strict", "updbMinPasswordLength")
+                                .replaced("updbMinPasswordLength", plain("5"), plain("12"))
+                                .fact(),
+                        "changed the minimum password length of the auth policy strict from 5 to 12"),
+                arguments(
+                        updated("external jwt signer", "idp", "certPem", "jwksEndpoint")
+                                .fact(),
+                        "changed the certificate and JWKS endpoint of the JWT signer idp"),
+                arguments(
                         updated("config", "db.ssh", "data")
                                 .replaced("data.user", names("root"), names("deploy"))
                                 .fact(),

@@ -139,6 +139,15 @@ final class AccountsTest {
     }
 
     @Test
+    void aNewAccountHasNoColonInItsName() {
+        for (String name : List.of("person:zoe", "group:ops", "company:zoe")) {
+            assertThat(refusal(network.administer(
+                            "POST", "people/account", Json.object().put("name", name))))
+                    .contains("has a colon");
+        }
+    }
+
+    @Test
     void aResetOfAMistypedNameCreatesNobody() {
         assertThat(refusal(network.administer(
                         "POST", "people/account", somebody().request().put("reset", true))))

@@ -8,9 +8,12 @@ import io.zitipekko.command.Invocation;
 import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
+import io.zitipekko.management.ManagementException;
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -57,12 +60,15 @@ public final class TrustedRoutersCommand implements Runnable {
         if (client.getIfPresent(PATH).isEmpty()) {
             throw new CommandFailure("this controller has no trusted routers: upgrade it to ziti-pekko 0.7.0");
         }
-        List<String> toAdd = paths(client, added);
-        List<String> toRemove = paths(client, removed);
-        toAdd.forEach(path -> client.call("PUT", path, null));
-        toRemove.forEach(path -> client.call("DELETE", path, null));
+        Map<String, String> toAdd = paths(client, added);
+        Map<String, String> toRemove = paths(client, removed);
+        toAdd.forEach((router, path) ->
+                change("router '" + router + "' cannot be trusted", () -> client.call("PUT", path, null)));
+        toRemove.forEach((router, path) ->
+                change("router '" + router + "' stays trusted", () -> client.call("DELETE", path, null)));
         if (wanted != null) {
-            client.call("PUT", PATH, Bodies.json(new TrustedRoutersBody.Request(wanted.equals("on"))));
+            TrustedRoutersBody.Request request = new TrustedRoutersBody.Request(wanted.equals("on"));
+            change("trusted routers cannot be turned " + wanted, () -> client.call("PUT", PATH, Bodies.json(request)));
         }
         TrustedRoutersBody state = Bodies.read(client.getIfPresent(PATH), TrustedRoutersBody.class);
         print(state);
@@ -82,10 +88,22 @@ public final class TrustedRoutersCommand implements Runnable {
                         + PlanOutput.command("sso", "update", provider.name(), "--apps")));
     }
 
-    private static List<String> paths(ManagementClient client, List<String> routers) {
-        return routers.stream()
-                .map(router -> PATH + "/" + client.resolve("edge-routers", router))
-                .toList();
+    private static Map<String, String> paths(ManagementClient client, List<String> routers) {
+        Map<String, String> paths = new LinkedHashMap<>();
+        routers.forEach(router -> paths.put(router, PATH + "/" + client.resolve("edge-routers", router)));
+        return paths;
+    }
+
+    /** @param outcome of a refusal, whose request and code would tell the user nothing */
+    private static void change(String outcome, Runnable request) {
+        try {
+            request.run();
+        } catch (ManagementException e) {
+            if (e.code().equals("COULD_NOT_VALIDATE")) {
+                throw new CommandFailure(TerminalText.line(outcome + ": " + e.reason()), e);
+            }
+            throw e;
+        }
     }
 
     private static void print(TrustedRoutersBody state) {

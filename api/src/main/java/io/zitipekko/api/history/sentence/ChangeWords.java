@@ -48,9 +48,37 @@ final class ChangeWords {
             roleAttributes=roles, identityRoles=identities, serviceRoles=services, edgeRouterRoles=routers,
             postureCheckRoles=posture checks, requesterRoles=requesters, approverRoles=approvers, disabledAt=revocation,
             maxDurationSeconds=longest grant, adminGroup=administrators’ group, admin=administrator’s rights,
-            ziti-pekko-verified=automatic verification, ziti-pekko-direct=direct paths, scimId=SCIM account"""
-                            .split(",\\s"))
+            ziti-pekko-verified=automatic verification, ziti-pekko-direct=direct paths, scimId=SCIM account,
+                    certAllowed=certificate login, certAllowExpired=login with expired certificates, updbAllowed=password login,
+                    updbMinPasswordLength=minimum password length, updbMaxAttempts=failed logins before a lockout,
+                    updbLockoutMinutes=minutes of a lockout, updbComplexity.specialChar=special characters in passwords,
+                    updbComplexity.numberChar=digits in passwords, updbComplexity.mixedCase=mixed case in passwords,
+                    extJwt.allowed=login with an external JWT, extJwt.allowedSigners=allowed JWT signers, secondary.totp=mandatory MFA,
+                    secondary.requiredSigner=JWT signer for the second factor, authEnabled=login, verified=verification,
+                    ottEnrollmentEnabled=enrollment with a token, autoEnrollmentEnabled=automatic enrollment,
+                    tunnelerEnabled=the tunneler, noTraversal=the ban on transit traffic, ctrlChanListeners=control listeners,
+                    enrollToCertEnabled=enrollment for a certificate, enrollToTokenEnabled=enrollment for token login,
+                    enrollAttributeClaimsSelector=claim for roles, enrollNameClaimsSelector=claim for names,
+                    enrollAuthPolicyId=auth policy of new identities, claimsProperty=identifying claim, kid=key ID,
+                    useExternalId=matching by external ID, externalId=external ID, externalAuthUrl=login URL, clientId=client ID,
+                    encryptionRequired=end-to-end encryption, maxIdleTimeMillis=idle timeout, semantic=matching rule,
+                    anyone=joining for anyone, trustClaims=trust in unverified claims, deviceCodes=login by device code,
+                    boundOnly=mandatory bound logins, appsForbidden=the ban on OpenZiti’s tunnelers,
+                    appGrants=grants for OpenZiti’s tunnelers, totpPerDevice=TOTP for each device, oldLoginsAllowed=joining with an old login,
+                    keepLocalGroups=local groups, disabledUntil=end of the lockout, ziti-pekko-ephemeral=timeout after disconnecting"""
+                            .split(",\\s+"))
             .collect(Collectors.toMap(pair -> pair.split("=", 2)[0], pair -> pair.split("=", 2)[1]));
+
+    /** The abbreviations in the names of all other fields. */
+    private static final Map<String, String> SPELLED = Map.ofEntries(
+            Map.entry("cert", "certificate"),
+            Map.entry("updb", "password"),
+            Map.entry("max", "maximum"),
+            Map.entry("env", "environment"),
+            Map.entry("ext", "external"));
+
+    private static final Set<String> ACRONYMS =
+            Set.of("ca", "id", "jwks", "jwt", "mac", "os", "scim", "sdk", "totp", "url");
 
     private final ActionFacts action;
     private final Edited edit;
@@ -366,9 +394,13 @@ final class ChangeWords {
     private static String label(String key) {
         return LABELS.getOrDefault(
                 key,
-                key.replaceAll("^data\\.|(Seconds|Id)$", "")
-                        .replaceAll("(?<=[a-z])(?=[A-Z])|\\.", " ")
-                        .toLowerCase(Locale.ROOT));
+                Stream.of(key.replaceAll("^(data|subtype|credential)\\.|(Seconds|Id|Pem)$", "")
+                                .split("(?<=[a-z])(?=[A-Z])|\\.", -1))
+                        .map(word -> word.toLowerCase(Locale.ROOT))
+                        .map(word -> ACRONYMS.contains(word)
+                                ? word.toUpperCase(Locale.ROOT)
+                                : SPELLED.getOrDefault(word, word))
+                        .collect(Collectors.joining(" ")));
     }
 
     /** @param bare whether a part may go by its service, and a service, person or identity by its name alone */

@@ -64,7 +64,11 @@ record Parties(ModelView view, HistoryRecord record) {
     /** Such as {@code device laptop}. A device without a host name has that word in its name already. */
     Words called(Named person, Named device) {
         Words host = device(person, device);
-        return host.parts().get(0).text().startsWith(DeviceNames.UNNAMED) ? host : Words.of("device {}", host);
+        boolean named = get(Identities.TYPE, device)
+                .flatMap(identity ->
+                        Devices.owner(view, identity.id()).map(owner -> DeviceNames.hasHost(view, identity, owner)))
+                .orElseGet(() -> DeviceNames.hadHost(device.name(), person.name()));
+        return named ? Words.of("device {}", host) : host;
     }
 
     Words service() {

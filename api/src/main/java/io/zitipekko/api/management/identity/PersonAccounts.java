@@ -83,6 +83,13 @@ record PersonAccounts(ManagementContext context, PersonResource people) {
     /** A name that could mean another provider's person would give them a namesake. */
     private Person named(ModelView view, String name, Instant now) {
         return People.byName(view, name).orElseGet(() -> {
+            if (name.contains(":")) {
+                throw ApiErrors.couldNotValidate(
+                        "name",
+                        "'" + PlainText.of(name)
+                                + "' has a colon, which commands and rules read as in person:NAME or group:NAME: write the name without one",
+                        name);
+            }
             if (PersonNames.fitsAnybody(view, name)) {
                 throw ApiErrors.couldNotValidate(
                         "name", "'" + PlainText.of(name) + "' means another person already: choose another name", name);

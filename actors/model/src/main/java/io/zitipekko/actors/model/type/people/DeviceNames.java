@@ -26,7 +26,10 @@ import java.util.regex.Pattern;
  */
 public final class DeviceNames {
     /** What stands before the suffix of a device that has no host name. */
-    public static final String UNNAMED = "unnamed device ";
+    private static final String UNNAMED = "unnamed device ";
+
+    /** The same while its invitation is unused. The device reports its host name when it first logs in. */
+    private static final String INVITED = "invited device ";
 
     /** What {@link Identities#generatedName} puts after the person's name. */
     private static final Pattern GENERATED = Pattern.compile("-(?:([a-z0-9-]+)-)?([0-9a-f]{8})");
@@ -61,7 +64,10 @@ public final class DeviceNames {
     public static String host(Entities entities, Identity device, Person owner) {
         Machine machine = machine(entities, device, owner);
         if (machine.host().isEmpty()) {
-            return UNNAMED + machine.suffix();
+            boolean invited = entities.get(Devices.TYPE, device.id())
+                    .filter(known -> DeviceInvitations.isInvited(entities, known))
+                    .isPresent();
+            return (invited ? INVITED : UNNAMED) + machine.suffix();
         }
         boolean shared = !machine.suffix().isEmpty() && isTaken(entities, device.id()::equals, owner, machine.host());
         return shared ? machine.host() + " " + machine.suffix() : machine.host();
@@ -131,10 +137,24 @@ public final class DeviceNames {
         return !name.isEmpty() && machine(entities, device, owner).host().equals(name);
     }
 
+    /** Otherwise {@link #host} describes it, with the word "device". */
+    public static boolean hasHost(Entities entities, Identity device, Person owner) {
+        return !machine(entities, device, owner).host().isEmpty();
+    }
+
+    /** The same for {@link #formerHost}. */
+    public static boolean hadHost(String device, String owner) {
+        Matcher rest = generated(device, owner);
+        return !rest.matches() || rest.group(1) != null;
+    }
+
+    private static Matcher generated(String device, String owner) {
+        return GENERATED.matcher(!owner.isEmpty() && device.startsWith(owner) ? device.substring(owner.length()) : "");
+    }
+
     /** Like {@link #host}, for a device of which only the name is left. */
     public static String formerHost(String device, String owner) {
-        Matcher rest =
-                GENERATED.matcher(!owner.isEmpty() && device.startsWith(owner) ? device.substring(owner.length()) : "");
+        Matcher rest = generated(device, owner);
         return rest.matches() ? Objects.requireNonNullElse(rest.group(1), UNNAMED + rest.group(2)) : device;
     }
 

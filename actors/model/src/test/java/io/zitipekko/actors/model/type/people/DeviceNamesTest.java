@@ -51,7 +51,7 @@ class DeviceNamesTest {
         commit(Samples.replace(Identities.TYPE, renamed, renamed.withName("kiosk")));
 
         assertThat(shown(laptop)).isEqualTo("bob@example.com on bobs-laptop");
-        assertThat(shown(nameless)).isEqualTo("bob@example.com on unnamed device " + suffix(nameless));
+        assertThat(shown(nameless)).isEqualTo("bob@example.com on invited device " + suffix(nameless));
         assertThat(shown(renamed)).isEqualTo("bob@example.com on kiosk");
     }
 
