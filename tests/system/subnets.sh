@@ -57,7 +57,7 @@ join ann 'laptop --person ann --group staff,engineering' '--allow-target 127.0.0
 join bob 'laptop --person bob --group staff,sales'
 join eve 'laptop --person eve --group staff,support'
 admin 'expose office --on gateway --to 192.168.50.0/24 --allow group:staff'
-for name in one two; do admin "expose $name --on spare --to 9 --allow group:staff" >/dev/null; done
+for name in one two; do admin "expose $name --on spare --to 9 --no-health-check --allow group:staff" >/dev/null; done
 admin 'expose stopped --on gateway --to 7000 --allow group:staff' >/dev/null
 admin 'expose demo --on person:ann --to 9 --allow group:staff' >/dev/null 2>&1
 halt spare

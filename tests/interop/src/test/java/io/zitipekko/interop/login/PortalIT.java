@@ -362,6 +362,44 @@ final class PortalIT {
     }
 
     @Test
+    void aServiceShowsWhyItIsDownBeforeAnybodyHasDialedIt() throws IOException {
+        int port = FreePorts.neighbors(2);
+        Path file = network.home().routerFile(0);
+        Files.writeString(
+                file,
+                Files.readString(file)
+                                .replace(
+                                        "\nlisteners:\n",
+                                        "\nlisteners:\n  - {binding: tunnel, options: {mode: host}}\n")
+                        + "\nallow: {targets: ['127.0.0.1:" + port + "']}\n");
+        network.enrollRouter(0, true);
+        network.startRouter(0);
+        ManagementClient api = network.management();
+        String router = NetworkHome.routerName(0);
+        try {
+            api.create("network/apply", (ObjectNode) JSON.readTree(
+                    """
+                    {"file": {"expose": {"stopped": {"on": "%1$s", "to": "%2$s", "allow": "group:night"},
+                                         "outside": {"on": "%1$s", "to": "%3$s", "allow": "group:night"}}}}"""
+                            .formatted(router, port, port + 1)));
+
+            logIn(portal, "owl", "night");
+
+            await().atMost(Duration.ofMinutes(1)).pollInSameThread().untilAsserted(() -> {
+                browser.run("dispatchEvent(new Event('refresh'))");
+                assertThat(browser.sees("stopped"))
+                        .contains(
+                                "stopped Down: its server fails the health check",
+                                "outside Down: its host’s --allow-target blocks it");
+            });
+        } finally {
+            api.create("network/apply", (ObjectNode) JSON.readTree("{\"unexpose\": [\"stopped\", \"outside\"]}"));
+            network.stopRouter(0);
+            api.delete("edge-routers", api.resolve("edge-routers", "name:" + router));
+        }
+    }
+
+    @Test
     void aNewcomerAsksForAccessByKeyboardAndSeesHowToConnect() {
         browser.emulate(1280, PC);
         browser.prefer("dark");

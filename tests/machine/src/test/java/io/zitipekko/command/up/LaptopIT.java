@@ -246,7 +246,7 @@ final class LaptopIT {
         assertThat(LineCommands.attempt(user, "status -j").output())
                 .as("every user may read it")
                 .doesNotContain("refusals");
-        until(server, "status", 1, "dead has a host, but its last \\d+ dials failed: connection refused");
+        until(server, "status", 1, "dead has a host, but its health check fails: .*:7001: connection refused");
         until(user, "explain dead", 1, "FAILED +dial .*refused");
         admin("unexpose dead");
     }

@@ -67,15 +67,22 @@ public record Troubles(ModelView view, FabricDirectory fabric) {
                             service.name(),
                             problem.text(),
                             List.of(),
-                            fails
-                                    || (servers.isEmpty()
-                                            ? hosts(service).anyMatch(this::isMachine)
-                                            : !isOffered(servers)),
+                            // People stop the servers on their own devices all the time.
+                            fails || (!isOffered(servers) && isMeantToRun(service, servers)),
                             fails));
                 }
             });
         }
         return Stream.concat(causes.values().stream(), own.stream()).toList();
+    }
+
+    private boolean isMeantToRun(Service service, List<List<Terminator>> servers) {
+        return servers.isEmpty()
+                ? hosts(service).anyMatch(this::isMachine)
+                : servers.stream()
+                        .map(server -> server.get(0).hostId())
+                        .anyMatch(host ->
+                                host == null || Devices.owner(view, host).isEmpty());
     }
 
     private static Trouble cause(Kind kind, String id, String name, String text, boolean unexpected) {

@@ -5,16 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
+import io.zitipekko.actors.controller.status.TerminatorStatus;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.Outage;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.Precedence;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.people.Devices;
@@ -26,6 +31,7 @@ import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +40,7 @@ final class TroublesTest {
     private static final List<String> ALL = List.of("#all");
 
     private final InMemoryModel model = InMemoryModel.create();
+    private Map<String, String> hostsWithFailingChecks = Map.of();
 
     @BeforeEach
     void aMachineWithTwoServicesALaptopAndAnInvitedMachine() {
@@ -59,6 +66,16 @@ final class TroublesTest {
     }
 
     @Test
+    void aFailingCheckIsUnexpectedOnlyAtAMachine() {
+        hostsWithFailingChecks = Map.of("db", "db1", "demo", "laptop");
+
+        assertThat(troubles(true))
+                .filteredOn(trouble -> hostsWithFailingChecks.containsKey(trouble.id()))
+                .extracting(Trouble::id, Trouble::unexpected, Trouble::failing)
+                .containsExactly(tuple("db", true, false), tuple("demo", false, false));
+    }
+
+    @Test
     void anOfflineHostStandsForItsServicesAndOnlyAMachineIsUnexpected() {
         assertThat(troubles(true))
                 .extracting(Trouble::kind, Trouble::id, Trouble::services, Trouble::unexpected)
@@ -81,10 +98,11 @@ final class TroublesTest {
                 FabricDirectory.class.getClassLoader(),
                 new Class<?>[] {FabricDirectory.class},
                 (proxy, method, args) -> switch (method.getName()) {
-                    case "terminators", "links" -> List.of();
+                    case "terminators" -> terminators((ServiceId) args[0]);
+                    case "links" -> List.of();
                     case "isOnline", "isStale", "isQuiesced" -> false;
                     case "reportOf" -> RouterReport.NONE;
-                    case "silentSince" -> Optional.empty();
+                    case "silentSince", "refusal" -> Optional.empty();
                     case "router" ->
                         Optional.of(SilentRouterTest.status((RouterId) args[0])).filter(any -> routerIsOnline);
                     default -> throw new UnsupportedOperationException(method.getName());
@@ -97,9 +115,30 @@ final class TroublesTest {
                         Health.section(
                                 view.all(Services.TYPE),
                                 Service::name,
-                                service -> Health.problem(view, fabric, service, Optional.empty()),
+                                service -> hostsWithFailingChecks.containsKey(service.name())
+                                        ? "its health check fails"
+                                        : Health.problem(view, fabric, service, Optional.empty()),
                                 10),
                         service -> false);
+    }
+
+    private List<TerminatorStatus> terminators(ServiceId service) {
+        return Stream.ofNullable(hostsWithFailingChecks.get(service.value()))
+                .map(host -> new Terminator(
+                        new TerminatorId(host),
+                        Samples.service("db").meta(),
+                        service,
+                        new RouterId("r1"),
+                        "edge",
+                        "hosted:" + host,
+                        "",
+                        new byte[0],
+                        0,
+                        Precedence.FAILED,
+                        Map.of(),
+                        new IdentityId(host)))
+                .map(terminator -> new TerminatorStatus(terminator, 0, true))
+                .toList();
     }
 
     private void commit(Change... changes) {

@@ -20,12 +20,16 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Repeats the health checks of one terminator. The tunneler starts one for each terminator with checks, and restarts it after a
  * failure; the terminator then has its configured rank again.
  */
 public final class TerminatorHealth extends AbstractBehavior<TerminatorHealth.Command> {
+    private static final Logger LOG = LoggerFactory.getLogger(TerminatorHealth.class);
+
     private static final Duration UNTIL_SECOND_OPINION = Duration.ofSeconds(5);
     private static final Duration WHILE_FAILING = Duration.ofSeconds(10);
 
@@ -136,7 +140,7 @@ public final class TerminatorHealth extends AbstractBehavior<TerminatorHealth.Co
             listener.onHealth(failures.values().stream().findFirst());
         }
         if (failure.isPresent() != former.isPresent()) {
-            LogLine.info(getContext().getLog())
+            LogLine.info(LOG)
                     .serviceName(service)
                     .log(
                             "service {}: health check {}",
