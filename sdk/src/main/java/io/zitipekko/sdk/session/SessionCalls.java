@@ -38,6 +38,10 @@ record SessionCalls(
         return new SessionCalls(client, other, configTypes, options, certificates, lender);
     }
 
+    SessionCalls borrowing(Supplier<CompletionStage<ApiSession>> from) {
+        return new SessionCalls(client, credentials, configTypes, options, certificates, from);
+    }
+
     private Login login() {
         return new Login(credentials, configTypes, options, client.seconds());
     }

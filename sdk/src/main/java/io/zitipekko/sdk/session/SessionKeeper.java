@@ -22,7 +22,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.ActorSystem;
-import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.jspecify.annotations.Nullable;
@@ -42,11 +41,11 @@ public final class SessionKeeper {
     private final ControllerClient client;
     private final List<String> configTypes;
     private final SharedSession shared;
-    private final Function<@Nullable Supplier<CompletionStage<ApiSession>>, Behavior<SessionRefresher.Command>>
-            behavior;
+    private final SessionListener listener;
+    private final Backoff.Policy pauses;
 
     // Guarded by this.
-    private @Nullable Supplier<CompletionStage<ApiSession>> lender;
+    private SessionCalls first;
     private @Nullable Consumer<SessionRefresher.Command> actor;
 
     private volatile @Nullable CompletionStage<Void> closing;
@@ -87,16 +86,15 @@ public final class SessionKeeper {
         this.configTypes = configTypes;
         this.shared = new SharedSession(credentials, options.clock());
         RouterCertificates certificates = new RouterCertificates(client, anchors, options.clock());
-        this.behavior = from -> SessionRefresher.create(
-                new SessionCalls(client, credentials, configTypes, options.login(), certificates, from),
-                shared,
-                listener,
-                Backoff.Policy.doubling(options.retryMin(), options.retryMax()).with(Backoff.Jitter.SHORTEN));
+        this.first = new SessionCalls(client, credentials, configTypes, options.login(), certificates, null);
+        this.listener = listener;
+        this.pauses =
+                Backoff.Policy.doubling(options.retryMin(), options.retryMax()).with(Backoff.Jitter.SHORTEN);
     }
 
     /** Takes each token from the lender instead of logging in, and never logs out. Call it before the first use. */
     public synchronized void borrow(Supplier<CompletionStage<ApiSession>> from) {
-        lender = from;
+        first = first.borrowing(from);
     }
 
     private synchronized void tell(SessionRefresher.Command command) {
@@ -109,9 +107,10 @@ public final class SessionKeeper {
     private Consumer<SessionRefresher.Command> start() {
         try {
             return Adapter.toTyped(system)
-                            .systemActorOf(
-                                    behavior.apply(lender), "ziti-session-" + STARTED.incrementAndGet(), Props.empty())
-                    ::tell;
+                    .systemActorOf(
+                            SessionRefresher.create(first, shared, listener, pauses),
+                            "ziti-session-" + STARTED.incrementAndGet(),
+                            Props.empty())::tell;
         } catch (IllegalStateException | LinkageError e) {
             // The actor system is ending, or the application's modules of Pekko do not fit together.
             shared.stopped(e, () -> CompletableFuture.completedStage(null));
