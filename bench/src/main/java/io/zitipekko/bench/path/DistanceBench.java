@@ -37,6 +37,8 @@ public final class DistanceBench implements Bench {
 
     private static final int PAGE_CONNECTIONS = 6;
 
+    private static final String BREAK = "distance.neighbor.break";
+
     @Override
     public String name() {
         return "distance";
@@ -49,10 +51,10 @@ public final class DistanceBench implements Bench {
 
     @Override
     public List<String> figures(Setting setting) {
-        return Stream.of("neighbor", "routed")
+        Stream<String> ofBoth = Stream.of("neighbor", "routed")
                 .flatMap(laptop -> Stream.of("first", "echo", "login", "page", "pause")
-                        .map(row -> "distance." + laptop + "." + row))
-                .toList();
+                        .map(row -> "distance." + laptop + "." + row));
+        return Stream.concat(ofBoth, Stream.of(BREAK)).toList();
     }
 
     @Override
@@ -108,7 +110,33 @@ public final class DistanceBench implements Bench {
         setting.progress().say("distance: a pause of %s s", PAUSE.toSeconds());
         TimeUnit.SECONDS.sleep(PAUSE.toSeconds());
         laptops.forEach(laptop -> time(rounds, laptop, "pause", () -> exchange(laptop, 1)));
+        rounds.add(BREAK, "ms", millisOfBreak(laptops.get(0)));
         rounds.figures().forEach(setting.report()::add);
+    }
+
+    /** Drops all packets of the cable, and tells neither end. */
+    private static double millisOfBreak(Machine neighbor) {
+        try (Socket socket = neighbor.connect(SERVICE, PATIENCE)) {
+            long began = System.nanoTime();
+            while (nanosOfEcho(socket) >= ROUND_TRIP.toNanos()) {
+                if (System.nanoTime() - began > PATIENCE.toNanos()) {
+                    throw new BenchException("the neighbor has no direct path that could break");
+                }
+            }
+            SystemCommand.run(
+                    neighbor.within(),
+                    "nft",
+                    "table inet cable { chain in { type filter hook input priority 0; iifname lan drop; }; }");
+            return nanosOfEcho(socket) / 1e6;
+        } catch (IOException e) {
+            throw new BenchException("a connection has ended with its direct path: " + Cause.text(e), e);
+        }
+    }
+
+    private static long nanosOfEcho(Socket socket) throws IOException {
+        long began = System.nanoTime();
+        Target.echo(socket);
+        return System.nanoTime() - began;
     }
 
     private static void time(Rounds rounds, Machine laptop, String row, Runnable work) {

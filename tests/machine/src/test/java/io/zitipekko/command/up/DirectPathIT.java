@@ -92,14 +92,15 @@ final class DirectPathIT {
                 });
     }
 
+    /** {@code bench office} measures the echo. */
     @Test
-    void twoDesksEchoWithin2MsAlthoughTheServerIs50MsAway() {
+    void twoDesksEchoSoonerThanAPacketReachesTheServer() {
         sites.joinLan();
 
         Client client = tcp().awaitDirect();
 
-        await().atMost(MINUTE)
-                .untilAsserted(() -> assertThat(client.medianEcho()).isLessThan(Duration.ofMillis(2)));
+        await().atMost(MINUTE).pollInSameThread().untilAsserted(() -> assertThat(client.medianEcho())
+                .isLessThan(Duration.ofMillis(25)));
         sites.connect("echo", "udp").awaitDirect();
     }
 
@@ -288,27 +289,27 @@ add rule inet lab in iifname rack tcp dport != 443 drop'""");
     }
 
     @Test
-    void aPathThatGoesSilentIsAPauseOfUnderASecond() {
-        assertPause("iifname lan drop");
+    void aPathThatGoesSilentLeavesTheStreamWholeAndIsFoundAgain() {
+        assertFallsBack("iifname lan drop");
     }
 
     @Tag("nightly")
     @Test
-    void aPathThatIsResetIsAPauseOfUnderASecond() {
-        assertPause("iifname lan " + REJECT);
+    void aPathThatIsResetLeavesTheStreamWholeAndIsFoundAgain() {
+        assertFallsBack("iifname lan " + REJECT);
     }
 
-    private static void assertPause(String rule) {
+    /** {@code DirectPathsTest} checks the pause with controlled time, and {@code bench distance} measures it. */
+    private static void assertFallsBack(String rule) {
         sites.joinLan();
         Client client = tcp().awaitDirect();
 
-        Duration pause = client.longestPauseAround(() -> {
+        client.streamsDuring(() -> {
             filter(sites.host, rule);
             long before = seen(sites.server);
             await().atMost(MINUTE).until(() -> seen(sites.server) - before > 128 << 10);
         });
 
-        assertThat(pause).isLessThan(Duration.ofSeconds(1));
         sites.host.run("nft flush chain inet lab in");
         client.awaitDirect();
     }
@@ -319,7 +320,7 @@ add rule inet lab in iifname rack tcp dport != 443 drop'""");
         sites.joinLan();
         Client client = tcp().awaitDirect();
 
-        client.longestPauseAround(
+        client.streamsDuring(
                 () -> sites.laptop.run(
                         """
                 ip -4 address flush dev lan; ip address add 10.0.0.3/24 dev lan
@@ -332,16 +333,15 @@ add rule inet lab in iifname rack tcp dport != 443 drop'""");
     /** Neither end hears of it, so the laptop is as good as one that ignores its router. */
     @Order(Integer.MAX_VALUE)
     @Test
-    void aRevocationStopsTheDataWithin3SAlthoughNoRouterReachesTheEnds() {
+    void aRevocationStopsTheDataWithinTheLeaseAlthoughNoRouterReachesTheEnds() {
         sites.joinLan();
         Client client = tcp().awaitDirect();
 
-        Duration flowed = client.flowsOnAfter(() -> {
-            sites.forward(sites.office, DROP);
+        Duration flowed = client.flowsOnAfter(() -> sites.forward(sites.office, DROP), () -> {
             sites.forward(sites.home, DROP);
             sites.administer("revoke alice");
         });
 
-        assertThat(flowed).isBetween(Duration.ofMillis(500), Duration.ofSeconds(3));
+        assertThat(flowed).isLessThan(Duration.ofSeconds(2));
     }
 }

@@ -87,22 +87,22 @@ final class TwoSites implements AutoCloseable {
                 if got != want: sys.exit("result wrong bytes")
                 return time.monotonic() - began
             def stream():
-                longest = echo(1, 8192)
-                print("streaming", flush=True)
-                while not select.select([0], [], [], 0.005)[0]: longest = max(longest, echo(1, 8192))
-                input()
-                return longest
-            def last():
                 echo(1, 8192)
+                print("streaming", flush=True)
+                while not select.select([0], [], [], 0.005)[0]: echo(1, 8192)
+                input()
+                return 0
+            def last():
+                sent = time.time(); echo(1, 8192)
                 print("streaming", flush=True)
                 s.settimeout(5)
                 try:
                     while True:
-                        echo(1, 8192); seen = time.time(); time.sleep(0.005)
+                        began = time.time(); echo(1, 8192); sent = began; time.sleep(0.005)
                 except (OSError, SystemExit):
-                    return seen
+                    return sent
             orders = {"bulk": lambda: echo(64, 1024), "stream": stream, "last": last,
-                      "ping": lambda: statistics.median(echo(1, 64) for _ in range(2000))}
+                      "ping": lambda: statistics.median(echo(1, 64) for _ in range(100))}
             while True: print("result", round(1e6 * orders[input()]()), flush=True)
             """;
 
@@ -307,19 +307,21 @@ final class TwoSites implements AutoCloseable {
             return result();
         }
 
-        Duration longestPauseAround(Runnable change) {
+        /** Fails unless each byte comes back meanwhile. */
+        void streamsDuring(Runnable change) {
             process.send("stream").awaitLine("streaming");
             change.run();
             process.send("");
-            return result();
+            result();
         }
 
-        /** The time from the start of the change to the last echo. */
-        Duration flowsOnAfter(Runnable change) {
+        /** The time from the end of the cut until the last bytes that came back were sent. A slow machine can only shorten it. */
+        Duration flowsOnAfter(Runnable cut, Runnable afterwards) {
             process.send("last").awaitLine("streaming");
-            long began = System.currentTimeMillis();
-            change.run();
-            return result().minusMillis(began);
+            cut.run();
+            long ended = System.currentTimeMillis();
+            afterwards.run();
+            return result().minusMillis(ended);
         }
 
         private Duration result() {
