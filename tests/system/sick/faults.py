@@ -3,6 +3,7 @@
 import argparse
 import itertools
 import json
+import operator
 import random
 import re
 import socket
@@ -17,8 +18,10 @@ from typing import Any
 from network import SERVERS, Network, within
 from workload import ECHO_BYTES, WAYS, Workload, connect, exchange, run, ssh
 
-# What a sick server may cost a user once a leader exists.
+# What a sick server may cost a user once a leader exists. That includes the CPU time of a cold server, so only a benchmark can ask for it.
 COST = 3
+# On any machine, a use that takes longer has waited for a timeout instead of turning to another server.
+HELD_UP = 10
 # From the table of when access ends. A connection's peer may notice the close a moment later.
 CONNECTION_ENDS, COMMAND_ENDS = 1 + 1, 5
 GRANT_SECONDS = 15
@@ -42,11 +45,15 @@ GROWTH_MIB = 10
 
 
 class Trial:
-    def __init__(self, network: Network, spared: int | None) -> None:
+    def __init__(self, network: Network, spared: int | None, cost: int) -> None:
         """The spared server is never restarted, so that its memory shows a leak."""
         self.network = network
         self.chance = random.Random(0)
         self.spared = spared
+        self.cost = cost
+        self.slowest: dict[str, float] = {}
+        # When each fault of a server was being injected.
+        self.injections: list[tuple[float, float]] = []
         self.memory: list[int] = []
         self.workload = Workload()
         self.findings: list[str] = []
@@ -69,6 +76,21 @@ class Trial:
         self.require(took is not None and took <= limit, f"{what} takes {f'{took:.1f} s' if took else 'for ever'} (expected: up to {limit:.1f} s)")
         return took is not None
 
+    def took(self, what: str, seconds: float) -> None:
+        self.slowest[what] = max(seconds, self.slowest.get(what, 0))
+        self.require(seconds <= self.cost, f"{what} takes {seconds:.1f} s (expected: up to {self.cost} s)")
+
+    def works(self, what: str, use: Callable[[], object]) -> bool:
+        seconds = within(self.cost + 20, use)
+        self.require(seconds is not None, f"{what} does not work")
+        self.took(what, seconds or 0)
+        return seconds is not None
+
+    def inject(self, fault: str, victim: int) -> None:
+        began = time.time()
+        FAULTS[fault](self.network, victim)
+        self.injections.append((began, time.time()))
+
     def grant(self, server: int, service: str, seconds: int) -> tuple[str, float]:
         body = {"personId": self.person, "serviceId": self.services[service], "reason": self.fault, "durationSeconds": seconds}
         grant = self.network.call(server, "grants", body)["id"]
@@ -88,17 +110,21 @@ class Trial:
             peers.append(connect("secret"))
             return True
 
-        if not self.in_time("a new grant", COST, connects):
+        if not self.works("a new grant", connects):
             return
         began = time.time()
-        self.in_time("a granted SSH login", COST, lambda: ssh("root", "nohup sleep 4242 >/dev/null 2>&1 & echo started"))
+        self.works("a granted SSH login", lambda: ssh("root", "nohup sleep 4242 >/dev/null 2>&1 & echo started"))
+        # The login may end before its shell has started the command.
+        self.require(within(HELD_UP, self.command_runs) is not None, "a granted command does not run")
         if meanwhile:
             meanwhile()
         for grant, _ in grants if early else []:
             self.network.call(server, f"grants/{grant}", method="DELETE")
             self.last_events[grant] = "ended"
         end, end_of_shell = (time.time() if early else expiry for _, expiry in grants)
-        self.require(early or self.command_runs(), "a command is stopped while its grant lasts")
+        self.require(early or self.command_runs() or time.time() > end_of_shell - 1, "a command is stopped while its grant lasts")
+        # A slow machine may come here after the grant's end, and must then find the connection closed.
+        watched = time.time()
         with peers[0] as peer:
             try:
                 while time.time() < end + 20:
@@ -106,7 +132,7 @@ class Trial:
                     time.sleep(0.2)
             except OSError:
                 self.lasted[grants[0][0]] = time.time() - began
-        self.require(-1 < time.time() - end <= CONNECTION_ENDS, f"a connection ends {time.time() - end:.1f} s after its grant")
+        self.require(end - 1 < time.time() <= max(end, watched) + CONNECTION_ENDS, f"a connection ends {time.time() - end:.1f} s after its grant")
         if not self.in_time("the end of a command", end_of_shell + COMMAND_ENDS - time.time(), lambda: not self.command_runs()):
             self.network.on("db1", "pkill -fx 'sleep 4242'")
 
@@ -127,13 +153,13 @@ class Trial:
             self.require(uses and not failed, f"{way} fails {len(failed)} of {len(uses)} times: {failed[:1]}")
             slowest = max((use.began + use.seconds - max(use.began, since) for use in uses), default=0)
             print(f"  {way}: {slowest:.1f} s at most")
-            self.require(slowest <= COST, f"{way} takes {slowest:.1f} s")
+            self.took(way, slowest)
 
     def judge_public_name(self, victim: int, others: list[int]) -> None:
         addresses = ",".join(f"10.0.{server}.2" for server in [victim, *others])
         for path in ("portal/", "install.sh"):
             get = ("curl", "-fsS", "--resolve", f"net.example.com:443:{addresses}", f"https://net.example.com/{path}")
-            self.in_time(path, COST, lambda: run(*get))  # noqa: B023
+            self.works(path, lambda: run(*get))  # noqa: B023
 
     def judge_command(self, victim: int, others: list[int]) -> None:
         """A command at the sick server has what the others have just stored."""
@@ -148,7 +174,7 @@ class Trial:
         others = [server for server in SERVERS if server != victim]
         self.fault = f"{fault} of net{victim}"
         print(time.strftime("%X"), self.fault)
-        FAULTS[fault](network, victim)
+        self.inject(fault, victim)
         self.freezes += fault == "freeze"
         if fault != "fill":
             self.in_time("the election", 10, lambda: self.has_leader(others))
@@ -175,7 +201,7 @@ class Trial:
         def lose_two() -> None:
             nonlocal lost
             for victim in victims:
-                FAULTS[fault](self.network, victim)
+                self.inject(fault, victim)
             lost = time.time()
 
         self.grant_and_end(survivor, lose_two)
@@ -236,7 +262,7 @@ class Trial:
             self.fault = f"upgrade of net{server}"
             print(time.strftime("%X"), self.fault)
             others = [other for other in SERVERS if other != server]
-            self.network.stop(server)
+            self.inject("restart", server)
             self.in_time("the election", 10, lambda: self.has_leader(others))  # noqa: B023
             since = time.time()
             self.grant_and_end(others[0])
@@ -259,20 +285,30 @@ class Trial:
             cursor = page["next"]
         return records, gaps
 
+    def dials_recorded(self) -> tuple[int, int]:
+        """How many the history has, and how many it must have."""
+        records, gaps = self.history("service=echo")
+        periods = [(datetime.fromisoformat(gap["from"]).timestamp(), datetime.fromisoformat(gap["to"]).timestamp()) for gap in gaps]
+        dials = [use for use in self.workload.uses if use.way == "a dial" and not use.failure]
+        certain = sum(not any(begin - 1 <= use.began <= end + 1 for begin, end in periods) for use in dials)
+        return sum(record["count"] for record in records), certain
+
     def judge_history(self) -> None:
         self.fault = "history"
         dials = [use for use in self.workload.uses if use.way == "a dial"]
-        records, gaps = self.history("service=echo")
+        # The last record is stored a moment after its dial.
+        within(HELD_UP, lambda: operator.ge(*self.dials_recorded()))
+        records = self.history("service=echo")[0]
         longest = max(use.seconds for use in dials)
         for record in (each for each in records if each["count"] == 1):
             self.require((record["durationMillis"] or 0) / 1000 <= longest + COST, f"a brief dial has lasted {record['durationMillis']} ms")
             self.require((record["bytesSent"] or 0) <= ECHO_BYTES + PROOF_BYTES, f"a brief dial has sent {record['bytesSent']} bytes")
-        periods = [(datetime.fromisoformat(gap["from"]).timestamp(), datetime.fromisoformat(gap["to"]).timestamp()) for gap in gaps]
-        certain = sum(not use.failure and not any(begin - 1 <= use.began <= end + 1 for begin, end in periods) for use in dials)
-        recorded = sum(record["count"] for record in records)
+        recorded, certain = self.dials_recorded()
         print(f"  {recorded} dials are recorded, of {len(dials)}")
         # A server that thaws may still carry out the dial that its client has repeated elsewhere.
-        most = len(dials) + self.freezes
+        # A client also repeats a dial whose server has failed between the record and the answer.
+        interrupted = sum(any(use.began <= end and begin <= use.began + use.seconds for use in dials) for begin, end in self.injections)
+        most = len(dials) + self.freezes + interrupted
         self.require(certain <= recorded <= most, f"{recorded} dials are recorded (expected: {certain} to {most})")
         for record in self.history("service=secret")[0]:
             lasted = self.lasted.get(record["allowedBy"][0]["id"]) if record["allowedBy"] else None
@@ -281,9 +317,14 @@ class Trial:
 
     def judge_webhooks(self) -> None:
         self.fault = "webhooks"
+
+        def told(grant: str) -> set[str]:
+            return {event["data"]["event_type"] for event in self.workload.events if grant in json.dumps(event)}
+
+        # The last grants have expired without a quorum, so their events follow the recovery.
+        within(HELD_UP, lambda: all(last in told(grant) for grant, last in self.last_events.items()))
         for grant, last in self.last_events.items():
-            told = [event["data"]["event_type"] for event in self.workload.events if grant in json.dumps(event)]
-            self.require(set(told) == {"created", last}, f"the webhook has got {told} for a grant that has {last}")
+            self.require(told(grant) == {"created", last}, f"the webhook has got {sorted(told(grant))} for a grant that has {last}")
 
 
 def main() -> None:
@@ -294,8 +335,10 @@ def main() -> None:
     parser.add_argument("--faults", help=f"those to inject, in place of the seed's: {','.join([*FAULTS, *MEMBER_FAULTS])}")
     parser.add_argument("--minutes", type=int, default=0, help="goes on with the next seeds for so long, and never restarts the first server")
     parser.add_argument("--upgrade", action="store_true", help="the servers run an older release, and are upgraded first")
+    parser.add_argument("--bench", action="store_true", help=f"the machine is idle, so a use may take only {COST} s")
     options = parser.parse_args()
-    trial = Trial(Network(options.work, dict(each.split("=") for each in options.machines.split(","))), 1 if options.minutes else None)
+    network = Network(options.work, dict(each.split("=") for each in options.machines.split(",")))
+    trial = Trial(network, 1 if options.minutes else None, COST if options.bench else HELD_UP)
     if options.upgrade:
         trial.upgrade()
     end = time.monotonic() + 60 * options.minutes
@@ -313,6 +356,8 @@ def main() -> None:
     trial.judge_webhooks()
     if options.minutes >= 60:
         trial.judge_memory()
+    for what, seconds in trial.slowest.items():
+        print(f"slowest: {what}: {seconds:.1f} s")
     if trial.findings:
         sys.exit(f"the run from seed {options.seed} has {len(trial.findings)} faults")
 
