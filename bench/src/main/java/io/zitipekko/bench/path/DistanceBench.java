@@ -114,7 +114,7 @@ public final class DistanceBench implements Bench {
         rounds.figures().forEach(setting.report()::add);
     }
 
-    /** Drops all packets of the cable, and tells neither end. */
+    /** Drops what arrives by the cable, and tells neither end. */
     private static double millisOfBreak(Machine neighbor) {
         try (Socket socket = neighbor.connect(SERVICE, PATIENCE)) {
             long began = System.nanoTime();
