@@ -11,9 +11,7 @@ import io.zitipekko.management.ManagementClient;
 import io.zitipekko.management.ManagementException;
 import java.io.PrintStream;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -60,15 +58,13 @@ public final class TrustedRoutersCommand implements Runnable {
         if (client.getIfPresent(PATH).isEmpty()) {
             throw new CommandFailure("this controller has no trusted routers: upgrade it to ziti-pekko 0.7.0");
         }
-        Map<String, String> toAdd = paths(client, added);
-        Map<String, String> toRemove = paths(client, removed);
-        toAdd.forEach((router, path) ->
-                change("router '" + router + "' cannot be trusted", () -> client.call("PUT", path, null)));
-        toRemove.forEach((router, path) ->
-                change("router '" + router + "' stays trusted", () -> client.call("DELETE", path, null)));
+        List<String> toAdd = paths(client, added);
+        List<String> toRemove = paths(client, removed);
+        toAdd.forEach(path -> change(() -> client.call("PUT", path, null)));
+        toRemove.forEach(path -> change(() -> client.call("DELETE", path, null)));
         if (wanted != null) {
             TrustedRoutersBody.Request request = new TrustedRoutersBody.Request(wanted.equals("on"));
-            change("trusted routers cannot be turned " + wanted, () -> client.call("PUT", PATH, Bodies.json(request)));
+            change(() -> client.call("PUT", PATH, Bodies.json(request)));
         }
         TrustedRoutersBody state = Bodies.read(client.getIfPresent(PATH), TrustedRoutersBody.class);
         print(state);
@@ -88,19 +84,19 @@ public final class TrustedRoutersCommand implements Runnable {
                         + PlanOutput.command("sso", "update", provider.name(), "--apps")));
     }
 
-    private static Map<String, String> paths(ManagementClient client, List<String> routers) {
-        Map<String, String> paths = new LinkedHashMap<>();
-        routers.forEach(router -> paths.put(router, PATH + "/" + client.resolve("edge-routers", router)));
-        return paths;
+    private static List<String> paths(ManagementClient client, List<String> routers) {
+        return routers.stream()
+                .map(router -> PATH + "/" + client.resolve("edge-routers", router))
+                .toList();
     }
 
-    /** @param outcome of a refusal, whose request and code would tell the user nothing */
-    private static void change(String outcome, Runnable request) {
+    /** The path and the code of a refused request would tell the user nothing. */
+    private static void change(Runnable request) {
         try {
             request.run();
         } catch (ManagementException e) {
             if (e.code().equals("COULD_NOT_VALIDATE")) {
-                throw new CommandFailure(TerminalText.line(outcome + ": " + e.reason()), e);
+                throw new CommandFailure(TerminalText.line(e.reason()), e);
             }
             throw e;
         }

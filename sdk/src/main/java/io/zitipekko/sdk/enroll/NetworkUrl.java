@@ -117,17 +117,18 @@ public record NetworkUrl(URI address, RootPins pins) {
                         : ""));
     }
 
-    /** A pin helps only if a node has answered, and a CA in the system's store only if the address is a public name. */
+    /** A node needs a pin. Anything else may be the public name with a private CA, or no part of the network. */
     private String untrusted(IOException failure) {
-        String finding = address + " has no certificate that this machine trusts";
-        String withPin = "use the network's public name, or its URL with " + PINS + "PIN";
+        String finding = address
+                + " has no certificate that this machine trusts: use the network's public name, or its URL with " + PINS
+                + "PIN";
         String detail = " (" + SystemRoots.explained(failure) + ")";
         try {
             Instant now = Instant.now();
             X509Certificate leaf = PinnedRoots.leafAt(address);
             boolean ofNode = ServerMismatch.of(leaf, now) != ServerMismatch.OTHER_PROGRAM;
             return finding
-                    + (ofNode ? ": " + withPin : detail)
+                    + (ofNode ? "" : detail)
                     + (ServerMismatch.isCurrent(leaf, now) ? "" : ". " + ServerMismatch.DATES.advice(now))
                     + (ofNode ? "" : ". " + ServerMismatch.OTHER_PROGRAM.advice(now));
         } catch (IOException gone) {
@@ -135,7 +136,7 @@ public record NetworkUrl(URI address, RootPins pins) {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return finding + ": " + withPin + detail;
+        return finding + detail;
     }
 
     private static Optional<String> tokenIn(HttpAnswer answer) {

@@ -65,6 +65,11 @@ final class SharedAddresses {
         }
     }
 
+    /** A subnet has both protocols, and gets one warning for them. */
+    private static String shared(Exposure exposure, String address, Claim claim) {
+        return exposure.target().hasManyAddresses() ? exposure.target().address() : address + ":" + claim.low();
+    }
+
     /** Names only the keys that this service accepts. */
     private static String advice(Exposure exposure) {
         if (exposure.ssh().isPresent()) {
@@ -93,8 +98,8 @@ final class SharedAddresses {
                                             exposure.ssh().isPresent()
                                                     ? "ssh"
                                                     : exposure.target().hasManyAddresses() ? "to" : "name"),
-                            "'" + farthest.service() + "' and '" + claim.service() + "' both use " + address + ":"
-                                    + claim.low()
+                            "'" + farthest.service() + "' and '" + claim.service() + "' both use "
+                                    + shared(exposure, address, claim)
                                     + ", so a client that may dial both reaches only one: " + advice(exposure));
                 }
             }

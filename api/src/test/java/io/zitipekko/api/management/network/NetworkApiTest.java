@@ -278,7 +278,8 @@ class NetworkApiTest {
         assertThat(apply("{'expose': {'south': {'on': 'db1', 'to': '10.50.0.0/24'}}}", "")
                         .path("warnings")
                         .toString())
-                .contains("both use", "cannot map a subnet", "each by itself")
+                .containsOnlyOnce("both use 10.50.0.0/24, so")
+                .contains("cannot map a subnet", "each by itself")
                 .doesNotContain("change the name");
         assertThat(apply("{'expose': {'south': {'on': 'db1', 'to': '10.50.0.7:445'}}}", "")
                         .path("warnings")

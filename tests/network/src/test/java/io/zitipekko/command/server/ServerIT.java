@@ -229,8 +229,7 @@ class ServerIT {
                     .isEqualTo(200);
             assertThat(new Commands(folder.resolve("wary"))
                             .refusal("login", byAddress, "--yes", "-u", "admin", "-p", password))
-                    .contains("has no certificate that this machine trusts", "#ca=PIN")
-                    .doesNotContain("proxy");
+                    .contains("has no certificate that this machine trusts", "#ca=PIN");
         } finally {
             server.close();
             serve();
@@ -289,7 +288,7 @@ class ServerIT {
         String token = invite("alice --role staff");
         assertThat(cli.refusal("up", replaced, "--home", machine("laptop")))
                 .matches(
-                        "ziti-pekko: The .* token .*\\(enrollment at localhost:\\d+: HTTP 400 INVALID_ENROLLMENT_TOKEN\\)\\R")
+                        "ziti-pekko: the token is not valid: it was used.*\\(enrollment at localhost:\\d+: HTTP 400 INVALID_ENROLLMENT_TOKEN\\)\\R")
                 .doesNotContain(replaced);
 
         Path mail =

@@ -200,7 +200,7 @@ final class TrustedRoutersIT {
         cli.run("edge", "create", "edge-router", "planned");
 
         assertThat(cli.refusal("trusted-routers", "--remove", "router1"))
-                .contains("'router1' stays trusted", "in the process of controller 'ctrl1'")
+                .contains("router 'router1'", "in the process of controller 'ctrl1'")
                 .doesNotContain("HTTP");
         assertThat(cli.refusal("trusted-routers", "--add", "planned")).contains("has not enrolled");
         assertThat(cli.refusal("trusted-routers", "branch")).contains("expected: on or off", "--add");
