@@ -288,13 +288,16 @@ final class EngineTest {
     void aClientThatLooksUpNamesReachesTheResolver() {
         service("web", "", ",\"allowedAddresses\":[\"*.web\"]");
 
-        Connection names = run(engine.dials()
-                .resolver(engine.dials().table().ofWildcard("a.web").orElseThrow(), PROGRAM));
+        Connection names =
+                run(engine.dials().resolver(engine.dials().table().named("web").orElseThrow(), PROGRAM));
 
         // Addresses never travel, so no name server is asked.
         String query = "{\"id\":1,\"question\":[{\"name\":\"%s\",\"type\":1}]}";
         assertThat(names.ask(query.formatted("a.web"))).as("not implemented").contains("\"status\":4");
         assertThat(names.ask(query.formatted("a.db"))).as("refused").contains("\"status\":5");
+        assertThat(dialed(engine.status()).confirmed())
+                .as("no server has answered")
+                .isFalse();
     }
 
     private DatagramFlows flows(

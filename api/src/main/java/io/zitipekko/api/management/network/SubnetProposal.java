@@ -139,6 +139,11 @@ final class SubnetProposal {
         }
         ChangingPorts.of(reachable).values().forEach(this::noteScattered);
         noteRestricted(services);
+        if (shortForm.path("to").asText().contains("*.")) {
+            notes.add(
+                    "The history has the canonical name of an alias. Add each alias that people type to its service's 'name',"
+                            + " or it stops working.");
+        }
         return new ProposalBody(recorded.period(), recorded.gaps(users.values().stream()), notes, services, file);
     }
 

@@ -93,6 +93,9 @@ public final class ServiceTargets {
         }
         try {
             DialedAddress dialed = DialedAddress.read(appData);
+            if (dialed.looksUpNames() && !dialed.values().containsKey(DialedAddress.PORT)) {
+                return Optional.of(Destination.RESOLVER);
+            }
             List<Destination> possible = targets.stream()
                     .flatMap(target -> target.destination(dialed).stream())
                     .distinct()

@@ -56,9 +56,12 @@ public final class AllowedTargets {
                 : Optional.of(reason("the server", server));
     }
 
-    /** Whether clients may learn the records of this normalized name. */
-    public boolean allowsLookup(String name) {
-        return isOpen() || rules.get().stream().anyMatch(rule -> rule.covers(name));
+    /** Whether clients may learn the records of this normalized name, or the name of this IP address. */
+    public boolean allowsLookup(String host) {
+        Optional<AddressRange> address = IpLiteral.parse(host).map(AllowedTargets::range);
+        return isOpen()
+                || rules.get().stream()
+                        .anyMatch(rule -> address.map(rule::contains).orElseGet(() -> rule.covers(host)));
     }
 
     private CompletionStage<List<InetAddress>> addresses(String host, int port) {

@@ -73,7 +73,7 @@ public record HostTerminator(
     /** @throws RouteException when this terminator does not serve a client with this app data */
     public AppData client(ByteString appData) {
         Optional<byte[]> sent = Optional.of(appData.toArray());
-        if (!lenient) {
+        if (!lenient || looksUpNames(sent)) {
             return AppData.read(sent);
         }
         String first = target.allowedProtocols().get(0);
@@ -85,6 +85,15 @@ public record HostTerminator(
                             + protocol.toUpperCase(Locale.ROOT));
         }
         return new AppData(Map.of(DialedAddress.PROTOCOL, protocol));
+    }
+
+    /** The server must not get a tunneler's DNS queries. */
+    private static boolean looksUpNames(Optional<byte[]> sent) {
+        try {
+            return AppData.read(sent).dialed().looksUpNames();
+        } catch (RouteException dataOfAnApplication) {
+            return false;
+        }
     }
 
     private static Optional<String> protocolIn(Optional<byte[]> sent) {

@@ -185,6 +185,10 @@ public final class Dials {
         }
         return flow.mapMaterializedValue(circuit -> {
             circuits.add(right, circuit);
+            if (dial.appData().equals(RESOLVER)) {
+                // Its success says nothing about the server, and the name server logs its failure.
+                return circuit;
+            }
             circuit.opened().whenComplete((opened, failure) -> {
                 if (failure == null) {
                     counts.dialed(name);

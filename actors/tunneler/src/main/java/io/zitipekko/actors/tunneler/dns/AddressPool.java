@@ -118,7 +118,7 @@ public final class AddressPool implements AutoCloseable {
     /** The IPv4 address of a name, then its IPv6 address if any. Empty if it is not wanted, or the pool is full. */
     public List<InetAddress> addresses(String name) {
         return addressesOf(HostNames.normalized(name)
-                .filter(wanted::covers)
+                .filter(wanted::mayHaveAddress)
                 .map(known -> Optional.ofNullable(byName.get(known)).orElseGet(() -> assign(known, wildcardOf(known))))
                 .orElse(null));
     }
@@ -143,7 +143,7 @@ public final class AddressPool implements AutoCloseable {
             return Optional.empty();
         }
         entry.used = clock.millis();
-        return Optional.of(entry.name).filter(wanted::covers);
+        return Optional.of(entry.name).filter(wanted::mayHaveAddress);
     }
 
     public boolean contains(InetAddress address) {

@@ -1,86 +1,234 @@
 package io.zitipekko.actors.tunneler.dns;
 
+import io.zitipekko.actors.tunneler.dns.ResolverMessage.Form;
+import io.zitipekko.actors.tunneler.dns.Zones.Zone;
+import io.zitipekko.transport.refusal.NetworkName;
+import io.zitipekko.transport.retry.LogOnce;
+import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.RefusalCode;
+import io.zitipekko.transport.thread.Timers;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
-import org.apache.pekko.stream.javadsl.Flow;
-import org.apache.pekko.stream.javadsl.Sink;
-import org.apache.pekko.stream.javadsl.Source;
-import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 
 /**
- * Asks the host of a wildcard's service for SRV, MX and TXT records. Each query is one dial: they are rare, and so no
- * connection outlives its service or host. Thread-safe.
+ * Asks the hosts of services for records, and keeps their answers. Equal queries share one exchange. While a host cannot be asked,
+ * its last answer stands (RFC 8767). Thread-safe.
  */
 public final class OverlayQueries {
-    /** The app data of the dial. */
-    public static final String APP_DATA = "{\"connType\":\"resolver\"}";
+    private static final Logger LOG = LoggerFactory.getLogger(OverlayQueries.class);
 
-    static final int MAX_QUERIES = 64;
-    private static final Duration TIMEOUT = Duration.ofSeconds(4);
+    static final int MAX_QUERIES = 256;
+    static final int MAX_KEPT = 2_048;
+    private static final int MAX_KEPT_BYTES = 2_048;
+    /** Less than the 5 s after which programs ask again. An answer that comes later is kept for the next query. */
+    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    /** For this time after a silence, no query waits for the host. */
+    private static final Duration AFTER_SILENCE = Duration.ofSeconds(30);
 
-    private final ClassicActorSystemProvider system;
-    private final Function<String, Flow<ByteString, ByteString, ?>> dial;
-    private final Semaphore room = new Semaphore(MAX_QUERIES);
-    private final AtomicLong refused = new AtomicLong();
+    private static final Duration MINUTE = Duration.ofSeconds(NameServer.TTL_SECONDS);
+    private static final Duration LONGEST_STALE = Duration.ofDays(1);
 
     /**
-     * @param dial takes a domain such as {@code example.com}, and dials the service of {@code *.example.com} with
-     *     {@link #APP_DATA}. Each element of the flow is one payload
+     * @param answer empty if the host cannot or may not tell
+     * @param ttl the seconds for which a program may keep it
      */
-    public OverlayQueries(ClassicActorSystemProvider system, Function<String, Flow<ByteString, ByteString, ?>> dial) {
+    record Found(Optional<HostAnswer> answer, long ttl) {
+        static final Found NOTHING = new Found(Optional.empty(), NameServer.TTL_SECONDS);
+    }
+
+    private record Question(Object zone, Name name, int type, Form form) {}
+
+    private record Kept(Optional<HostAnswer> answer, Instant expires) {}
+
+    /** What we know of a service's hosts. */
+    private static final class Hosts {
+        @Nullable
+        ResolverConnection connection;
+
+        long replies;
+        Instant asked = Instant.MIN;
+        Instant silentUntil = Instant.MIN;
+        /** The last one to answer knows only {@link Form#OPENZITI}. */
+        Instant olderUntil = Instant.MIN;
+    }
+
+    private final ClassicActorSystemProvider system;
+    private final InstantSource clock;
+    private final LogOnce failures;
+
+    // Guarded by this.
+    private final Map<Object, Hosts> hosts = new HashMap<>();
+    private final Map<Question, CompletableFuture<Found>> open = new HashMap<>();
+    private final Map<Question, Kept> kept = new LinkedHashMap<>(16, 0.75f, true);
+    private long refused;
+
+    public OverlayQueries(ClassicActorSystemProvider system, InstantSource clock) {
         this.system = system;
-        this.dial = dial;
+        this.clock = clock;
+        this.failures = LogOnce.every(Duration.ofMinutes(10), clock);
     }
 
     /** How many queries were refused because too many were waiting. */
-    public long refused() {
-        return refused.get();
+    public synchronized long refused() {
+        return refused;
     }
 
-    CompletionStage<List<Record>> ask(String domain, String name, Record question) {
-        if (!room.tryAcquire()) {
-            refused.incrementAndGet();
+    /** Fails if the host gives no answer in time, and none is kept. */
+    synchronized CompletionStage<Found> ask(Zone zone, Name name, int type, Form form) {
+        Instant now = clock.instant();
+        Question question = new Question(zone.key(), name, type, form);
+        Kept last = kept.get(question);
+        Duration left = last == null ? LONGEST_STALE.negated() : Duration.between(now, last.expires());
+        // More than a minute is left if the clock was set back.
+        if (last != null && left.compareTo(Duration.ZERO) > 0 && left.compareTo(MINUTE) <= 0) {
+            return CompletableFuture.completedStage(
+                    new Found(last.answer(), left.plusMillis(999).toSeconds()));
+        }
+        Hosts known = hostsOf(zone, now);
+        if (isWithin(now, known.olderUntil) && !ResolverMessage.TYPES.contains(type)) {
+            return CompletableFuture.completedStage(Found.NOTHING);
+        }
+        CompletionStage<Found> answer = open.get(question);
+        if (answer == null) {
+            answer = exchange(zone, known, question);
+        }
+        if (isWithin(now, known.silentUntil)) {
+            answer = CompletableFuture.failedStage(new ResolverConnection.Silence());
+        }
+        return last == null || left.compareTo(LONGEST_STALE.negated()) <= 0
+                ? answer
+                : answer.exceptionally(away -> new Found(last.answer(), HostAnswer.BRIEF_TTL_SECONDS));
+    }
+
+    private static boolean isWithin(Instant now, Instant end) {
+        return now.isBefore(end) && !now.plus(MINUTE).isBefore(end);
+    }
+
+    private Hosts hostsOf(Zone zone, Instant now) {
+        if (!hosts.containsKey(zone.key())) {
+            hosts.values().removeIf(other -> other.asked.isBefore(now.minus(MINUTE)));
+        }
+        Hosts known = hosts.computeIfAbsent(zone.key(), key -> new Hosts());
+        known.asked = now;
+        return known;
+    }
+
+    private CompletionStage<Found> exchange(Zone zone, Hosts known, Question question) {
+        if (open.size() >= MAX_QUERIES) {
+            refused++;
             return CompletableFuture.failedStage(new IOException(MAX_QUERIES + " queries are waiting already"));
         }
-        int id = ThreadLocalRandom.current().nextInt(1, 1 << 16);
-        ByteString query = new ResolverMessage(id, 0, name, question.getType(), List.of(), "").encode();
-        return CompletableFuture.completedStage(domain)
-                .thenCompose(same -> Source.single(query)
-                        .concat(Source.never())
-                        .via(dial.apply(domain))
-                        .mapConcat(payload ->
-                                ResolverMessage.decode(payload).stream().toList())
-                        .filter(reply -> reply.id() == id)
-                        .takeWithin(TIMEOUT)
-                        .runWith(Sink.headOption(), system))
-                .whenComplete((reply, failure) -> room.release())
-                .thenCompose(reply -> reply.map(found -> records(found, question))
-                        .orElseGet(() -> CompletableFuture.failedStage(new IOException("it did not answer"))));
+        ResolverConnection connection = known.connection;
+        if (connection == null || !connection.takesQueries()) {
+            connection = new ResolverConnection(system, zone.dial().get());
+            known.connection = connection;
+        }
+        long replies = known.replies;
+        CompletableFuture<Found> inTime = new CompletableFuture<>();
+        Timers.Timer timer = Timers.of(system).once(PATIENCE, () -> {
+            late(known, replies);
+            inTime.completeExceptionally(new ResolverConnection.Silence());
+        });
+        open.put(question, inTime);
+        var unused = connection
+                .ask(question.name().canonicalize().toString(true), question.type(), question.form())
+                .thenApply(reply -> keep(known, question, reply))
+                .whenComplete((found, failure) -> {
+                    timer.cancel();
+                    ended(known, question, failure);
+                    if (failure == null) {
+                        inTime.complete(found);
+                        return;
+                    }
+                    inTime.completeExceptionally(failure);
+                    if (failures.isDue(zone.service())) {
+                        LOG.warn(
+                                "cannot ask the host of service {} for {}: {}",
+                                NetworkName.of(zone.service()),
+                                question.name().toString(true),
+                                Explanation.of(failure));
+                    }
+                });
+        return inTime;
     }
 
-    private static CompletionStage<List<Record>> records(ResolverMessage reply, Record question) {
+    /** A host that has answered other queries meanwhile only waits for its name server. */
+    private synchronized void late(Hosts known, long repliesBefore) {
+        if (known.replies == repliesBefore) {
+            known.silentUntil = clock.instant().plus(AFTER_SILENCE);
+        }
+    }
+
+    private synchronized void ended(Hosts known, Question question, @Nullable Throwable failure) {
+        open.remove(question);
+        boolean silent = failure != null && Cause.of(failure) instanceof ResolverConnection.Silence;
+        known.silentUntil = silent ? clock.instant().plus(AFTER_SILENCE) : Instant.MIN;
+    }
+
+    private synchronized Found keep(Hosts known, Question question, ResolverMessage reply) {
+        known.replies++;
+        boolean older = reply.form() == Form.OPENZITI;
+        known.olderUntil = older ? clock.instant().plus(MINUTE) : Instant.MIN;
+        Optional<HostAnswer> answer = older ? ofOlderHost(reply, question) : of(reply, question);
+        long ttl = answer.map(HostAnswer::ttl)
+                .orElse((long) (older ? HostAnswer.BRIEF_TTL_SECONDS : NameServer.TTL_SECONDS));
+        kept.remove(question);
+        if (answer.map(found -> found.encode().size()).orElse(0) <= MAX_KEPT_BYTES) {
+            kept.put(question, new Kept(answer, clock.instant().plusSeconds(ttl)));
+        }
+        if (kept.size() > MAX_KEPT) {
+            kept.remove(kept.keySet().iterator().next());
+        }
+        return new Found(answer, ttl);
+    }
+
+    private static Optional<HostAnswer> of(ResolverMessage reply, Question question) {
+        if (reply.status() == Rcode.REFUSED) {
+            return Optional.empty();
+        }
+        return Optional.of(DnsBytes.parse(reply.message())
+                .flatMap(message -> HostAnswer.read(message, question.name(), question.type()))
+                .orElseThrow(OverlayQueries::lookupFailed));
+    }
+
+    private static Optional<HostAnswer> ofOlderHost(ResolverMessage reply, Question question) {
+        if (!ResolverMessage.TYPES.contains(question.type())) {
+            return Optional.empty();
+        }
         // OpenZiti's hosts report a missing record as a failure: the C tunneler without a comment, Go with this one.
         // Clients such as MongoDB's give up on a failure, but not on a missing record.
         // Go's "server misbehaving" is a real failure here.
         if (reply.status() == Rcode.SERVFAIL
                 && !reply.comment().isEmpty()
                 && !reply.comment().contains(RefusalCode.NO_SUCH_HOST.phrase())) {
-            return CompletableFuture.failedStage(new IOException("its look-up failed"));
+            throw lookupFailed();
         }
-        return CompletableFuture.completedStage(reply.answers().stream()
-                .filter(answer -> answer.type() == question.getType())
-                .flatMap(answer -> answer.toRecord(question.getName()).stream())
-                .toList());
+        List<Record> records = reply.answers().stream()
+                .filter(answer -> answer.type() == question.type())
+                .flatMap(answer -> answer.toRecord(question.name()).stream())
+                .toList();
+        return records.isEmpty() ? Optional.empty() : Optional.of(HostAnswer.of(question.name(), records));
+    }
+
+    private static CompletionException lookupFailed() {
+        return new CompletionException(new IOException("its lookup failed"));
     }
 }

@@ -7,6 +7,8 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.ReverseMap;
 
 /**
  * The network from which names get their addresses. Its first two addresses are the tunneler's own. Addresses that end
@@ -51,18 +53,20 @@ public record PoolRange(AddressRange network) {
 
     /** The zones under {@code in-addr.arpa} that make up an IPv4 range. None if it is smaller than one zone. */
     public List<String> reverseZones() {
-        int prefix = network.prefixLength();
-        if (!isIpv4() || prefix > 24) {
-            return List.of();
-        }
-        byte[] bytes = network.address().getAddress();
-        int last = (prefix - 1) / 8;
-        StringBuilder parent = new StringBuilder();
-        for (int i = last - 1; i >= 0; i--) {
-            parent.append('.').append(bytes[i] & 0xff);
-        }
-        return IntStream.range(0, 1 << (8 * (last + 1) - prefix))
-                .mapToObj(i -> ((bytes[last] & 0xff) + i) + parent.toString() + ".in-addr.arpa")
+        return !isIpv4() || network.prefixLength() > 24 ? List.of() : reverseZones(network);
+    }
+
+    /** The fewest zones under {@code .arpa} that have all addresses of a network, and fewer than 256 others. */
+    public static List<String> reverseZones(AddressRange network) {
+        int labelBits = network.addressBits() == 32 ? 8 : 4;
+        int prefix = Math.min(network.prefixLength(), network.addressBits() - 8);
+        int labels = (prefix + labelBits - 1) / labelBits;
+        Name first = new Name(ReverseMap.fromAddress(network.address()), network.addressBits() / labelBits - labels);
+        int radix = labelBits == 8 ? 10 : 16;
+        int lowest = Integer.parseInt(first.getLabelString(0), radix);
+        String parent = new Name(first, 1).toString(true);
+        return IntStream.range(0, 1 << (labels * labelBits - prefix))
+                .mapToObj(i -> Integer.toString(lowest + i, radix) + "." + parent)
                 .toList();
     }
 

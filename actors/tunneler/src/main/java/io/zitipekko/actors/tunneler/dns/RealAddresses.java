@@ -3,14 +3,11 @@ package io.zitipekko.actors.tunneler.dns;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
-import org.xbill.DNS.AAAARecord;
-import org.xbill.DNS.ARecord;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
@@ -45,10 +42,7 @@ public record RealAddresses(AddressPool pool, Forwarding upstreams) {
                         reply)
                 .flatMap(bytes -> DnsBytes.parse(bytes).stream())
                 .flatMap(message -> message.getSection(Section.ANSWER).stream())
-                .map(record -> record instanceof ARecord a
-                        ? a.getAddress()
-                        : record instanceof AAAARecord aaaa ? aaaa.getAddress() : null)
-                .filter(Objects::nonNull)
+                .flatMap(record -> ResolverHost.addressOf(record).stream())
                 .toList());
     }
 }

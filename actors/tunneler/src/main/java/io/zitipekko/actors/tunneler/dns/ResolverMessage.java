@@ -9,9 +9,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.pekko.util.ByteString;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.MXRecord;
@@ -23,16 +26,52 @@ import org.xbill.DNS.TextParseException;
 import org.xbill.DNS.Type;
 
 /**
- * A query or its reply on a resolver connection: one JSON object in one payload, as OpenZiti's tunnelers have it.
+ * A query or its reply on a resolver connection: one JSON object in one payload, as OpenZiti's tunnelers have it. They ignore
+ * the last two fields, which are ours.
  *
  * @param status a response code of DNS
  * @param name of the question; empty unless there is exactly one
  * @param comment why a look-up failed
+ * @param form a host that does not know the one of a query replies in OpenZiti's
+ * @param message a {@link HostAnswer}; empty in OpenZiti's form, and after a failure
  */
-record ResolverMessage(long id, int status, String name, int type, List<Answer> answers, String comment) {
+record ResolverMessage(
+        long id,
+        int status,
+        String name,
+        int type,
+        List<Answer> answers,
+        String comment,
+        Form form,
+        ByteString message) {
+    /** Those that OpenZiti's form has. */
     static final Set<Integer> TYPES = Set.of(Type.MX, Type.TXT, Type.SRV);
-    /** Fits the pieces in which OpenZiti's Go tunneler reads. */
-    static final int MAX_BYTES = 16_000;
+
+    enum Form {
+        /** The limit fits the pieces in which OpenZiti's Go tunneler reads. */
+        OPENZITI(16_000),
+        /** The name's records of any type. A stands for AAAA too. */
+        RECORDS(64_000),
+        /** The PTR records of the name's address. */
+        REVERSE(64_000);
+
+        final int maxBytes;
+
+        Form(int maxBytes) {
+            this.maxBytes = maxBytes;
+        }
+
+        String text() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        static Form of(String text) {
+            return Stream.of(values())
+                    .filter(form -> form.text().equals(text))
+                    .findFirst()
+                    .orElse(OPENZITI);
+        }
+    }
 
     /** The C tunneler leaves the length bytes of a TXT record in its text. */
     private static final JsonMapper JSON = JsonMapper.builder()
@@ -121,7 +160,21 @@ record ResolverMessage(long id, int status, String name, int type, List<Answer> 
                 text(question.path("name")),
                 question.path("type").intValue(),
                 List.copyOf(answers),
-                text(json.path("comment"))));
+                text(json.path("comment")),
+                Form.of(text(json.path("form"))),
+                bytes(json.path("message"))));
+    }
+
+    private static ByteString bytes(JsonNode node) {
+        try {
+            return ByteString.fromArrayUnsafe(Base64.getDecoder().decode(text(node)));
+        } catch (IllegalArgumentException malformed) {
+            return ByteString.emptyByteString();
+        }
+    }
+
+    static ResolverMessage query(long id, String name, int type, Form form) {
+        return new ResolverMessage(id, 0, name, type, List.of(), "", form, ByteString.emptyByteString());
     }
 
     private static String text(JsonNode node) {
@@ -129,7 +182,11 @@ record ResolverMessage(long id, int status, String name, int type, List<Answer> 
     }
 
     ResolverMessage reply(int rcode, List<Answer> found, String reason) {
-        return new ResolverMessage(id, rcode, name, type, found, reason);
+        return new ResolverMessage(id, rcode, name, type, found, reason, form, ByteString.emptyByteString());
+    }
+
+    ResolverMessage reply(ByteString found) {
+        return new ResolverMessage(id, 0, name, type, List.of(), "", form, found);
     }
 
     ByteString encode() {
@@ -149,6 +206,12 @@ record ResolverMessage(long id, int status, String name, int type, List<Answer> 
         }
         if (!comment.isEmpty()) {
             json.put("comment", comment);
+        }
+        if (form != Form.OPENZITI) {
+            json.put("form", form.text());
+        }
+        if (!message.isEmpty()) {
+            json.put("message", Base64.getEncoder().encodeToString(message.toArray()));
         }
         return ByteString.fromString(json.toString());
     }

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.tunneler.dns;
 
+import io.zitipekko.transport.address.AddressRange;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Optional;
@@ -12,41 +13,64 @@ import java.util.stream.Collectors;
  * @param plain names of single hosts
  * @param domains {@code example.com} for {@code *.example.com}, which covers any depth but not the domain itself
  * @param exempt names that keep their real addresses, such as those of controllers and routers
+ * @param networks those whose hosts may know the names of their addresses
  */
-public record WantedNames(Set<String> plain, Set<String> domains, Set<String> exempt) {
-    public static final WantedNames NONE = new WantedNames(Set.of(), Set.of(), Set.of());
+public record WantedNames(Set<String> plain, Set<String> domains, Set<String> exempt, Set<AddressRange> networks) {
+    public static final WantedNames NONE = new WantedNames(Set.of(), Set.of(), Set.of(), Set.of());
 
     public WantedNames {
         plain = Set.copyOf(plain);
         domains = Set.copyOf(domains);
         exempt = Set.copyOf(exempt);
+        networks = Set.copyOf(networks);
     }
 
-    /** Takes addresses as configs have them, and skips all that are neither names nor wildcards. */
+    /** Takes addresses as configs have them. */
     public static WantedNames of(Collection<String> addresses, Collection<String> exempt) {
         Set<String> plain = new HashSet<>();
         Set<String> domains = new HashSet<>();
+        Set<AddressRange> networks = new HashSet<>();
         for (String address : addresses) {
             String text = address.strip();
             if (text.startsWith("*.")) {
                 HostNames.normalized(text.substring(2)).ifPresent(domains::add);
             } else {
                 HostNames.normalized(text).ifPresent(plain::add);
+                AddressRange.tryParse(text).filter(WantedNames::hasReverseZones).ifPresent(networks::add);
             }
         }
         Set<String> real = exempt.stream()
                 .flatMap(name -> HostNames.normalized(name).stream())
                 .collect(Collectors.toSet());
         plain.removeAll(real);
-        return new WantedNames(plain, domains, real);
+        return new WantedNames(plain, domains, real, networks);
+    }
+
+    /** A wider network is a default route, and no office. */
+    public static boolean hasReverseZones(AddressRange network) {
+        return network.prefixLength() >= 8;
     }
 
     public boolean isEmpty() {
         return plain.isEmpty() && domains.isEmpty();
     }
 
+    /** Whether a wildcard covers the names in this domain. */
+    public boolean hasNamesUnder(String domain) {
+        return domainOf("_." + domain).isPresent();
+    }
+
     boolean covers(String name) {
         return plain.contains(name) || domainOf(name).isPresent();
+    }
+
+    /** Whether it is only the domain of a wildcard. That leads to the service if the machine knows no other address for it. */
+    boolean isApex(String name) {
+        return domains.contains(name) && !exempt.contains(name) && !covers(name);
+    }
+
+    boolean mayHaveAddress(String name) {
+        return covers(name) || isApex(name);
     }
 
     /** The longest wildcard domain above this name. */

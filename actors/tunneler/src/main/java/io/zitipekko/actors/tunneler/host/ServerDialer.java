@@ -4,15 +4,11 @@ import io.zitipekko.actors.tunneler.allow.AllowedTargets;
 import io.zitipekko.actors.tunneler.circuit.OpenCircuits;
 import io.zitipekko.actors.tunneler.config.AppData;
 import io.zitipekko.actors.tunneler.config.HostTerminator;
-import io.zitipekko.actors.tunneler.dns.NameServerSettings;
-import io.zitipekko.actors.tunneler.dns.ResolverHost;
-import io.zitipekko.actors.tunneler.dns.Upstreams;
 import io.zitipekko.actors.tunneler.host.WantedTerminators.Wanted;
 import io.zitipekko.actors.tunneler.overlay.Circuit;
 import io.zitipekko.actors.tunneler.overlay.IncomingDial;
 import io.zitipekko.actors.tunneler.overlay.Overlay;
 import io.zitipekko.actors.tunneler.overlay.Service;
-import io.zitipekko.actors.tunneler.resolver.MachineNameServers;
 import io.zitipekko.actors.tunneler.ssh.SshLogins;
 import io.zitipekko.actors.tunneler.status.Counts;
 import io.zitipekko.actors.tunneler.status.LastDials;
@@ -52,7 +48,7 @@ public final class ServerDialer {
     private final SpecialPorts ports;
     private final OpenCircuits circuits;
     private final Counts counts;
-    private final Upstreams upstreams;
+    private final NameLookups lookups;
     private final Optional<SshLogins> ssh;
 
     /** The open circuits whose clients have chosen the server. */
@@ -78,8 +74,7 @@ public final class ServerDialer {
         this.ports = ports;
         this.circuits = circuits;
         this.counts = counts;
-        NameServerSettings dns = settings.nameServer();
-        this.upstreams = new Upstreams(system, MachineNameServers.orThoseOf(dns), dns.mode(), dns.addresses());
+        this.lookups = new NameLookups(system, settings.nameServer(), targets);
     }
 
     /** @param current the terminator's config, which may change while a connection lasts */
@@ -121,6 +116,10 @@ public final class ServerDialer {
                         ? watch.around(server.flow(), service, client.host().orElse(""), server::flow)
                         : server.flow());
         circuits.add(new OpenCircuits.Right(identity, service.id(), true), circuit);
+        if (client.dialed().looksUpNames()) {
+            // It says nothing about the server.
+            return;
+        }
         if (terminator.config().target().isChosenByClients()) {
             chosen.put(circuit, new Chosen(identity, service.id(), server.address()));
             circuit.opened()
@@ -155,7 +154,7 @@ public final class ServerDialer {
         if (client.dialed().looksUpNames()) {
             return new Server(
                     RESOLVER,
-                    ResolverHost.flow(name -> config.target().allows(name) && targets.allowsLookup(name), upstreams)
+                    lookups.flow(config)
                             .mapMaterializedValue(
                                     any -> CompletableFuture.completedFuture(new TcpConnection(NOWHERE, NOWHERE))));
         }

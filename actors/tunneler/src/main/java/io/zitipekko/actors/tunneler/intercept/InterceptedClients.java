@@ -6,7 +6,6 @@ import io.zitipekko.actors.tunneler.dial.Dials;
 import io.zitipekko.actors.tunneler.dns.AddressPool;
 import io.zitipekko.actors.tunneler.dns.NameListener;
 import io.zitipekko.actors.tunneler.dns.NameServer;
-import io.zitipekko.actors.tunneler.dns.OverlayQueries;
 import io.zitipekko.actors.tunneler.dns.WantedNames;
 import io.zitipekko.actors.tunneler.overlay.Circuit;
 import io.zitipekko.actors.tunneler.overlay.Client;
@@ -75,15 +74,6 @@ final class InterceptedClients {
                         .flatMap(intercept -> intercept.addresses().stream())
                         .toList(),
                 exempt);
-    }
-
-    static OverlayQueries overlayQueries(ClassicActorSystemProvider system, Dials dials) {
-        return new OverlayQueries(system, domain -> dials.resolver(
-                        dials.table()
-                                .ofWildcard(domain)
-                                .orElseThrow(() -> new IllegalStateException("its service is gone")),
-                        NameListener.DEFAULT_ADDRESS)
-                .addAttributes(Circuit.EVENT_LOOP));
     }
 
     /** Materialize them once. */

@@ -11,6 +11,7 @@ import io.zitipekko.actors.tunneler.dns.NameServers;
 import io.zitipekko.actors.tunneler.dns.OverlayQueries;
 import io.zitipekko.actors.tunneler.dns.PoolRange;
 import io.zitipekko.actors.tunneler.dns.RealAddresses;
+import io.zitipekko.actors.tunneler.dns.ServiceRecords;
 import io.zitipekko.actors.tunneler.dns.Upstreams;
 import io.zitipekko.actors.tunneler.dns.WantedNames;
 import io.zitipekko.actors.tunneler.overlay.Client;
@@ -113,9 +114,10 @@ public final class Interception {
         PoolRange free = MachineWatch.freePool(settings, settings.pools().get(0));
         pool = new AddressPool(free, settings.ipv6Pool(), settings.addressFile(), InstantSource.system());
         upstreams = new Upstreams(system, servers, dns.mode(), dns.addresses());
-        overlayQueries = InterceptedClients.overlayQueries(system, engine.dials());
-        server = new NameServer(pool, upstreams, overlayQueries, dns.unanswerable())
-                .searching(new MachineNameServers()::search);
+        overlayQueries = new OverlayQueries(system, InstantSource.system());
+        ServiceRecords records =
+                new ServiceRecords(pool, new ServiceZones(engine.dials(), this::isDirect), overlayQueries);
+        server = new NameServer(records, upstreams, dns.unanswerable()).searching(new MachineNameServers()::search);
         PathProbes probes = new PathProbes();
         clients = new InterceptedClients(
                 system, engine.dials(), circuits(system, engine), pool, this::nameServerAt, probes, settings.udpIdle());
@@ -248,6 +250,11 @@ public final class Interception {
         names = applied.names();
         pool.want(names);
         watch.follow(applied);
+    }
+
+    private boolean isDirect(InetAddress address) {
+        return tproxy.outcome().surroundings().ownNetworks().stream()
+                .anyMatch(own -> own.network().contains(address));
     }
 
     /** The default address has no socket, so that another name server can have port 53 of all addresses. */

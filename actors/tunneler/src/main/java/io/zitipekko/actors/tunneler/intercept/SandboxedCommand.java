@@ -4,7 +4,9 @@ import io.zitipekko.actors.tunneler.dial.Dials;
 import io.zitipekko.actors.tunneler.dns.AddressPool;
 import io.zitipekko.actors.tunneler.dns.Forwarding;
 import io.zitipekko.actors.tunneler.dns.NameServer;
+import io.zitipekko.actors.tunneler.dns.OverlayQueries;
 import io.zitipekko.actors.tunneler.dns.PoolRange;
+import io.zitipekko.actors.tunneler.dns.ServiceRecords;
 import io.zitipekko.actors.tunneler.overlay.Circuit;
 import io.zitipekko.actors.tunneler.overlay.Client;
 import io.zitipekko.actors.tunneler.overlay.Protocol;
@@ -55,11 +57,9 @@ public final class SandboxedCommand implements AutoCloseable {
         this.timers = Timers.of(system);
         AddressPool pool = new AddressPool(
                 PoolRange.parse(PoolRange.DEFAULT), Optional.empty(), Optional.empty(), InstantSource.system());
-        NameServer names = new NameServer(
-                pool,
-                Forwarding.NONE,
-                InterceptedClients.overlayQueries(system, dials),
-                NameServer.Unanswerable.NXDOMAIN);
+        ServiceRecords records = new ServiceRecords(
+                pool, new ServiceZones(dials, address -> false), new OverlayQueries(system, InstantSource.system()));
+        NameServer names = new NameServer(records, Forwarding.NONE, NameServer.Unanswerable.NXDOMAIN);
         clients = new InterceptedClients(
                 system,
                 dials,

@@ -2,6 +2,7 @@ package io.zitipekko.actors.tunneler.intercept;
 
 import io.zitipekko.actors.tunneler.config.Intercept;
 import io.zitipekko.actors.tunneler.dial.DialedService;
+import io.zitipekko.actors.tunneler.dns.NameServer;
 import io.zitipekko.actors.tunneler.intercept.MachineWatch.Parts;
 import io.zitipekko.actors.tunneler.intercept.PathProbes.Target;
 import io.zitipekko.actors.tunneler.resolver.ProgramLookups;
@@ -36,8 +37,6 @@ final class SelfTest {
     private static final int MAX_ADDRESSES = 4;
     /** Each lookup that fails may take seconds. */
     private static final Duration LOOKUPS = Duration.ofSeconds(6);
-    /** A name under a wildcard. It is the same each time, so that it takes one address only. */
-    private static final String LABEL = "ziti-pekko-check.";
 
     /** For networks such as 0.0.0.0/0, whose first address is no host. They are reserved for documentation. */
     private static final List<InetAddress> NOBODYS = Stream.of("203.0.113.1", "2001:db8::1")
@@ -64,7 +63,7 @@ final class SelfTest {
             Optional<Intercept> intercept = service.intercept();
             // The rules may be for other senders than this machine.
             if (intercept.isPresent() && intercept.get().sources().isEmpty() && System.nanoTime() < test.deadline) {
-                test.lookUp(service.name(), intercept.get());
+                test.lookUp(service, intercept.get());
                 test.addNetworks(service.name(), intercept.get());
             }
         }
@@ -72,9 +71,11 @@ final class SelfTest {
         return Map.copyOf(test.verdicts);
     }
 
-    private void lookUp(String service, Intercept intercept) {
+    private void lookUp(DialedService tested, Intercept intercept) {
+        String service = tested.name();
         List<String> names = Stream.concat(
-                        intercept.names().stream(), intercept.domains().stream().map(domain -> LABEL + domain))
+                        intercept.names().stream(),
+                        intercept.domains().stream().map(domain -> NameServer.CHECK_LABEL + domain))
                 .limit(MAX_ADDRESSES)
                 .toList();
         for (String name : names) {
@@ -83,9 +84,15 @@ final class SelfTest {
             if (ours.isEmpty() || verdicts.containsKey(service)) {
                 continue;
             }
+            if (ServiceZones.mayBeAlias(tested, name)) {
+                // Its lookup would dial the service, and so count as a use of it.
+                parts.resolver().obstacleTo(name).ifPresent(obstacle -> verdicts.put(service, obstacle));
+                add(service, intercept, ours.get(0), parts.pool().ipv4().network());
+                continue;
+            }
             List<InetAddress> found = ProgramLookups.of(name);
             if (found.isEmpty() || !ours.contains(found.get(0))) {
-                verdicts.put(service, unresolved(name.replace(LABEL, "*."), found));
+                verdicts.put(service, unresolved(name.replace(NameServer.CHECK_LABEL, "*."), found));
             } else {
                 InetAddress address = found.get(0);
                 add(service, intercept, address, parts.pool().rangeFor(address).network());

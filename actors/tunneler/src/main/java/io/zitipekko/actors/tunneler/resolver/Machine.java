@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 record Machine(Path root) {
     static final Machine THIS = new Machine(Path.of("/"));
 
-    private static final int MAX_BYTES = 1 << 20;
+    static final int MAX_BYTES = 1 << 20;
 
     Path resolvConf() {
         return root.resolve("etc/resolv.conf");

@@ -37,12 +37,17 @@ final class NameCheck {
         return source.equals("dns") || source.equals("resolve");
     }
 
-    static Optional<String> obstacleTo(Machine machine, String name) {
-        if (machine.text("etc/hosts")
+    /** The names in {@code /etc/hosts}. */
+    static Stream<String> listed(Machine machine) {
+        return machine.text("etc/hosts")
                 .lines()
                 .flatMap(line -> Stream.of(line.replaceFirst("#.*", "").strip().split("\\s+"))
                         .skip(1))
-                .anyMatch(listed -> HostNames.normalized(listed).equals(Optional.of(name)))) {
+                .flatMap(name -> HostNames.normalized(name).stream());
+    }
+
+    static Optional<String> obstacleTo(Machine machine, String name) {
+        if (listed(machine).anyMatch(name::equals)) {
             return Optional.of("/etc/hosts hides the service at " + name + ": remove the name there");
         }
         List<String> beforeDns =

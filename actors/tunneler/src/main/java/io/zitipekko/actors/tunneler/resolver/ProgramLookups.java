@@ -32,6 +32,9 @@ public final class ProgramLookups {
             // The lookup then times out, as the 32 before it have.
             new ThreadPoolExecutor.DiscardPolicy());
 
+    /** Most programs pass it. The C library then asks only for the IP versions of which the machine has an address. */
+    private static final int AI_ADDRCONFIG = 0x20;
+
     // The offsets in struct addrinfo.
     private static final int FAMILY = 4;
     private static final int ADDRESS = 24;
@@ -48,6 +51,7 @@ public final class ProgramLookups {
 
     private static List<InetAddress> getaddrinfo(String name) {
         int[] hints = new int[12];
+        hints[0] = AI_ADDRCONFIG;
         hints[2] = LibC.SOCK_STREAM;
         long[] first = new long[1];
         if (LibC.getaddrinfo(name, null, hints, first) != 0) {

@@ -82,8 +82,9 @@ final class ResolvedLink implements Registration {
             return false;
         }
         PoolRange range = pool.get();
-        boolean takesAll = readOtherServers().needsFallback();
-        String wanted = running + " " + range + " " + takesAll;
+        ResolvedServers other = readOtherServers();
+        boolean takesAll = other.needsFallback();
+        String wanted = running + " " + range + " " + takesAll + " " + other.search();
         if (wanted.equals(configured) && names.equals(routed)) {
             return false;
         }
@@ -103,7 +104,7 @@ final class ResolvedLink implements Registration {
             set("default-route", List.of(takesAll ? "yes" : "no"));
             set("dns", List.of(own));
         }
-        set("domain", RoutingDomains.of(names, range));
+        set("domain", RoutingDomains.of(names, range, other.search()));
         machine.run("resolvectl", List.of("flush-caches"), "");
         configured = wanted;
         routed = names;

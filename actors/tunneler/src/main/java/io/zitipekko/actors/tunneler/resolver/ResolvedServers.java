@@ -1,5 +1,6 @@
 package io.zitipekko.actors.tunneler.resolver;
 
+import io.zitipekko.actors.tunneler.dns.HostNames;
 import io.zitipekko.actors.tunneler.dns.NameServers;
 import io.zitipekko.actors.tunneler.dns.Upstream;
 import io.zitipekko.transport.address.HostPort;
@@ -23,8 +24,9 @@ import org.jspecify.annotations.Nullable;
  * {@code resolv.conf} lacks the servers of a VPN.
  *
  * @param fallback those that it asks if no link has a server. Ours counts as one
+ * @param search the search domains, of the machine and of all other links
  */
-record ResolvedServers(List<Link> links, List<Upstream> fallback) implements NameServers {
+record ResolvedServers(List<Link> links, List<Upstream> fallback, List<String> search) implements NameServers {
     private static final Pattern SECTION = Pattern.compile("Global|Link (\\d+) \\((.*)\\)");
     private static final List<String> LISTS = List.of("Fallback DNS Servers", "DNS Servers", "DNS Domain", "Protocols");
 
@@ -44,6 +46,7 @@ record ResolvedServers(List<Link> links, List<Upstream> fallback) implements Nam
     static ResolvedServers parse(String status) {
         List<Link> links = new ArrayList<>();
         List<Upstream> fallback = new ArrayList<>();
+        List<String> search = new ArrayList<>();
         for (String block : status.split("\n\\s*\n")) {
             Matcher section = SECTION.matcher(block.strip().lines().findFirst().orElse(""));
             if (section.matches() && !ResolvedLink.INTERFACE.equals(section.group(2))) {
@@ -52,6 +55,9 @@ record ResolvedServers(List<Link> links, List<Upstream> fallback) implements Nam
                 List<String> domains = fields.getOrDefault("DNS Domain", List.of()).stream()
                         .map(domain -> domain.replaceAll("^~|\\.$", "").toLowerCase(Locale.ROOT))
                         .toList();
+                fields.getOrDefault("DNS Domain", List.of()).stream()
+                        .flatMap(domain -> HostNames.normalized(domain).stream())
+                        .forEach(search::add);
                 boolean defaultRoute =
                         !fields.getOrDefault("Protocols", List.of()).contains("-DefaultRoute");
                 if (!servers.isEmpty()) {
@@ -60,7 +66,7 @@ record ResolvedServers(List<Link> links, List<Upstream> fallback) implements Nam
                 fallback.addAll(servers(fields.getOrDefault("Fallback DNS Servers", List.of()), null));
             }
         }
-        return new ResolvedServers(links, fallback);
+        return new ResolvedServers(links, fallback, search);
     }
 
     /** A long list goes on in lines without a label. Some versions print no colon. */

@@ -228,7 +228,7 @@ final class KernelRules implements Kernel {
         boolean onLink = wanted.ownLanFirst() && !wanted.networks().isEmpty();
         Map<IpFamily, String> shown = new EnumMap<>(IpFamily.class);
         for (IpFamily family : listeners.keySet()) {
-            String commands = (onLink ? MachineRoutes.showOnLink(family) : "") + RoutingPlan.SHOW;
+            String commands = (onLink ? MachineRoutes.showOnLink(family) : "") + RoutingPlan.show(family);
             // It fails for a table that does not exist.
             shown.put(family, RoutingCache.OF_THIS_MACHINE.get(family + commands, () -> ip.attempt(
                             commands, family.ipOption, "-force", "-batch", "-")

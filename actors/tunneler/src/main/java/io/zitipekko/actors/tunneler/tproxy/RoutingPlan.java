@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The policy routing that interception needs, in the words of {@code ip}. It uses tables of its own, and no address. */
+/** The policy routing that interception needs, in the words of {@code ip}. It uses tables of its own, and one loopback address. */
 final class RoutingPlan {
     /** Delivers everything to this machine. Only marked packets get here. */
     private static final int MARKED = 31_280;
@@ -24,6 +24,14 @@ final class RoutingPlan {
     private static final int CLIENTS = 31_283;
 
     private static final List<Integer> TABLES = List.of(MARKED, SOURCES, LAST_RESORT, CLIENTS);
+
+    /**
+     * Under {@code AI_ADDRCONFIG}, glibc finds IPv4 addresses only if the machine has another one than 127.0.0.1. This one is local
+     * anyway, and no packet leaves with it.
+     */
+    private static final String ADDRESS = IpFamily.V4.client + "/32";
+
+    private static final String ADD_ADDRESS = "address %s " + ADDRESS + " dev lo";
 
     /**
      * Removes all that a tunneler may have left. Shell functions: {@code $1} is {@code ip}, and {@code $2} is
@@ -45,19 +53,23 @@ final class RoutingPlan {
                   "$1" $family route flush table $table
                 done
               done
+              "$1" -4 address del %8$s dev lo
               return 0
             } >/dev/null 2>&1
             """
-                    .formatted(Ruleset.TABLE, ARRIVED, MARKED, SOURCES, LAST_RESORT, Marks.MASK, CLIENTS);
-
-    /** Input for {@code ip -batch} that shows whether the plan is still in force. */
-    static final String SHOW = "rule show\nroute show table " + MARKED + "\n";
+                    .formatted(Ruleset.TABLE, ARRIVED, MARKED, SOURCES, LAST_RESORT, Marks.MASK, CLIENTS, ADDRESS);
 
     private static final int USUAL_PRIORITY = 100;
     private static final Pattern RULE = Pattern.compile("^(\\d{1,9}):\\s.*", Pattern.MULTILINE);
     private static final Pattern GATEWAY = Pattern.compile("\\svia (?:inet6? )?([\\p{XDigit}:.]+)");
 
     private RoutingPlan() {}
+
+    /** Input for {@code ip -batch} that shows whether the plan is still in force. */
+    static String show(IpFamily family) {
+        return "rule show\nroute show table " + MARKED + "\n"
+                + (family == IpFamily.V4 ? "route show table local " + ADDRESS + "\n" : "");
+    }
 
     /**
      * Commands with {@code %s} in place of {@code add} or {@code del}. systemd-networkd spares the protocol 'kernel'.
@@ -94,6 +106,11 @@ final class RoutingPlan {
         for (AddressRange network : family.outermost(networks)) {
             plan.add(route(network + " src " + family.client, LAST_RESORT));
         }
+        if (family == IpFamily.V4
+                && !(family.outermost(wanted.pool()).isEmpty()
+                        && wanted.entries().stream().noneMatch(entry -> IpFamily.of(entry.network()) == family))) {
+            plan.add(ADD_ADDRESS);
+        }
         chooseSources(plan, family, new ClientRoutes(family, wanted, surroundings), priority);
         return plan;
     }
@@ -119,7 +136,7 @@ final class RoutingPlan {
     /**
      * A priority before the rules of all other programs. {@code wg-quick} puts its own before the first that it finds.
      *
-     * @param shown the output of {@link #SHOW}
+     * @param shown the output of {@link #show}
      */
     static int priority(String shown) {
         return RULE.matcher(shown)
@@ -138,9 +155,12 @@ final class RoutingPlan {
     /**
      * Compares with the plan, and not with an earlier output, which another program's flush may already have been in.
      *
-     * @param shown the output of {@link #SHOW}
+     * @param shown the output of {@link #show}
      */
     static boolean isInForce(Set<String> plan, String shown) {
+        if (plan.contains(ADD_ADDRESS) && !shown.contains("local " + IpFamily.V4.client + " dev lo ")) {
+            return false;
+        }
         return shown.lines().filter(RoutingPlan::isOurs).count()
                 >= plan.stream()
                         .filter(command -> command.startsWith("rule ") || command.contains(" table " + MARKED))

@@ -236,6 +236,15 @@ final class LimitedEngineTest {
         assertThat(lookUp("x.b.test")).as("refused").contains("\"status\":5");
     }
 
+    @Test
+    void clientsLookUpOnlyAllowedAddresses() {
+        host("--allow-target=10.1.0.0/16", "'forwardAddress':true,'allowedAddresses':['10.0.0.0/8'],'port':" + good);
+        awaitBound();
+
+        assertThat(lookUp("5.0.1.10.in-addr.arpa")).as("not implemented").contains("\"status\":4");
+        assertThat(lookUp("5.0.2.10.in-addr.arpa")).as("refused").contains("\"status\":5");
+    }
+
     private String lookUp(String name) {
         Flow<ByteString, ByteString, Circuit> resolver = client.dials()
                 .resolver(client.dials().table().named("web").orElseThrow(), new InetSocketAddress(LOOPBACK, 1));

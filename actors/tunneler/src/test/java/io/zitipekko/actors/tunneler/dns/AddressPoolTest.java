@@ -50,12 +50,12 @@ class AddressPoolTest {
     }
 
     @Test
-    void aWildcardCoversAnyDepthButNeitherItsDomainNorAnExemptName() {
+    void aWildcardCoversAnyDepthAndItsDomainButNoExemptName() {
         AddressPool pool = pool(PoolRange.DEFAULT, null, "*.corp");
 
         assertThat(List.of("a.b.corp", "corp", "xcorp", "ctrl.corp"))
                 .filteredOn(name -> !pool.addresses(name).isEmpty())
-                .containsExactly("a.b.corp");
+                .containsExactly("a.b.corp", "corp");
     }
 
     @Test

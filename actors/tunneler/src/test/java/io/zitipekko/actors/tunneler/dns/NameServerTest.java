@@ -73,12 +73,14 @@ class NameServerTest {
     }
 
     private NameServer server(Forwarding forwarding) {
-        return server(forwarding, ResolverHost.flow(name -> !name.startsWith("secret"), ZONE));
+        return server(forwarding, OneZone.host(name -> !name.startsWith("secret"), ZONE));
     }
 
     private NameServer server(Forwarding forwarding, Flow<ByteString, ByteString, ?> host) {
         pool.want(WantedNames.of(List.of("db.ziti", "redis", "*.corp"), List.of()));
-        return new NameServer(pool, forwarding, new OverlayQueries(SYSTEM, domain -> host), Unanswerable.REFUSED);
+        Zones zones = new OneZone("corp", Zones.Reach.OPENZITI, () -> host);
+        OverlayQueries queries = new OverlayQueries(SYSTEM, InstantSource.system());
+        return new NameServer(new ServiceRecords(pool, zones, queries), forwarding, Unanswerable.REFUSED);
     }
 
     private static Record record(String name, int type, String data) {
@@ -296,7 +298,7 @@ class NameServerTest {
         assertThat(ask(server, "long.corp.", Type.TXT))
                 .contains(record("any.", Type.TXT, LONG_TEXT).rdataToString());
         assertThat(ask(server, "secret.corp.", Type.TXT)).isEqualTo("NOERROR []");
-        assertThat(ask(server(ZONE, ResolverHost.flow(name -> true, Forwarding.NONE)), "a.corp.", Type.MX))
+        assertThat(ask(server(ZONE, OneZone.host(name -> true, Forwarding.NONE)), "a.corp.", Type.MX))
                 .isEqualTo("SERVFAIL []");
     }
 

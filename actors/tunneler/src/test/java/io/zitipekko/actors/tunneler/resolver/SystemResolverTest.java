@@ -263,8 +263,44 @@ class SystemResolverTest {
         assertThat(servers.of("pages.git.corp.test")).hasToString("[udp://10.8.0.1:5353, udp://[fd08::1]:53]");
         assertThat(servers.of("example.org")).hasToString("[udp://192.0.2.1:53]");
         assertThat(servers.needsFallback()).isFalse();
-        assertThat(new ResolvedServers(servers.links().subList(1, 2), servers.fallback()).of("example.org"))
+        assertThat(servers.search()).containsExactly("other.test");
+        assertThat(new ResolvedServers(servers.links().subList(1, 2), servers.fallback(), List.of()).of("example.org"))
                 .hasToString("[udp://192.0.2.53:53]");
+    }
+
+    @Test
+    void theReverseZonesOfSubnetsAndTheSearchDomainsOfZonesAreRoutedToo() {
+        List<String> addresses = List.of("*.corp", "192.168.50.0/23", "10.1.2.3", "fd00:10::/31", "0.0.0.0/0");
+
+        assertThat(RoutingDomains.of(
+                        WantedNames.of(addresses, List.of()),
+                        PoolRange.parse("198.18.0.0/16"),
+                        List.of("home", "eu.corp")))
+                .containsExactlyInAnyOrder(
+                        "~ziti-pekko.internal",
+                        "~corp",
+                        "eu.corp",
+                        "~18.198.in-addr.arpa",
+                        "~2.1.10.in-addr.arpa",
+                        "~50.168.192.in-addr.arpa",
+                        "~51.168.192.in-addr.arpa",
+                        "~0.1.0.0.0.0.d.f.ip6.arpa",
+                        "~1.1.0.0.0.0.d.f.ip6.arpa");
+    }
+
+    @Test
+    void aHostDeniesANameOnlyIfItKnowsAllItsSources() throws IOException {
+        write("proc/self/status", "");
+        write("etc/hosts", "10.0.0.1 NAS.corp nas\r\n# 10.0.0.2 old.corp\n");
+        write("etc/nsswitch.conf", "hosts: files mdns4_minimal [NOTFOUND=return] dns\n");
+        MachineSources sources = new MachineSources(machine, () -> now);
+
+        assertThat(Stream.of("nas.corp", "old.corp").filter(sources::lists)).containsExactly("nas.corp");
+        assertThat(Stream.of("a.corp", "a.corp.local", "a.local").filter(sources::mayHave))
+                .containsExactly("a.local");
+        write("etc/nsswitch.conf", "hosts: files libvirt dns\n");
+        now = now.plusSeconds(1);
+        assertThat(sources.mayHave("a.corp")).isTrue();
     }
 
     @Test
@@ -273,7 +309,7 @@ class SystemResolverTest {
         List<String> names = Stream.concat(many, Stream.of("db.eu.example", "*.corp", "redis"))
                 .toList();
 
-        assertThat(RoutingDomains.of(WantedNames.of(names, List.of()), POOL))
+        assertThat(RoutingDomains.of(WantedNames.of(names, List.of()), POOL, List.of()))
                 .startsWith("ziti-pekko.internal", "~apps.example", "~corp", "~db.eu.example", "~64.100.in-addr.arpa")
                 .endsWith("~127.100.in-addr.arpa");
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.zitipekko.fuzz.Bounds;
+import java.net.InetAddress;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,23 @@ import org.xbill.DNS.Type;
 /** DNS messages from clients and upstreams: nothing throws, and replies are valid. */
 class NameServerFuzzTest {
     private static final ByteString QUERY = ByteString.fromArray(query("db.ziti.", Type.MX));
+
+    private static final Zones NO_HOSTS = new Zones() {
+        @Override
+        public Optional<Zone> of(String name) {
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<Zone> of(InetAddress address) {
+            return Optional.empty();
+        }
+
+        @Override
+        public boolean standsIn(String target, String alias) {
+            return false;
+        }
+    };
 
     private static byte[] query(String name, int type) {
         Message query = Message.newQuery(Record.newRecord(Name.fromConstantString(name), type, DClass.IN));
@@ -46,11 +64,8 @@ class NameServerFuzzTest {
         AddressPool pool = new AddressPool(
                 PoolRange.parse(PoolRange.DEFAULT), Optional.empty(), Optional.empty(), InstantSource.system());
         pool.want(WantedNames.of(List.of("db.ziti", "*.corp"), List.of()));
-        // The dial fails before it needs an actor system.
-        OverlayQueries overlay = new OverlayQueries(null, domain -> {
-            throw new IllegalStateException("no host");
-        });
-        NameServer server = new NameServer(pool, Forwarding.NONE, overlay, NameServer.Unanswerable.REFUSED);
+        ServiceRecords records = new ServiceRecords(pool, NO_HOSTS, new OverlayQueries(null, InstantSource.system()));
+        NameServer server = new NameServer(records, Forwarding.NONE, NameServer.Unanswerable.REFUSED);
         Bounds.hold(bytes.length, () -> {
             server.answer(message, NameServer.Transport.UDP)
                     .toCompletableFuture()

@@ -44,7 +44,10 @@ final class Laptop implements AutoCloseable {
         host.run("ip route add default via 192.0.2.1; echo 'nameserver 192.0.2.1' >/etc/resolv.conf;"
                 + " echo 'hosts: files dns' >/run/nsswitch.conf; mount --bind /run/nsswitch.conf /etc/nsswitch.conf;"
                 + " echo '127.0.0.1 localhost' >/run/hosts; mount --bind /run/hosts /etc/hosts");
-        dnsmasq(gateway, "--host-record=outside.example,192.0.2.7 --address=/#/");
+        dnsmasq(
+                gateway,
+                "--host-record=outside.example,192.0.2.7 --host-record=both.example,192.0.2.8,2001:db8::8"
+                        + " --address=/#/");
         // The self-test's SYN or datagram may get out when the tunneler is killed.
         gateway.run("nft 'table ip wire { chain in { type filter hook prerouting priority 0;"
                 + " tcp flags == syn accept; udp length 18 accept;"
@@ -90,6 +93,21 @@ final class Laptop implements AutoCloseable {
 
     String address(String name) {
         return host.attempt("getent ahostsv4 " + name).output().split(" ", 2)[0];
+    }
+
+    /** Gives up IPv4, also for the name server. Returns the gateway's IPv6 address. */
+    String moveToIpv6Only() {
+        gateway.run("ip address add 2001:db8:6::1/64 dev eth0");
+        host.run("ip -4 address flush dev eth0; ip address add 2001:db8:6::10/64 dev eth0;"
+                + " ip -6 route replace default via 2001:db8:6::1");
+        return "2001:db8:6::1";
+    }
+
+    /** The first address that a program such as Node.js tries, or an error. */
+    String configuredAddress(String name) {
+        return host.attempt("python3 -Sc 'import socket; print(socket.getaddrinfo(\"" + name
+                        + "\", 7, flags=socket.AI_ADDRCONFIG)[0][4][0])'")
+                .output();
     }
 
     /** Services, other names and the self-test all work. */

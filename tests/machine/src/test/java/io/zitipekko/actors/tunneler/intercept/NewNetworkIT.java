@@ -2,9 +2,11 @@ package io.zitipekko.actors.tunneler.intercept;
 
 import static io.zitipekko.actors.tunneler.intercept.Laptop.ask;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.zitipekko.actors.tunneler.namespace.Lab;
 import io.zitipekko.overlay.Running;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -13,6 +15,8 @@ import org.junit.jupiter.api.Test;
 
 /** The way between programs and the tunneler, while the machine's addresses change. {@code RoamingIT} has the whole way. */
 final class NewNetworkIT {
+    private static final Duration PATIENCE = Duration.ofSeconds(45);
+
     private Lab lab;
     private Laptop laptop;
 
@@ -58,6 +62,40 @@ final class NewNetworkIT {
             laptop.host.run(move);
             clients.forEach(client -> assertThat(ask(client, "moved")).as(move).isEqualTo("moved"));
         }
+    }
+
+    @Test
+    void programsFindServicesOnANetworkWithIpv6OnlyUntilTheTunnelerIsKilled() {
+        laptop.up();
+        laptop.host.run("echo 'nameserver " + laptop.moveToIpv6Only() + "' >/etc/resolv.conf");
+
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(laptop.test()).startsWith(Laptop.ALL_WELL));
+        assertThat(laptop.configuredAddress("web.ziti")).startsWith("100.");
+        assertThat(laptop.configuredAddress("10.9.0.5")).isEqualTo("10.9.0.5");
+        assertThat(laptop.configuredAddress("both.example")).isEqualTo("2001:db8::8");
+        laptop.client("web.ziti", "tcp").finish();
+
+        laptop.host.run("ip address del 127.0.0.154/32 dev lo");
+        await().atMost(PATIENCE)
+                .until(() -> laptop.configuredAddress("web.ziti").startsWith("100."));
+
+        laptop.tunneler.handle().destroyForcibly();
+        await().atMost(PATIENCE).until(() -> !laptop.host.run("ip address").contains("127.0.0.154"));
+    }
+
+    @Test
+    void theSelfTestFailsWhereProgramsAskForNoIpv4Address() {
+        laptop.host.run("echo 'nameserver " + laptop.moveToIpv6Only() + "' >/etc/resolv.conf");
+        // The tunneler's 'ip' then adds an address that glibc does not count.
+        laptop.host.run(
+                """
+                ip=$(readlink -f "$(command -v ip)"); cp "$ip" /run/ip
+                printf '%s\\n' '#!/bin/sh' 'case $* in *-batch*) sed -u "s/^address add/route add table local local/" | /run/ip "$@" ;;' \\
+                  '*) exec /run/ip "$@" ;; esac' >/run/changed; chmod +x /run/changed; mount --bind /run/changed "$ip"
+                """);
+
+        assertThat(laptop.up()).doesNotStartWith(Laptop.ALL_WELL).contains("web=");
+        assertThat(laptop.configuredAddress("web.ziti")).contains("gaierror");
     }
 
     @Test

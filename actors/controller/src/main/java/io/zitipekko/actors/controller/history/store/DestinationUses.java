@@ -56,8 +56,8 @@ final class DestinationUses {
                 query.service());
         int most = Math.min(query.most(), RecordedDestinations.MOST);
         List<Destination> busiest = sql.rows(
-                "SELECT address, port, udp FROM destination_uses WHERE " + OF_SERVICE
-                        + " GROUP BY 1, 2, 3 ORDER BY sum(count) DESC LIMIT ?",
+                "SELECT address, port, udp FROM destination_uses WHERE " + OF_SERVICE + " AND port <> "
+                        + Destination.RESOLVER.port() + " GROUP BY 1, 2, 3 ORDER BY sum(count) DESC LIMIT ?",
                 row -> Destinations.read(row, 1),
                 query.service(),
                 most + 1);

@@ -1017,6 +1017,16 @@ class RecordedHistoryTest {
     }
 
     @Test
+    void aConnectionForDnsQueriesIsNeitherAUsedDestinationNorAnUnknownOne() {
+        subnet();
+        dial("c1", "laptop", "\"connType\":\"resolver\"");
+
+        assertThat(destinations(query())).containsExactly("udp:resolver:0");
+        assertThat(used().destinations()).isEmpty();
+        assertThat(used().unknown()).isZero();
+    }
+
+    @Test
     void aScanGetsABoundedNumberOfRecordsAndLeavesThoseOfOthers() {
         subnet();
         dial("own", "laptop", "\"dst_ip\":\"10.1.0.5\",\"dst_port\":\"443\"");
