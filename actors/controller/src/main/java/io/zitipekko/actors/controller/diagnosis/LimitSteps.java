@@ -87,7 +87,8 @@ record LimitSteps(
             return CompletableFuture.completedStage(null);
         }
         if (answeringHost(view, terminator).isEmpty()) {
-            steps.set(steps.size() - 1, atForeignHost(last));
+            DialTarget target = DialTarget.of(view, question.identity(), service, tunneler, question.address());
+            steps.set(steps.size() - 1, atForeignHost(last, target));
             return CompletableFuture.completedStage(null);
         }
         String name = LimitQuestion.ofPorts(
@@ -98,8 +99,7 @@ record LimitSteps(
     }
 
     /** Other tunnelers use no low source port, and do not follow a TFTP server. */
-    private Step atForeignHost(Step last) {
-        DialTarget target = DialTarget.of(view, question.identity(), service, Optional.empty(), question.address());
+    static Step atForeignHost(Step last, DialTarget target) {
         String port = target.appData().getOrDefault(DialedAddress.PORT, "");
         if (target.undecided() || !(port.equals(NFS_PORT) || (port.equals(TFTP_PORT) && target.datagrams()))) {
             return last;
@@ -123,7 +123,8 @@ record LimitSteps(
         if (RefusalCode.LOW_SOURCE_PORT.isIn(reason)) {
             own = RefusalCode.LOW_SOURCE_PORT.phrase() + ": the host then needs " + LOW_PORT
                     + ", and root or CAP_NET_BIND_SERVICE";
-            advice = advice("the host's", LOW_PORT) + " A router's config file has the key allow.lowPorts for it."
+            advice = advice("the host's", LOW_PORT)
+                    + " A router's config file has the key allow.lowPorts for it. The process needs root or CAP_NET_BIND_SERVICE."
                     + INSECURE;
         } else if (RefusalCode.TFTP_PORT.isIn(reason)) {
             own = RefusalCode.TFTP_PORT.phrase() + ": the host's owner must extend the list of " + TARGET;

@@ -1,0 +1,24 @@
+package io.zitipekko.actors.controller.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class LimitStepsTest {
+    @ParameterizedTest
+    @CsvSource({
+        "2049, false, UNKNOWN, NFS",
+        "69, true, UNKNOWN, TFTP",
+        "69, false, OK, accepted",
+        "445, false, OK, accepted"
+    })
+    void anotherTunnelerCannotHostNfsOrTftp(String port, boolean udp, Step.Result result, String words) {
+        Step step = LimitSteps.atForeignHost(
+                Step.Kind.TARGET.ok("accepted"), new DialTarget(Map.of("dst_port", port), false, udp));
+
+        assertThat(step.result()).isEqualTo(result);
+        assertThat(step.redacted().text()).contains(words);
+    }
+}
