@@ -115,11 +115,14 @@ final class FtpControl {
     private String reachable(String reply, Matcher passive) {
         int port = Integer.parseInt(passive.group(2)) * 256 + Integer.parseInt(passive.group(3));
         Optional<InetAddress> named = IpLiteral.parse(passive.group(1).replace(',', '.'));
-        if (named.isEmpty()
-                || port > 65_535
-                || intercepted.test(new Client(Protocol.TCP, client.source(), new InetSocketAddress(named.get(), port)))
-                || !requireService(port)
-                || !(client.destination().getAddress() instanceof Inet4Address dialed)) {
+        if (named.isEmpty() || port > 65_535) {
+            return reply;
+        }
+        // Under a name, the service that has the server's address may be a subnet from which it is cut out.
+        boolean asItIs =
+                intercepted.test(new Client(Protocol.TCP, client.source(), new InetSocketAddress(named.get(), port)))
+                        && (client.hostname().isEmpty() || !hasService(port));
+        if (asItIs || !requireService(port) || !(client.destination().getAddress() instanceof Inet4Address dialed)) {
             return reply;
         }
         return reply.substring(0, passive.start(1))
@@ -128,9 +131,9 @@ final class FtpControl {
     }
 
     /** Whether a service has this port of the dialed address. */
-    private boolean requireService(int port) {
+    private boolean hasService(int port) {
         InetSocketAddress dialed = client.destination();
-        boolean found = port <= 65_535
+        return port <= 65_535
                 && intercepted.test(new Client(
                         Protocol.TCP,
                         client.source(),
@@ -138,6 +141,10 @@ final class FtpControl {
                                 ? InetSocketAddress.createUnresolved(dialed.getHostString(), port)
                                 : new InetSocketAddress(dialed.getAddress(), port),
                         client.hostname()));
+    }
+
+    private boolean requireService(int port) {
+        boolean found = hasService(port);
         if (!found) {
             problems.accept(
                     "the FTP server has chosen a port for its data that no service has: an administrator must add"

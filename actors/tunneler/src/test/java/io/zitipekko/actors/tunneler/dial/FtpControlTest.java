@@ -70,7 +70,7 @@ final class FtpControlTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                HELLO + "227 Entering Passive Mode (198,51,100,7,117,49)\r\n",
+                HELLO + "227 Entering Passive Mode (198,51,100,7,4,1)\r\n",
                 HELLO + "227 Entering Passive Mode (999,0,2,20,117,49)\r\n",
                 HELLO + "227 Entering Passive Mode (192,0,2,20,999,999)\r\n",
                 HELLO + "229 Entering Extended Passive Mode (|||30001|)\r\n",
@@ -86,6 +86,11 @@ final class FtpControlTest {
     @ValueSource(strings = {"\26\3\3\0", "2\0", "x"})
     void anotherProtocolIsNotHeldBack(String bytes) {
         assertThat(first(through(Source.single(bytes).concat(Source.never())))).isEqualTo(bytes);
+    }
+
+    @Test
+    void theDialedServiceWinsOverOneThatHasTheServersAddress() {
+        assertThat(received(HELLO, "227 (198,51,100,7,117,49)\r\n")).contains("(100,64,0,3,117,49)");
     }
 
     @Test
