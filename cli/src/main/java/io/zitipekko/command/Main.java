@@ -20,6 +20,7 @@ import io.zitipekko.command.history.HistoryCommand;
 import io.zitipekko.command.job.CiCommand;
 import io.zitipekko.command.local.ConnectCommand;
 import io.zitipekko.command.local.ForwardCommand;
+import io.zitipekko.command.local.NetworksCommand;
 import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.command.logging.ProcessLog;
 import io.zitipekko.command.network.DirectCommand;
@@ -97,6 +98,7 @@ import picocli.CommandLine.Command;
     ExecCommand.class,
     ConnectCommand.class,
     ForwardCommand.class,
+    NetworksCommand.class,
     ExplainCommand.class,
     PingCommand.class,
     StatusCommand.class,

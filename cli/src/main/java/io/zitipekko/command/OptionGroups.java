@@ -60,7 +60,7 @@ public final class OptionGroups {
               Changing a service: add rename replace
               Attributes and configs: role-attributes configs
             history
-              Common options: service person device destination since until kind result identity
+              Common options: service person device destination since until kind result identity network
               Output: limit expand csv
             login
               Common options: username password browser device file ca yes read-only

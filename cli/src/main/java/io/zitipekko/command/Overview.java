@@ -57,6 +57,8 @@ final class Overview {
 
             On this machine:
               forward     Add, remove or list the local ports of a running 'up'.
+              networks    List the networks that 'up' has joined, or move a name to
+                          another.
               tunnel      Connect unmodified programs to services, by their configs.
               exec        Run one command that reaches an identity's services and nothing
                           else.

@@ -54,7 +54,8 @@ public record LoginPrompt(Path folder) {
         ServiceLogins logins = new ServiceLogins();
         for (ServiceLogins.Login login :
                 logins.all().stream().filter(ServiceLogins.Login::due).toList()) {
-            boolean wanted = Desktop.offersLogin(text(login.expiresAt(), Instant.now(), ZoneId.systemDefault()));
+            boolean wanted = Desktop.offersLogin(
+                    text(login.network(), login.expiresAt(), Instant.now(), ZoneId.systemDefault()));
             Files.setLastModifiedTime(
                     Files.write(postponed, new byte[0]), FileTime.from(next(login.expiresAt(), Instant.now())));
             if (wanted) {
@@ -69,17 +70,19 @@ public record LoginPrompt(Path folder) {
             logins.renew(login, new CredentialOptions());
         } catch (RuntimeException e) {
             LOG.warn("the login has not been renewed: {}", Explanation.of(e));
-            Desktop.tell(
-                    "Your login has not been renewed, perhaps because no browser has opened. Run ziti-pekko up in a terminal.");
+            Desktop.tell("Your login" + (login.network().isEmpty() ? "" : " to network " + login.network())
+                    + " has not been renewed, perhaps because no browser has opened. Run ziti-pekko up in a terminal.");
         }
     }
 
-    static String text(Instant end, Instant now, ZoneId zone) {
+    /** @param network empty unless the machine is in several */
+    static String text(String network, Instant end, Instant now, ZoneId zone) {
+        String login = "Your login to " + (network.isEmpty() ? "the network" : "network " + network);
         return now.isBefore(end)
-                ? "Your login to the network expires on "
+                ? login + " expires on "
                         + DateTimeFormatter.ofPattern("EEEE 'at' HH:mm", Locale.ENGLISH)
                                 .format(end.atZone(zone)) + ". Log in to stay connected."
-                : "Your login to the network has expired. Log in to connect again.";
+                : login + " has expired. Log in to connect again.";
     }
 
     /** It asks more often as the end comes nearer. */

@@ -2,6 +2,7 @@ package io.zitipekko.command.credentials;
 
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.NetworkText;
+import io.zitipekko.command.joined.NetworksFile;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.enroll.NetworkUrl;
 import io.zitipekko.sdk.http.HttpAnswer;
@@ -18,6 +19,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -106,7 +108,9 @@ public record LoginState(Optional<PersonLogin> login, Optional<LoginRefusal> ref
     public static String advise(LoginRefusal refusal, String up, Path file) {
         String program = Launcher.typed();
         String withUrl = "run '" + up + " " + url(file) + "'";
-        String forget = insteadOfUp(up, "down --forget");
+        Optional<String> joined = NetworksFile.toName(file);
+        String forget = insteadOfUp(
+                up, "down --forget" + joined.map(name -> " --network " + name).orElse(""));
         String stop = ". Before you use a token, stop a running tunneler with '" + insteadOfUp(up, "down") + "'";
         String again = withUrl + ", or '" + up + " TOKEN' with a new token from an administrator";
         String advice =
@@ -131,7 +135,18 @@ public record LoginState(Optional<PersonLogin> login, Optional<LoginRefusal> ref
                     case APPS_FORBIDDEN -> "To join again, " + withUrl;
                     case CERTIFICATE_DATES -> "To get a new one, run '" + forget + "'. Then " + again;
                 };
-        return "This device cannot log in: " + NetworkText.of(refusal.text()) + ". " + advice + ".";
+        return "This device cannot log in"
+                + joined.map(name -> " to network " + name).orElse("") + ": " + NetworkText.of(refusal.text()) + ". "
+                + advice + "."
+                + (NetworksFile.hasPeer(file)
+                        ? " If its other identity there has replaced this one, run '"
+                                + insteadOfUp(
+                                        up,
+                                        "down --forget -i "
+                                                + Matcher.quoteReplacement(
+                                                        Launcher.quoted(String.valueOf(file.getFileName()))))
+                                + "'."
+                        : "");
     }
 
     /** Another command for the same state directory. */

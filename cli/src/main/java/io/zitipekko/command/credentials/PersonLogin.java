@@ -2,7 +2,9 @@ package io.zitipekko.command.credentials;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.NetworkText;
+import io.zitipekko.command.joined.NetworksFile;
 import io.zitipekko.sdk.auth.SessionToken;
 import io.zitipekko.sdk.http.HttpAnswer;
 import io.zitipekko.sdk.json.JsonText;
@@ -137,6 +139,7 @@ public record PersonLogin(
 
     /** Logs in at the provider, and starts a new period. */
     public PersonLogin renewed(CredentialOptions how) throws IOException {
+        NetworksFile.toName(file).ifPresent(network -> Invocation.err().println("logging in to network " + network));
         AccountChoice choice = AccountChoice.ofDevice(file);
         String token = how.ssoToken(
                 JsonNodeFactory.instance.arrayNode().add(signer),
@@ -193,7 +196,7 @@ public record PersonLogin(
     private String period(Instant now, String command) {
         String at = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm z", Locale.ROOT)
                 .format(expiresAt.atZone(ZoneId.systemDefault()));
-        String of = "login of " + NetworkText.of(person);
+        String of = "login of " + NetworkText.of(person) + NetworksFile.in(file);
         if (!now.isBefore(expiresAt)) {
             return "The " + of + " expired at " + at + ": run '" + command + "' to log in again.";
         }

@@ -13,6 +13,7 @@ import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.edge.login.SavedLogin;
+import io.zitipekko.command.local.NetworkOption;
 import io.zitipekko.command.local.UpIdentity;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.management.ManagementClient;
@@ -64,6 +65,9 @@ public final class HistoryCommand implements Callable<Integer> {
     Path file;
 
     @Mixin
+    NetworkOption network = new NetworkOption();
+
+    @Mixin
     JsonOutput json = new JsonOutput();
 
     @Mixin
@@ -78,13 +82,13 @@ public final class HistoryCommand implements Callable<Integer> {
             throw new CommandFailure("choose one of -j and --csv");
         }
         String query = filter.query(Clock.systemDefaultZone());
-        if (file == null && (SavedLogin.isChosen() || !UpIdentity.exists())) {
+        if (file == null && !network.isGiven() && (SavedLogin.isChosen() || !UpIdentity.exists())) {
             ManagementClient client = SavedLogin.load().client();
             return print(page -> client.get("history?" + query + page));
         }
         // Never through the tunneler: every local user may use its socket, but only the owner can read the key.
         return Applications.once(
-                file == null ? UpIdentity.file() : file,
+                network.identity(file),
                 new CredentialOptions(),
                 ziti -> print(page -> Foreground.await(ziti.get("current-identity/history?" + query + page))));
     }

@@ -36,7 +36,7 @@ public final class ForwardCommand implements Callable<Integer> {
             paramLabel = "TARGET:PORT[:udp]",
             description =
                     "Where the port leads, and its number. TARGET is a service, SERVICE:PORT, or HOST:PORT for a name or"
-                            + " an address that a service has. An IPv6 address needs brackets. Without any, it lists the ports.")
+                            + " an address that a service has. An IPv6 address needs brackets. SERVICE@NETWORK or HOST@NETWORK chooses one of several networks. Without any, it lists the ports.")
     List<String> ports = List.of();
 
     @Option(names = "--remove", description = "Remove these ports. The number or the target alone is enough.")

@@ -31,6 +31,10 @@ public final class LocalTunneler {
         REMOVE_FORWARD,
         /** What a command needs to reach a service without interception. */
         WAY,
+        /** Its {@link NetworkRow}s. */
+        NETWORKS,
+        /** Gives names to another network. Only for the tunneler's owner and root. */
+        MOVE_NAMES,
         /** The SSO logins, if the caller owns the tunneler. The following requests are only for its owner. */
         LOGINS,
         LOGIN_TICKET,

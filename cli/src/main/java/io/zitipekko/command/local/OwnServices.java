@@ -5,7 +5,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.tunneler.dial.DialTable;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
+import io.zitipekko.command.NetworkText;
 import io.zitipekko.command.Table;
+import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.run.Foreground;
@@ -18,6 +23,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -28,14 +34,43 @@ import java.util.stream.StreamSupport;
 /** {@code list services} for a user who is no administrator: what the identities of {@code up} may dial, host or ask for. */
 public final class OwnServices {
     private static final String MAY_ASK = "mayAskFor";
+    private static final String NETWORK = "network";
+    private static final String REACHED_AT = "reachedAt";
 
     private OwnServices() {}
 
     /** Asks the tunneler. If none runs, logs in itself. */
     public static JsonNode list() {
-        return LocalTunneler.ask(LocalTunneler.Request.SERVICES)
-                .orElseGet(
-                        () -> Applications.once(UpIdentity.file(), new CredentialOptions(), ziti -> of(List.of(ziti))));
+        Optional<JsonNode> rows = LocalTunneler.ask(LocalTunneler.Request.SERVICES);
+        if (rows.isPresent() && UpIdentity.areSeveral()) {
+            TunnelerStatus.ask().stream()
+                    .flatMap(status -> status.engine().identities().stream())
+                    .filter(identity -> !identity.problem().isEmpty())
+                    .forEach(identity -> Invocation.err()
+                            .println(TerminalText.line("warning: the services of " + identity.key()
+                                    + identity.inNetwork() + " are missing: " + NetworkText.of(identity.problem()))));
+        }
+        if (rows.isEmpty() && UpIdentity.areSeveral()) {
+            throw new CommandFailure(UpIdentity.notRunning());
+        }
+        return rows.orElseGet(
+                () -> Applications.once(UpIdentity.file(), new CredentialOptions(), ziti -> of(List.of(ziti))));
+    }
+
+    /** Adds the network to a row, and replaces the name and the addresses by those that lead to the service on this machine. */
+    public static ObjectNode asReached(ObjectNode row, DialTable table, String identity) {
+        String network = table.owners().networkOf(identity);
+        String name = row.path("name").asText();
+        ObjectNode shown = row.deepCopy().put(NETWORK, network);
+        if (table.ownerOf(name).filter(owner -> !owner.equals(network)).isPresent()) {
+            shown.put("name", name + "@" + network);
+        }
+        table.named(name + "@" + network)
+                .filter(service -> !service.share().lostAddresses().isEmpty())
+                .ifPresent(service -> service.intercept().stream()
+                        .flatMap(intercept -> intercept.addresses().stream())
+                        .forEach(shown.putArray(REACHED_AT)::add));
+        return shown;
     }
 
     /** Blocks. */
@@ -87,19 +122,28 @@ public final class OwnServices {
     }
 
     public static Table table(JsonNode services) {
-        Table table = new Table("NAME", "ADDRESSES", "PORTS", "PERMISSIONS");
+        boolean several = services.valueStream().anyMatch(service -> service.has(NETWORK));
+        Table table = new Table(Stream.of("NAME", "ADDRESSES", "PORTS", "PERMISSIONS", "NETWORK")
+                .limit(several ? 5 : 4)
+                .toArray(String[]::new));
         for (JsonNode service : services) {
             JsonNode intercept = service.path("config").path("intercept.v1");
             JsonNode ssh = service.path("config").path(SshNames.CONFIG_TYPE);
-            table.add(
-                    service.path("name").asText(),
-                    ssh.isObject()
-                            ? logins(service, ssh).collect(Collectors.joining(", "))
-                            : joined(intercept.path("addresses"), JsonNode::asText),
-                    joined(intercept.path("portRanges"), OwnServices::ports),
-                    service.has(MAY_ASK)
-                            ? "on request, for up to " + service.path(MAY_ASK).asText()
-                            : joined(service.path("permissions"), JsonNode::asText));
+            table.add(Stream.of(
+                            service.path("name").asText(),
+                            service.has(REACHED_AT)
+                                    ? joined(service.path(REACHED_AT), JsonNode::asText)
+                                    : ssh.isObject()
+                                            ? logins(service, ssh).collect(Collectors.joining(", "))
+                                            : joined(intercept.path("addresses"), JsonNode::asText),
+                            joined(intercept.path("portRanges"), OwnServices::ports),
+                            service.has(MAY_ASK)
+                                    ? "on request, for up to "
+                                            + service.path(MAY_ASK).asText()
+                                    : joined(service.path("permissions"), JsonNode::asText),
+                            service.path(NETWORK).asText())
+                    .limit(several ? 5 : 4)
+                    .toArray(String[]::new));
         }
         return table;
     }

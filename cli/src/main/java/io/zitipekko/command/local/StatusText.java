@@ -79,7 +79,10 @@ public record StatusText(TunnelerStatus status, int limit, PrintStream out) {
         return status.engine().identities().stream()
                 .collect(Collectors.toMap(
                         identity -> TerminalText.line(identity.key()),
-                        StatusText::problem,
+                        identity -> identity.network().isEmpty()
+                                        || problem(identity).isEmpty()
+                                ? problem(identity)
+                                : "network " + identity.network() + ": " + problem(identity),
                         String::concat,
                         TreeMap::new));
     }
@@ -155,6 +158,14 @@ public record StatusText(TunnelerStatus status, int limit, PrintStream out) {
                                 .stream())
                 .findFirst()
                 .ifPresent(hint -> line("hint", hint));
+        List<String> shared = identities()
+                .flatMap(identity -> identity.shared().stream())
+                .distinct()
+                .toList();
+        shared.stream().limit(limit).forEach(detour -> line("shared", NetworkText.of(detour)));
+        if (!shared.isEmpty()) {
+            line("shared", "'" + program + " networks' lists these names, and moves them");
+        }
         each(status.warnings()).forEach(warning -> line("WARNING", warning));
         each(status.shell()).distinct().limit(MAX_VALUES).forEach(detour -> line("WARNING", detour));
         if (status.dialed().anyMatch(service -> problem(service).isEmpty() && !service.confirmed())) {
@@ -300,9 +311,14 @@ public record StatusText(TunnelerStatus status, int limit, PrintStream out) {
         return !problem.isEmpty() ? problem : confirmed ? OK : UNCHECKED;
     }
 
-    /** A tunneler of 0.3.0 tells only the name. */
+    /** A tunneler of 0.3.0 tells only the name. An identity that is not logged in has none. */
     private static String shown(TunnelStatus.Identity identity) {
-        return NetworkName.ofIdentity(identity.displayName().isEmpty() ? identity.name() : identity.displayName());
+        String name = identity.displayName().isEmpty() ? identity.name() : identity.displayName();
+        return identity.network().isEmpty()
+                ? NetworkName.ofIdentity(name)
+                : name.isEmpty()
+                        ? "network " + identity.network()
+                        : NetworkName.ofIdentity(name) + " in " + identity.network();
     }
 
     private static String problem(TunnelStatus.Identity identity) {

@@ -13,11 +13,18 @@ import java.util.Optional;
 
 /** Finds the identity that {@code up} has enrolled, for commands that were given none. */
 public final class UpIdentity {
+    private static final String UNREADABLE = "this user cannot read the identity of 'up': use sudo, or add -i FILE";
+
     private UpIdentity() {}
 
     /** Whether this machine has joined a network, for this user or for all. */
     public static boolean exists() {
         return !files().isEmpty() || UpFolder.isRootsClosed();
+    }
+
+    /** Whether it has several identities, which may be of one network. */
+    public static boolean areSeveral() {
+        return files().size() > 1;
     }
 
     /** Those of the running tunneler, which may have another {@code --home}. Otherwise the stored ones. */
@@ -57,13 +64,22 @@ public final class UpIdentity {
             List<Path> files = files();
             if (files.size() > 1) {
                 return new CommandFailure("this machine has " + files.size() + " identities in "
-                        + files.get(0).getParent() + ": choose one with -i FILE");
+                        + files.get(0).getParent() + ": choose one with -i FILE. '" + Launcher.typed()
+                        + " networks' lists them");
             }
             return new CommandFailure(
                     exists()
-                            ? "this user cannot read the identity of 'up': use sudo, or add -i FILE"
+                            ? UNREADABLE
                             : "no identity: join a network with '" + Launcher.typed() + " up TOKEN', or add -i FILE");
         });
+    }
+
+    /** The same, or the one of several that the user has chosen. */
+    public static Path file(Optional<Path> chosen) {
+        if (chosen.filter(own -> !Files.isReadable(own)).isPresent()) {
+            throw new CommandFailure(UNREADABLE);
+        }
+        return chosen.orElseGet(UpIdentity::file);
     }
 
     /** What is wrong with an identity file, and the way out. */

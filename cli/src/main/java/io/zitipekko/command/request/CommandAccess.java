@@ -14,6 +14,7 @@ import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.TunnelerStatus;
 import io.zitipekko.sdk.ZitiException;
+import io.zitipekko.transport.address.AddressPattern;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
 import io.zitipekko.transport.thread.Background;
@@ -24,6 +25,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -47,10 +49,13 @@ final class CommandAccess {
 
     private final RequestApi api;
     private final DeviceReach reach;
+    private final Optional<String> network;
     private final CompletableFuture<Integer> signal = new CompletableFuture<>();
     private volatile @Nullable Process running;
 
-    CommandAccess(RequestApi api, DeviceReach reach) {
+    /** @param network empty unless the machine has several identities */
+    CommandAccess(RequestApi api, DeviceReach reach, Optional<String> network) {
+        this.network = network;
         this.api = api;
         this.reach = reach;
     }
@@ -70,8 +75,9 @@ final class CommandAccess {
         });
         ShownRequest request = new ShownRequest(api.post().apply(RequestApi.COLLECTION, ask));
         try {
-            say("Waiting for an approver, who can run: " + ProgramName.typed() + " approve "
-                    + Launcher.quoted(request.id()));
+            say("Waiting for an approver"
+                    + network.map(name -> " in network " + name).orElse("") + ", who can run: " + ProgramName.typed()
+                    + " approve " + Launcher.quoted(request.id()));
             AccessRequestBody decided = awaitDecision(request.body());
             if (signal.isDone()) {
                 return 128 + signal.join();
@@ -83,15 +89,19 @@ final class CommandAccess {
             say("Approved by " + decided.decidedBy().orElse("") + ", until the command ends, or until "
                     + decided.grantExpiresAt().get().truncatedTo(ChronoUnit.SECONDS) + ".");
             new ShownRequest(decided).printWarning("warning: ");
+            String service = decided.serviceName() + network.map("@"::concat).orElse("");
             if (reach != DeviceReach.NO_TUNNELER) {
-                awaitTunneler(decided.serviceName());
+                awaitTunneler(service);
+                if (network.isPresent() && isMisdirected(new CommandWords(command), awaitWay(service))) {
+                    return NOT_APPROVED;
+                }
             }
             ProcessBuilder process = new ProcessBuilder(command).inheritIO();
             try (CommandPorts ports = new CommandPorts()) {
                 if (reach == DeviceReach.LED) {
                     process.command(
                             new CommandWay(new CommandWords(command), process.environment(), ports, CommandAccess::say)
-                                    .lead(awaitWay(decided.serviceName())));
+                                    .lead(awaitWay(service)));
                 }
                 return execute(process);
             }
@@ -148,11 +158,35 @@ final class CommandAccess {
 
     /** The tunneler hears of the grant a moment after this process, and then still has to set up the service's name. */
     private void awaitTunneler(String service) {
-        await(Duration.ofSeconds(20), () -> TunnelerStatus.ask().stream()
-                .flatMap(TunnelerStatus::dialed)
-                .anyMatch(row -> row.service().equals(service)));
+        await(
+                Duration.ofSeconds(20),
+                () -> TunnelerStatus.ask().stream()
+                                .flatMap(TunnelerStatus::dialed)
+                                .anyMatch(row -> row.service().equals(service))
+                        || (network.isPresent()
+                                && LocalTunneler.ask(LocalTunneler.Request.WAY, service, "")
+                                        .filter(way -> way.has("intercept"))
+                                        .isPresent()));
         await(Duration.ofSeconds(2), () -> LocalTunneler.ask(LocalTunneler.Request.MACHINE, service, "").stream()
                 .noneMatch(steps -> steps.findValuesAsText("result").contains("failed")));
+    }
+
+    /** Whether the command names an address of the service that leads to another network. It says so. */
+    private boolean isMisdirected(CommandWords command, JsonNode way) {
+        if (!way.has("detour")) {
+            return false;
+        }
+        List<AddressPattern> lost = way.path("lost")
+                .valueStream()
+                .map(address -> new AddressPattern(address.asText()))
+                .toList();
+        boolean named = reach != DeviceReach.AS_IS
+                && !command.mentions(host -> lost.stream()
+                                .anyMatch(address -> address.precision(host).isPresent()))
+                        .isEmpty();
+        say((named ? "ziti-pekko: the command has not run, because " : "warning: ")
+                + NetworkText.of(way.path("detour").asText()));
+        return named;
     }
 
     /** An SSH service can be used only when the tunneler has written ssh's files. */

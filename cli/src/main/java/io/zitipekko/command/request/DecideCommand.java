@@ -9,6 +9,7 @@ import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.LiftingConsent;
+import io.zitipekko.command.local.NetworkOption;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -32,6 +33,9 @@ public abstract class DecideCommand implements Runnable {
             description = "Decide as this identity (default: the saved login, or else the identity of 'up').")
     @Nullable
     Path file;
+
+    @Mixin
+    NetworkOption network = new NetworkOption();
 
     @Mixin
     JsonOutput json = new JsonOutput();
@@ -65,7 +69,7 @@ public abstract class DecideCommand implements Runnable {
             throw new CommandFailure("'" + id + "' is no request's id: see '" + Launcher.typed() + " requests'");
         }
         ObjectNode body = Bodies.json(new DecisionBody(Optional.of(comment)));
-        JsonNode answer = RequestApi.asAnyone(file, api -> {
+        JsonNode answer = RequestApi.asAnyone(file, network, api -> {
             beforehand.accept(api);
             return api.post().apply(RequestApi.COLLECTION + "/" + id + "/" + operation, body);
         });

@@ -7,12 +7,15 @@ import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.command.local.LocalTunneler;
+import io.zitipekko.command.local.NetworkOption;
+import io.zitipekko.command.local.NetworkRow;
 import io.zitipekko.command.local.UpIdentity;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.management.ManagementClient;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -31,29 +34,32 @@ record RequestApi(Function<String, JsonNode> get, BiFunction<String, ObjectNode,
                 + URLEncoder.encode(filter, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
-    /** @param file null for the identity of {@code up} */
-    static <T> T asIdentity(@Nullable Path file, Function<RequestApi, T> task) {
+    /**
+     * @param file null for the identity of {@code up}
+     * @param network that of {@code up} to use, if there is a choice
+     */
+    static <T> T asIdentity(@Nullable Path file, Optional<NetworkRow> network, Function<RequestApi, T> task) {
+        Optional<Path> chosen = network.map(NetworkRow::identity);
         if (file == null && UpIdentity.isOfService()) {
+            ObjectNode call = JsonNodeFactory.instance.objectNode();
+            chosen.ifPresent(own -> call.put("file", own.toString()));
             return task.apply(new RequestApi(
-                    path -> throughTunneler(
-                            JsonNodeFactory.instance.objectNode().put("path", path)),
-                    (path, body) -> throughTunneler(JsonNodeFactory.instance
-                            .objectNode()
-                            .put("path", path)
-                            .set("body", body))));
+                    path -> throughTunneler(call.deepCopy().put("path", path)),
+                    (path, body) ->
+                            throughTunneler(call.deepCopy().put("path", path).set("body", body))));
         }
         return Applications.once(
-                file == null ? UpIdentity.file() : file,
+                file == null ? UpIdentity.file(chosen) : file,
                 new CredentialOptions(),
                 ziti -> task.apply(new RequestApi(
                         path -> Foreground.await(ziti.get(path)),
                         (path, body) -> Foreground.await(ziti.post(path, body)))));
     }
 
-    /** Without a file, an administrator's login comes before the identity of {@code up}. */
-    static <T> T asAnyone(@Nullable Path file, Function<RequestApi, T> task) {
-        if (file != null || !SavedLogin.isChosen()) {
-            return asIdentity(file, task);
+    /** Without a file or a network, an administrator's login comes before the identity of {@code up}. */
+    static <T> T asAnyone(@Nullable Path file, NetworkOption network, Function<RequestApi, T> task) {
+        if (file != null || network.isGiven() || !SavedLogin.isChosen()) {
+            return asIdentity(file, network.choose(file, ""), task);
         }
         ManagementClient client = SavedLogin.load().client();
         return task.apply(new RequestApi(client::get, client::create));

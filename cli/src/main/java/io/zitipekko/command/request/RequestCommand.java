@@ -11,6 +11,9 @@ import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.NetworkText;
 import io.zitipekko.command.TerminalText;
+import io.zitipekko.command.joined.NetworksFile;
+import io.zitipekko.command.local.NetworkOption;
+import io.zitipekko.command.local.NetworkRow;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.transport.text.ProgramName;
 import java.nio.file.Path;
@@ -37,7 +40,10 @@ import picocli.CommandLine.Spec;
             "With a command, it exits with that command's code, or with 125 if the request is not approved."
         })
 public final class RequestCommand implements Callable<Integer> {
-    @Parameters(index = "0", paramLabel = "SERVICE", description = "Name or id of the service.")
+    @Parameters(
+            index = "0",
+            paramLabel = "SERVICE",
+            description = "Name or id of the service. NAME@NETWORK chooses one of several networks.")
     String service = "";
 
     @Parameters(
@@ -70,6 +76,9 @@ public final class RequestCommand implements Callable<Integer> {
     boolean asIs;
 
     @Mixin
+    NetworkOption network = new NetworkOption();
+
+    @Mixin
     JsonOutput json = new JsonOutput();
 
     @Spec
@@ -78,20 +87,19 @@ public final class RequestCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        ObjectNode body = Bodies.json(new AccessRequestBody.Create(
-                service,
-                Optional.ofNullable(duration)
-                        .map(text -> DurationOption.read("--for", text).toSeconds()),
-                reason));
+        Optional<Long> seconds = Optional.ofNullable(duration)
+                .map(text -> DurationOption.read("--for", text).toSeconds());
         if (!command.isEmpty()) {
             try {
-                return runCommand(body);
+                return runCommand(seconds);
             } catch (CommandFailure | ZitiException e) {
                 Invocation.err().println("ziti-pekko: " + TerminalText.line(NetworkText.explain(e)));
                 return CommandAccess.NOT_APPROVED;
             }
         }
-        JsonNode answer = RequestApi.asIdentity(file, api -> api.post().apply(RequestApi.COLLECTION, body));
+        Optional<NetworkRow> chosen = network.choose(file, service);
+        JsonNode answer = RequestApi.asIdentity(
+                file, chosen, api -> api.post().apply(RequestApi.COLLECTION, body(chosen, seconds)));
         if (json.isRequested()) {
             json.printData(answer);
             return 0;
@@ -99,13 +107,23 @@ public final class RequestCommand implements Callable<Integer> {
         ShownRequest request = new ShownRequest(answer);
         request.print("Made");
         Invocation.out()
-                .println("An approver can now run: " + ProgramName.typed() + " approve "
-                        + Launcher.quoted(request.id()));
-        Invocation.out().println("'" + Launcher.typed() + " requests' shows the decision.");
+                .println("An approver"
+                        + chosen.map(row -> " in network " + row.name()).orElse("") + " can now run: "
+                        + ProgramName.typed() + " approve " + Launcher.quoted(request.id()));
+        Invocation.out()
+                .println("'" + Launcher.typed() + " requests"
+                        + chosen.map(row -> " --network " + row.name()).orElse("") + "' shows the decision.");
         return 0;
     }
 
-    private int runCommand(ObjectNode body) {
+    private ObjectNode body(Optional<NetworkRow> chosen, Optional<Long> seconds) {
+        String suffix =
+                chosen.map(row -> "@" + row.name()).filter(service::endsWith).orElse("");
+        return Bodies.json(new AccessRequestBody.Create(
+                service.substring(0, service.length() - suffix.length()), seconds, reason));
+    }
+
+    private int runCommand(Optional<Long> seconds) {
         // A reason without quotes would otherwise lose its second word to the command.
         if (!Objects.requireNonNull(spec)
                 .commandLine()
@@ -121,6 +139,10 @@ public final class RequestCommand implements Callable<Integer> {
         }
         DeviceReach reach = DeviceReach.find(file, asIs);
         reach.notice(new CommandWords(command)).ifPresent(CommandAccess::say);
-        return RequestApi.asIdentity(file, api -> new CommandAccess(api, reach).run(body, command));
+        Optional<NetworkRow> chosen = network.choose(file, service);
+        // With -i, the tunneler must still be asked for the service of that identity's network.
+        Optional<String> name = file == null ? chosen.map(NetworkRow::name) : NetworksFile.toName(file);
+        return RequestApi.asIdentity(
+                file, chosen, api -> new CommandAccess(api, reach, name).run(body(chosen, seconds), command));
     }
 }

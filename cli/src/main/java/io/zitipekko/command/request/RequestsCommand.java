@@ -7,6 +7,7 @@ import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.TableOutput;
+import io.zitipekko.command.local.NetworkOption;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,9 @@ public final class RequestsCommand implements Runnable {
     Path file;
 
     @Mixin
+    NetworkOption network = new NetworkOption();
+
+    @Mixin
     JsonOutput json = new JsonOutput();
 
     @Mixin
@@ -36,7 +40,7 @@ public final class RequestsCommand implements Runnable {
 
     @Override
     public void run() {
-        ArrayNode requests = RequestApi.asAnyone(file, RequestsCommand::all);
+        ArrayNode requests = RequestApi.asAnyone(file, network, RequestsCommand::all);
         if (json.isRequested()) {
             json.printData(requests);
         } else if (requests.isEmpty() && !output.isCsv()) {

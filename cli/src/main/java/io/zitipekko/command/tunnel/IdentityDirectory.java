@@ -1,5 +1,6 @@
 package io.zitipekko.command.tunnel;
 
+import io.zitipekko.command.joined.NetworksFile;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.pem.Pem;
@@ -25,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,11 +42,15 @@ final class IdentityDirectory implements AutoCloseable {
 
     private final Path directory;
     private final Logins logins;
+    private final NetworkMemory networks;
     private final Map<Path, Attempt> known = new HashMap<>();
     private final LogOnce problem = new LogOnce();
     private final Timers.Timer timer;
 
-    IdentityDirectory(Path directory, Logins logins, Timers timers) {
+    private @Nullable Map<Path, FileTime> followed;
+
+    IdentityDirectory(Path directory, Logins logins, NetworkMemory networks, Timers timers) {
+        this.networks = networks;
         this.directory = directory;
         this.logins = logins;
         look();
@@ -65,6 +71,10 @@ final class IdentityDirectory implements AutoCloseable {
             problem.log(LOG::warn, directory + " has no identity file (*.json) yet");
         } else {
             problem.clear();
+        }
+        if (!present.equals(followed)) {
+            networks.follow(present.keySet());
+            followed = present;
         }
         for (Path file : List.copyOf(known.keySet())) {
             if (!present.containsKey(file)) {
@@ -103,7 +113,7 @@ final class IdentityDirectory implements AutoCloseable {
             if (failure != null && !(Cause.of(failure) instanceof CancellationException) && Files.exists(file)) {
                 LOG.warn(
                         logins.willRetry(failure) ? "{} cannot log in yet: {}" : "skipping {} until it changes: {}",
-                        file,
+                        file + NetworksFile.in(file),
                         logins.explained(failure, file));
             }
         });

@@ -10,6 +10,7 @@ import io.zitipekko.actors.tunneler.config.Intercept;
 import io.zitipekko.actors.tunneler.dial.DialTable;
 import io.zitipekko.actors.tunneler.dial.DialedService;
 import io.zitipekko.actors.tunneler.dns.HostNames;
+import io.zitipekko.actors.tunneler.network.Name;
 import io.zitipekko.actors.tunneler.overlay.Client;
 import io.zitipekko.actors.tunneler.overlay.Protocol;
 import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
@@ -47,11 +48,13 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
@@ -70,13 +73,15 @@ final class LocalRequests {
     private final Optional<LoginReminder> logins;
     private final Optional<UpSsh> ssh;
     private final ForwardRequests forwards;
+    private final NetworkRequests networks;
 
     private LocalRequests(RunningTunnel tunnel, Optional<Path> home, Optional<ProxyClient> proxy) {
         this.proxy = proxy;
         this.logins = home.map(folder -> LoginReminder.start(tunnel, folder));
         this.tunnel = tunnel;
         this.home = home;
-        this.forwards = new ForwardRequests(tunnel.engine(), home.map(KeptForwards::new), this::mayAskFor);
+        this.networks = new NetworkRequests(tunnel);
+        this.forwards = new ForwardRequests(tunnel.engine(), home.map(KeptForwards::new), networks::mayAskFor);
         this.ssh = home.map(folder -> UpSsh.start(
                 tunnel.system(),
                 tunnel.engine(),
@@ -107,10 +112,13 @@ final class LocalRequests {
         return new ProxyGuide(Shell.usual(), Launcher.anywhere(), true).connect();
     }
 
-    private Stream<CompletionStage<JsonNode>> downloads() {
-        return identities().stream()
-                .flatMap(identity -> tunnel.logins().context(identity.key()).stream())
-                .map(ziti -> ziti.get("downloads"));
+    private Stream<UpgradeNotice.Asked> downloads() {
+        return identities().stream().flatMap(identity -> tunnel.logins().context(identity.key()).stream()
+                .map(ziti -> new UpgradeNotice.Asked(in(identity), ziti.get("downloads"))));
+    }
+
+    private String in(ServedIdentity identity) {
+        return table().owners().in(identity.key());
     }
 
     /** The account of the person whose device this is. */
@@ -153,14 +161,14 @@ final class LocalRequests {
             case FORWARDS -> Bodies.json(ports());
             case ADD_FORWARD -> forwards.add(request, sender);
             case REMOVE_FORWARD -> forwards.remove(request, sender);
+            case NETWORKS -> Bodies.json(inTurn(() -> networks.rows(service)));
+            case MOVE_NAMES -> Bodies.json(networks.move(request, sender));
             case WAY -> way(service);
             case CONNECT -> connect(address);
             case REFUSAL ->
                 JsonNodeFactory.instance.textNode(inTurn(() -> refusal(address)).orElse(""));
             case STATUS -> inTurn(this::status);
-            case SERVICES ->
-                inTurn(() -> OwnServices.of(
-                        identities().stream().map(this::connected).toList()));
+            case SERVICES -> inTurn(this::services);
             case MACHINE ->
                 inTurn(() -> table().named(service)
                         .map(known -> machine(known, address(known, address)))
@@ -169,6 +177,30 @@ final class LocalRequests {
             case EXPLAIN -> inTurn(() -> explain(service, address).json());
             case PING -> inTurn(() -> ping(service, address));
         };
+    }
+
+    /** An identity that is cut off is left out, unless all are. */
+    private JsonNode services() {
+        DialTable table = table();
+        Map<ServedIdentity, ZitiContext> served = new LinkedHashMap<>();
+        List<CommandFailure> failures = new ArrayList<>();
+        for (ServedIdentity identity : table.identities()) {
+            try {
+                served.put(identity, connected(identity));
+            } catch (CommandFailure cutOff) {
+                failures.add(cutOff);
+            }
+        }
+        if (served.isEmpty() && !failures.isEmpty()) {
+            throw failures.get(0);
+        }
+        if (!table.owners().areSeveral()) {
+            return OwnServices.of(served.values());
+        }
+        ArrayNode rows = JsonNodeFactory.instance.arrayNode();
+        served.forEach((identity, ziti) -> OwnServices.of(List.of(ziti))
+                .forEach(row -> rows.add(OwnServices.asReached((ObjectNode) row, table, identity.key()))));
+        return rows;
     }
 
     /** Who uses a hosted service is not every local user's business. */
@@ -186,9 +218,13 @@ final class LocalRequests {
         return slow.get();
     }
 
-    private Optional<DialedService> serviceAt(String address) {
+    private static String target(String address) {
         HostPort given = HostPort.parse(address);
-        String target = "tcp:" + new HostPort(HostNames.normalized(given.host()).orElse(given.host()), given.port());
+        return "tcp:" + new HostPort(HostNames.normalized(given.host()).orElse(given.host()), given.port());
+    }
+
+    private Optional<DialedService> serviceAt(String address) {
+        String target = target(address);
         DialTable table = table();
         return table.services().stream()
                 .flatMap(service -> service.intercept().stream())
@@ -196,15 +232,28 @@ final class LocalRequests {
                 .findFirst();
     }
 
+    private Optional<String> ownerAt(String address) {
+        return table().ownerOf(client(target(address), InetAddress.getLoopbackAddress()));
+    }
+
+    /** The identities that could have a name: those of its owner, or all. */
+    private List<ServedIdentity> identitiesOf(Optional<String> owner) {
+        return owner.map(table()::identitiesOf).orElseGet(this::identities);
+    }
+
     /** Refuses an address of no service, to which a program would connect outside the network. */
     private JsonNode connect(String address) {
         if (serviceAt(address).isEmpty()) {
+            Optional<String> owner = ownerAt(address);
             // An identity that is cut off may be the one that has the service.
-            throw new CommandFailure(identities().stream()
-                    .flatMap(identity -> identity.catalog().problem().stream())
+            throw new CommandFailure(identitiesOf(owner).stream()
+                    .flatMap(identity -> identity.catalog().problem().stream()
+                            .map(problem ->
+                                    "the tunneler is not connected" + in(identity) + ": " + NetworkText.of(problem)))
                     .findFirst()
-                    .map(problem -> "the tunneler is not connected: " + NetworkText.of(problem))
-                    .orElse("no service that you may use is at " + address + ": '" + Launcher.typed()
+                    .orElse(owner.map(network -> address + " " + table().lacks(network))
+                                    .orElse("no service that you may use is at " + address)
+                            + ": '" + Launcher.typed()
                             + " list services' shows yours, and 'request SERVICE' asks for access"));
         }
         return proxy();
@@ -222,12 +271,16 @@ final class LocalRequests {
         ObjectNode way = proxy().put("connect", connectCommand());
         table().named(name).ifPresent(service -> {
             if (service.service().isSsh() && ssh.isPresent()) {
-                if (!ssh.get().hasWritten(name)) {
+                if (!ssh.get().hasWritten(service.name())) {
                     return;
                 }
                 way.put("ssh", true);
                 ssh.get().configToName().ifPresent(file -> way.put("sshConfig", file.toString()));
             }
+            table().detour(service).ifPresent(detour -> {
+                way.put("detour", detour);
+                service.share().lostAddresses().stream().map(Name::toString).forEach(way.putArray("lost")::add);
+            });
             ObjectNode config = way.putObject("intercept");
             service.intercept().ifPresent(intercept -> {
                 intercept.protocols().stream().map(Protocol::text).forEach(config.putArray("protocols")::add);
@@ -237,15 +290,6 @@ final class LocalRequests {
             service.service().webUrl().ifPresent(url -> way.put("url", url));
         });
         return way;
-    }
-
-    /** Blocks. */
-    private boolean mayAskFor(Predicate<String> service) {
-        return identities().stream()
-                .filter(identity -> identity.catalog().problem().isEmpty())
-                .flatMap(identity -> tunnel.logins().context(identity.key()).stream())
-                .flatMap(OwnServices::requestable)
-                .anyMatch(row -> service.test(row.path("name").asText()));
     }
 
     private DialTable table() {
@@ -287,7 +331,10 @@ final class LocalRequests {
     private Optional<String> refusal(String address) {
         return serviceAt(address)
                 .map(service -> refused(service.identity()))
-                .orElseGet(() -> logins.flatMap(reminder -> reminder.refused().findFirst()))
+                .orElseGet(() -> logins.flatMap(reminder -> reminder.refused()
+                        .filter(login -> identitiesOf(ownerAt(address)).stream()
+                                .anyMatch(identity -> identity.key().equals(login.file())))
+                        .findFirst()))
                 .map(TunnelerStatus.Login::text);
     }
 
@@ -303,8 +350,16 @@ final class LocalRequests {
                 .filter(any -> problem.isEmpty())
                 .orElseThrow(() -> new CommandFailure(refused(identity)
                         .map(TunnelerStatus.Login::text)
-                        .or(() -> problem.map(NetworkText::of))
+                        .or(() -> problem.map(text -> ofNetwork(identity, text)))
                         .orElse("not logged in")));
+    }
+
+    private String ofNetwork(ServedIdentity identity, String problem) {
+        return table().owners()
+                        .toName(identity.key())
+                        .map(network -> "network " + network + ": ")
+                        .orElse("")
+                + NetworkText.of(problem);
     }
 
     /** A web app's URL as people type it: with or without its scheme and its path. */
@@ -316,7 +371,8 @@ final class LocalRequests {
     }
 
     private Steps explainUrl(DialedService app, String url) {
-        Optional<DialedService> intercepted = table().named(url);
+        Optional<DialedService> intercepted = table().named(url
+                + table().owners().toName(app.identity().key()).map("@"::concat).orElse(""));
         HostPort at = HostPort.parse(url.substring("https://".length()), 443);
         if (intercepted.isEmpty()) {
             return Steps.none(app.identity().catalog(), url)
@@ -327,8 +383,11 @@ final class LocalRequests {
                                     + "." + WIDENS);
         }
         Steps way = machine(intercepted.get(), address(intercepted.get(), ""));
+        if (intercepted.get().intercept().isEmpty()) {
+            return way;
+        }
         String refusal = Foreground.await(TunnelerView.of(connected(app.identity()))
-                .toGateway(app.name(), at)
+                .toGateway(app.service().name(), at)
                 .thenAccept(open -> Source.<ByteString>empty().via(open).runWith(Sink.ignore(), tunnel.system()))
                 .handle((open, failure) -> failure == null ? "" : ZitiException.reasonOf(failure)));
         return refusal.isEmpty()
@@ -359,9 +418,10 @@ final class LocalRequests {
                 .filter(other -> other.service().behindGateway().isEmpty())
                 .isEmpty());
         Optional<DialedService> found = app.or(() -> table().named(name));
+        Optional<String> owner = table().ownerOf(name);
         // An identity that is cut off may be the one that has the service.
         List<ServedIdentity> asked =
-                found.map(service -> List.of(service.identity())).orElseGet(this::identities);
+                found.map(service -> List.of(service.identity())).orElseGet(() -> identitiesOf(owner));
         for (ServedIdentity identity : asked) {
             Optional<String> problem = problem(identity);
             if (problem.isPresent()) {
@@ -373,7 +433,7 @@ final class LocalRequests {
                                 state.text()))
                         .orElseGet(() -> none.failed(
                                 "network",
-                                NetworkText.of(problem.get()),
+                                ofNetwork(identity, problem.get()),
                                 StatusText.hint(problem.get(), intercepted())
                                                 .map(hint -> hint + " ")
                                                 .orElse("") + "The tunneler's log has more."));
@@ -382,7 +442,13 @@ final class LocalRequests {
         if (found.isEmpty()) {
             return asked.stream()
                     .flatMap(identity -> tunnel.logins().context(identity.key()).stream())
-                    .flatMap(ziti -> new TrialDial(ziti, name, "").offerToAsk().stream())
+                    .flatMap(ziti -> new TrialDial(
+                                    ziti,
+                                    table().owners().qualifier(name).isPresent()
+                                            ? name.substring(0, name.lastIndexOf('@'))
+                                            : name,
+                                    "")
+                            .offerToAsk().stream())
                     .findFirst()
                     .orElseGet(
                             () -> (asked.size() == 1 ? Steps.none(asked.get(0).catalog(), name) : Steps.none("", name))
@@ -405,9 +471,10 @@ final class LocalRequests {
                 ? way
                 : trial(service, address)
                         .explain(
-                                dials.usesTls(name),
+                                dials.usesTls(service.name()),
                                 refusal -> refusal.ifPresentOrElse(
-                                        reason -> dials.failed(name, reason), () -> dials.succeeded(name)))
+                                        reason -> dials.failed(service.name(), reason),
+                                        () -> dials.succeeded(service.name())))
                         .after(way.json());
         url.ifPresent(known -> all.unchecked(
                 "its URL. To check that, run: " + Launcher.typed() + " explain " + Launcher.quoted(known)));
@@ -417,12 +484,16 @@ final class LocalRequests {
     private JsonNode ping(String name, String address) {
         Optional<DialedService> found = table().named(name);
         found.map(service -> List.of(service.identity()))
-                .orElseGet(this::identities)
+                .orElseGet(() -> identitiesOf(table().ownerOf(name)))
                 .forEach(this::connected);
         DialedService service = found.orElseThrow(() -> new CommandFailure(unknown(name)));
         Steps way = address(service, address);
         if (way.hasFailed()) {
-            throw new CommandFailure(way.json().at("/steps/0/text").asText());
+            throw new CommandFailure(way.json()
+                    .path("steps")
+                    .path(way.json().path("steps").size() - 1)
+                    .path("text")
+                    .asText());
         }
         return trial(service, address).ping();
     }
@@ -432,17 +503,37 @@ final class LocalRequests {
                 tunnel.logins()
                         .context(service.identity().key())
                         .orElseThrow(() -> new CommandFailure("not logged in")),
-                service.service().behindGateway().orElse(service.name()),
-                address);
+                service.service().behindGateway().orElse(service.service().name()),
+                service.share().aliases().entrySet().stream()
+                        .filter(alias -> address.matches("((tcp|udp):)?" + Pattern.quote(alias.getKey()) + ":.*"))
+                        .map(alias -> address.replace(alias.getKey(), alias.getValue()))
+                        .findFirst()
+                        .orElse(address));
     }
 
-    private static String unknown(String service) {
-        return "service '" + service + "' does not exist, or no policy lets you dial it";
+    private String unknown(String service) {
+        return "service '" + service + "' "
+                + table().ownerOf(service).map(table()::lacks).orElse("does not exist, or no policy lets you dial it");
     }
 
     /** Whether a program that dials this address, or else the service's first one, gets to this service. */
     private Steps address(DialedService service, String address) {
         Steps steps = Steps.none(service.identity().catalog(), service.name());
+        Optional<String> detour = table().detour(service).map(NetworkText::of);
+        table().owners()
+                .toName(service.identity().key())
+                .ifPresent(network -> steps.ok(
+                        "name",
+                        "it is a service of network " + network
+                                + detour.map(text -> "; " + text).orElse("")));
+        if (service.intercept().isEmpty() && !service.share().lostAddresses().isEmpty()) {
+            return steps.failed(
+                    "address",
+                    "none of its addresses leads to it",
+                    "Use a local port, or move its names: " + Launcher.typed() + " networks "
+                            + Launcher.quoted(service.service().name()) + " --move-to "
+                            + table().owners().networkOf(service.identity().key()));
+        }
         Optional<String> blocked = service.blockedBy(tunnel.engine().allowed());
         // The limits may leave some of its addresses.
         if (blocked.isPresent()
@@ -478,18 +569,25 @@ final class LocalRequests {
                 : steps.failed(
                         "address",
                         client.target() + " belongs to "
-                                + winner.map(other -> "'" + other + "'").orElse("no service"),
+                                + winner.map(other -> "'" + other + "'").orElse("no service")
+                                + table().ownerOf(client)
+                                        .map(owner -> " in network " + owner)
+                                        .orElse(""),
                         "'" + Launcher.typed() + " list services' shows the addresses.");
     }
 
     private static Client client(String address, Intercept intercept) {
-        TransportAddress to = TransportAddress.parse(address.matches("(tcp|udp):.+:.+") ? address : "tcp:" + address);
         // Which address of this machine a program would have is not known here.
-        InetSocketAddress source = new InetSocketAddress(
+        return client(
+                address,
                 intercept.sources().isEmpty()
                         ? InetAddress.getLoopbackAddress()
-                        : intercept.sources().get(0).address(),
-                0);
+                        : intercept.sources().get(0).address());
+    }
+
+    private static Client client(String address, InetAddress from) {
+        TransportAddress to = TransportAddress.parse(address.matches("(tcp|udp):.+:.+") ? address : "tcp:" + address);
+        InetSocketAddress source = new InetSocketAddress(from, 0);
         return IpLiteral.parse(to.host()).isPresent()
                 ? new Client(Protocol.of(to.type()), source, new InetSocketAddress(to.host(), to.port()))
                 : new Client(

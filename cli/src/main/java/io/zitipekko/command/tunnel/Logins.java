@@ -11,6 +11,7 @@ import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.credentials.LoginState;
 import io.zitipekko.command.edge.diagnosis.PathText;
+import io.zitipekko.command.joined.NetworksFile;
 import io.zitipekko.command.local.TunnelerStatus;
 import io.zitipekko.node.tunnel.SdkOverlay;
 import io.zitipekko.sdk.TunnelerView;
@@ -110,7 +111,8 @@ final class Logins {
                     }
                     synchronized (PROMPT) {
                         if (several) {
-                            Invocation.err().println("login of " + PlainText.of(file.toString()));
+                            Invocation.err()
+                                    .println("login of " + PlainText.of(file.toString()) + NetworksFile.in(file));
                         }
                         return options.codes()
                                 .code(request)
@@ -195,10 +197,12 @@ final class Logins {
     List<TunnelerStatus.Paths> paths() {
         return logins.keySet().stream()
                 .sorted()
-                .flatMap(key -> context(key).stream())
-                .flatMap(ziti -> TunnelerView.of(ziti).directPaths().reports().stream())
-                .filter(report -> report.open() + report.directBytes() + report.routedBytes() > 0)
-                .map(PathText::row)
+                .flatMap(key -> context(key).stream()
+                        .flatMap(ziti -> TunnelerView.of(ziti).directPaths().reports().stream())
+                        .filter(report -> report.open() + report.directBytes() + report.routedBytes() > 0)
+                        .map(report -> PathText.row(
+                                report,
+                                engine.dials().table().owners().toName(key).orElse(""))))
                 .toList();
     }
 
@@ -229,6 +233,6 @@ final class Logins {
     }
 
     static String key(Path file) {
-        return file.toAbsolutePath().normalize().toString();
+        return NetworksFile.key(file);
     }
 }

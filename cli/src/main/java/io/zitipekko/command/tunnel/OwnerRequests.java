@@ -28,6 +28,14 @@ record OwnerRequests(RunningTunnel tunnel, Path home, LoginReminder reminder) {
             ArrayNode all = JsonNodeFactory.instance.arrayNode();
             reminder.logins().filter(any -> ofOwner).forEach(login -> all.addObject()
                     .put("file", login.file().toString())
+                    .put(
+                            "network",
+                            tunnel.engine()
+                                    .dials()
+                                    .table()
+                                    .owners()
+                                    .toName(Logins.key(login.file()))
+                                    .orElse(""))
                     .put("expiresAt", login.expiresAt().toString())
                     .put("due", login.isDue(Instant.now())));
             return all;
@@ -53,7 +61,10 @@ record OwnerRequests(RunningTunnel tunnel, Path home, LoginReminder reminder) {
     }
 
     private JsonNode accessRequests(JsonNode request) {
-        List<ServedIdentity> identities = tunnel.engine().dials().table().identities();
+        List<ServedIdentity> identities = tunnel.engine().dials().table().identities().stream()
+                .filter(identity -> !request.has("file")
+                        || identity.key().equals(request.path("file").asText()))
+                .toList();
         if (identities.size() != 1) {
             throw new CommandFailure(
                     "this machine has " + identities.size() + " identities: use sudo, and choose one with -i FILE");

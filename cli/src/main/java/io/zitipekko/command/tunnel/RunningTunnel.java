@@ -26,6 +26,7 @@ record RunningTunnel(
         ActorSystem<Void> system,
         Engine engine,
         Logins logins,
+        NetworkMemory networks,
         Optional<IdentityDirectory> directory,
         Supplier<CompletionStage<?>> closeFrontEnd,
         StatusSocket status) {
@@ -55,15 +56,16 @@ record RunningTunnel(
             close = frontEnd.start(system, engine);
             TunnelReadiness.startIfWanted(system, engine);
             StatusSocket status = StatusSocket.open(system, engine, logins::paths);
+            NetworkMemory networks = new NetworkMemory(engine.networks(), files, directory, home.isPresent());
+            networks.restore();
+            Optional<IdentityDirectory> watched =
+                    directory.map(path -> new IdentityDirectory(path, logins, networks, Timers.of(system)));
+            if (watched.isEmpty()) {
+                networks.follow(List.of());
+            }
             List<CompletionStage<?>> named = new ArrayList<>();
             files.forEach(file -> named.add(logins.add(file)));
-            RunningTunnel tunnel = new RunningTunnel(
-                    system,
-                    engine,
-                    logins,
-                    directory.map(path -> new IdentityDirectory(path, logins, Timers.of(system))),
-                    close,
-                    status);
+            RunningTunnel tunnel = new RunningTunnel(system, engine, logins, networks, watched, close, status);
             named.forEach(Foreground::await);
             return tunnel;
         } catch (RuntimeException e) {
@@ -95,6 +97,7 @@ record RunningTunnel(
 
     CompletionStage<Done> stop() {
         directory.ifPresent(IdentityDirectory::close);
+        networks.flush();
         return logins.close().thenCompose(done -> closeFrontEnd.get()).thenCompose(done -> {
             system.terminate();
             return system.getWhenTerminated();

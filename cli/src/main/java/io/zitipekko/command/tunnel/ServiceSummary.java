@@ -26,12 +26,17 @@ final class ServiceSummary {
 
     /** Prints all identities now, and each other one when it has logged in. */
     static void print(Engine engine) {
-        List<TunnelStatus.Identity> first = engine.status().identities();
+        // Until the networks have their names, each service would seem to have no address.
+        boolean waits = engine.dials().table().owners().isProvisional();
+        List<TunnelStatus.Identity> first = engine.status().identities().stream()
+                .filter(identity -> !waits || !identity.problem().isEmpty())
+                .toList();
         PrintStream out = Invocation.out();
         out.println(of(first));
         Set<String> told = ConcurrentHashMap.newKeySet();
         first.stream().filter(identity -> identity.problem().isEmpty()).forEach(identity -> told.add(identity.key()));
         engine.dials().subscribe(table -> table.identities().stream()
+                .filter(any -> !table.owners().isProvisional())
                 .filter(identity -> identity.catalog().problem().isEmpty() && told.add(identity.key()))
                 .forEach(late -> engine.timers()
                         .once(
@@ -45,16 +50,18 @@ final class ServiceSummary {
         List<String> lines = new ArrayList<>();
         for (TunnelStatus.Identity identity : identities) {
             if (!identity.problem().isEmpty()) {
-                lines.add(identity.key() + " is not connected: " + NetworkText.of(identity.problem()));
+                lines.add(identity.key() + identity.inNetwork() + " is not connected: "
+                        + NetworkText.of(identity.problem()));
                 continue;
             }
             List<String> services = Stream.concat(
                             identity.dialed().stream().map(ServiceSummary::dialed),
                             identity.hosted().stream().map(ServiceSummary::hosted))
                     .toList();
-            lines.add("Connected as " + NetworkName.ofIdentity(identity.displayName()) + "."
+            lines.add("Connected as " + NetworkName.ofIdentity(identity.displayName()) + identity.inNetwork() + "."
                     + (services.isEmpty() ? " It has no services yet; new ones work without a restart." : ""));
             services.stream().limit(MAX_SERVICES).forEach(lines::add);
+            identity.shared().stream().limit(MAX_SERVICES).forEach(detour -> lines.add("  " + NetworkText.of(detour)));
             if (services.size() > MAX_SERVICES) {
                 lines.add("  and " + (services.size() - MAX_SERVICES) + " more: see '" + Launcher.typed()
                         + " tunnel status --all'");

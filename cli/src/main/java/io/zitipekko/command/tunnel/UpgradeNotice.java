@@ -23,8 +23,11 @@ final class UpgradeNotice {
     private static final String NUMBER = "\\d+\\.\\d+\\.\\d+(-\\w[\\w.]*)?";
     private static final String DATE = "\\d[\\d :TZ-]{9,24}";
 
+    /** @param where names the network, if the machine is in several */
+    record Asked(String where, CompletionStage<JsonNode> downloads) {}
+
     private final ProductVersion own;
-    private final Supplier<Stream<CompletionStage<JsonNode>>> downloads;
+    private final Supplier<Stream<Asked>> downloads;
     private final InstantSource clock;
 
     // Guarded by this.
@@ -32,7 +35,7 @@ final class UpgradeNotice {
     private List<CompletableFuture<Optional<String>>> notices = List.of();
 
     /** @param downloads asks the controller of each identity for its downloads */
-    UpgradeNotice(ProductVersion own, Supplier<Stream<CompletionStage<JsonNode>>> downloads, InstantSource clock) {
+    UpgradeNotice(ProductVersion own, Supplier<Stream<Asked>> downloads, InstantSource clock) {
         this.own = own;
         this.downloads = downloads;
         this.clock = clock;
@@ -44,7 +47,8 @@ final class UpgradeNotice {
             askAgain = clock.instant().plusSeconds(ASK_EVERY_SECONDS);
             notices = downloads
                     .get()
-                    .map(answer -> answer.thenApply(this::notice)
+                    .map(asked -> asked.downloads()
+                            .thenApply(answer -> notice(answer, asked.where()))
                             .exceptionally(unknown -> Optional.empty())
                             .toCompletableFuture())
                     .toList();
@@ -57,7 +61,7 @@ final class UpgradeNotice {
                 .findFirst();
     }
 
-    private Optional<String> notice(JsonNode downloads) {
+    private Optional<String> notice(JsonNode downloads, String where) {
         DownloadsBody server = Bodies.read(downloads, DownloadsBody.class);
         String version = server.version();
         String built = server.buildDate();
@@ -72,7 +76,7 @@ final class UpgradeNotice {
                                 && own.onTheWire().buildDate().compareTo(built) < 0))) {
             return Optional.empty();
         }
-        return Optional.of("this client, " + own + ", is older than its server, " + version
+        return Optional.of("this client, " + own + ", is older than its server" + where + ", " + version
                 + (built.matches(DATE) ? " of " + built : "") + ". " + way(Launcher.installed()));
     }
 

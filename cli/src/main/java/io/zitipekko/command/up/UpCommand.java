@@ -2,11 +2,13 @@ package io.zitipekko.command.up;
 
 import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.actors.tunneler.allow.WebUser;
+import io.zitipekko.actors.tunneler.network.Network;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.KeyOption;
 import io.zitipekko.command.KnownHomes;
 import io.zitipekko.command.Launcher;
+import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.autostart.Autostart;
 import io.zitipekko.command.autostart.LoginPrompt;
 import io.zitipekko.command.job.JoinOptions;
@@ -273,7 +275,12 @@ public final class UpCommand implements Callable<Integer> {
                 Invocation.err().println(CANNOT_VERIFY + " The cause: " + NativeTls.fault());
             }
             KeyExchange.obstacle().ifPresent(UpCommand::warn);
+            List<Network> before = home.noteNetworks(true);
             way.join();
+            List<Network> after = home.noteNetworks(false);
+            if (after.size() > Math.max(1, before.size())) {
+                printFurther(after);
+            }
             home.requireUsableIdentity();
             // Joining as a person's device narrows them.
             AllowList allowed = stored.with(given, notStrict);
@@ -281,6 +288,15 @@ public final class UpCommand implements Callable<Integer> {
             print(way.effective(allowed));
             return enrollOnly ? 0 : way.run(tunneler, allowed);
         }
+    }
+
+    private static void printFurther(List<Network> all) {
+        Invocation.out()
+                .println(
+                        TerminalText.line(
+                                "This machine is now in " + all.size() + " networks, and calls the new one "
+                                        + all.get(all.size() - 1)
+                                        + ". Names that it had before stay with their network. Its limits, and any --allow-ssh, apply to the new network too."));
     }
 
     private static void storeIfPossible(Runnable write, String loss) {

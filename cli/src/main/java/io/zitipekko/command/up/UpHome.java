@@ -1,10 +1,12 @@
 package io.zitipekko.command.up;
 
 import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
+import io.zitipekko.actors.tunneler.network.Network;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.autostart.Autostart;
 import io.zitipekko.command.autostart.LoginPrompt;
+import io.zitipekko.command.joined.NetworksFile;
 import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.UpFolder;
 import io.zitipekko.command.tunnel.StoredLimits;
@@ -12,6 +14,7 @@ import io.zitipekko.local.Polling;
 import io.zitipekko.local.PrivateHome;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
 import java.io.Closeable;
 import java.io.IOException;
@@ -196,6 +199,28 @@ record UpHome(Path folder) {
         return new UpFolder(folder).identityFiles();
     }
 
+    List<Network> networks() {
+        return new NetworksFile(identities()).of(identityFiles(), true);
+    }
+
+    /**
+     * Records the networks in the order in which they were joined. Needs the lock.
+     *
+     * @param older whether an identity that the record lacks may have been in use
+     */
+    List<Network> noteNetworks(boolean older) {
+        NetworksFile file = new NetworksFile(identities());
+        List<Network> now = file.of(identityFiles(), older);
+        try {
+            file.write(now);
+        } catch (IOException e) {
+            if (now.size() > 1) {
+                Invocation.err().println("warning: the order of the networks is not recorded: " + Explanation.of(e));
+            }
+        }
+        return now;
+    }
+
     List<UpIdentityFile> storedIdentities() {
         return identityFiles().stream().map(UpIdentityFile::new).toList();
     }
@@ -204,6 +229,13 @@ record UpHome(Path folder) {
     Path identityFile(PastedInvitation token) {
         String subject = token.subject();
         return identities().resolve((subject.matches("\\w[\\w.-]{0,63}") ? subject : hash(subject)) + ".json");
+    }
+
+    /** The file for a token whose subject is also that of an identity in another network. */
+    Path otherIdentityFile(PastedInvitation token) {
+        return identities()
+                .resolve(
+                        hash(token.subject() + " " + token.claims().getIssuer()).substring(0, 16) + ".json");
     }
 
     private static String hash(String text) {

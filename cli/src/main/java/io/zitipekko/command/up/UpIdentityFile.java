@@ -1,13 +1,16 @@
 package io.zitipekko.command.up;
 
+import io.zitipekko.actors.tunneler.network.Network;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.NetworkText;
 import io.zitipekko.command.credentials.DeviceCalls;
 import io.zitipekko.command.credentials.LoginState;
+import io.zitipekko.command.joined.NetworksFile;
 import io.zitipekko.command.local.UpIdentity;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.json.JsonText;
+import io.zitipekko.transport.identity.LoginRefusal.Reason;
 import io.zitipekko.transport.identity.RootPins;
 import io.zitipekko.transport.text.ConnectionFailure;
 import java.io.IOException;
@@ -102,18 +105,63 @@ record UpIdentityFile(Path path) {
 
     /** Stops using it. The key stays, in case the user was misled. */
     void setAside() throws IOException {
+        String where = NetworksFile.in(path);
         Path old = Path.of(path + ".old");
         Files.move(path, old, StandardCopyOption.REPLACE_EXISTING);
-        Invocation.err().println("the former identity no longer works, and is now in " + old);
+        Invocation.err().println("the former identity" + where + " no longer works, and is now in " + old);
     }
 
-    /** Sets aside the identities of a network whose address this new identity's network has taken over. */
+    /** Whether it is usable, and has no root CA in common with this identity. */
+    boolean isOfAnotherNetworkThan(String identity) {
+        List<String> own = NetworksFile.membership(path).roots();
+        return !own.isEmpty()
+                && Collections.disjoint(
+                        own,
+                        NetworksFile.membership("", ZitiIdentityFile.parse(identity))
+                                .roots());
+    }
+
+    /**
+     * Sets aside the identities that this new one replaces: those that the same network no longer accepts, and those of a network whose
+     * address it has taken over.
+     */
     void replaceOutdated(UpHome home) throws IOException {
+        List<String> ofSameNetwork = home.networks().stream()
+                .map(Network::identities)
+                .filter(keys -> keys.contains(NetworksFile.key(path)))
+                .findFirst()
+                .orElse(List.of());
         for (UpIdentityFile other : home.storedIdentities()) {
-            if (!other.equals(this) && other.isReplacedAt(calls().controllers())) {
+            if (!other.equals(this)
+                    && (ofSameNetwork.contains(NetworksFile.key(other.path))
+                            ? other.hasEnded()
+                            : other.isReplacedAt(calls().controllers()))) {
                 other.setAside();
             }
         }
+    }
+
+    /** A login that has only expired, or a person who is revoked, is no fault of the identity. */
+    private boolean hasEnded() {
+        try {
+            LoginState state = LoginState.of(path);
+            return Stream.of(Reason.IDENTITY_DELETED, Reason.IDENTITY_DISABLED, Reason.CERTIFICATE_DATES)
+                    .anyMatch(state::is);
+        } catch (IOException unanswered) {
+            return false;
+        }
+    }
+
+    /** Also deletes its former key, and what was kept beside it. */
+    void delete() throws IOException {
+        try (Stream<Path> files = Files.list(path.resolveSibling(""))) {
+            for (Path file : files.filter(other -> other.toString().startsWith(path + ".")
+                            && !other.toString().endsWith(".json"))
+                    .toList()) {
+                Files.delete(file);
+            }
+        }
+        Files.delete(path);
     }
 
     private boolean isReplacedAt(List<URI> controllers) {
@@ -135,7 +183,10 @@ record UpIdentityFile(Path path) {
                             .status()
                     == 200;
         } catch (IOException e) {
-            Invocation.err().println("the network was not told: " + NetworkText.explain(e));
+            Invocation.err()
+                    .println("the network"
+                            + NetworksFile.toName(path).map(" "::concat).orElse("") + " was not told: "
+                            + NetworkText.explain(e));
             return false;
         }
     }

@@ -11,6 +11,7 @@ import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.credentials.LoginState;
 import io.zitipekko.command.credentials.PersonLogin;
+import io.zitipekko.command.joined.NetworksFile;
 import io.zitipekko.command.tunnel.LoginReminder;
 import io.zitipekko.command.tunnel.StoredLimits;
 import io.zitipekko.management.ManagementClient;
@@ -59,15 +60,18 @@ record UpLogin(UpHome home, Optional<NetworkUrl> network, CredentialOptions how,
         }
     }
 
-    /** A provider that is down must not keep a valid login from connecting. */
+    /** A provider that is down must not keep a valid login from connecting, nor the other networks. */
     private PersonLogin renewedIfPossible(PersonLogin login) throws IOException {
         try {
             return login.renewed(how);
         } catch (IOException | CommandFailure e) {
-            if (!Instant.now().isBefore(login.expiresAt())) {
+            if (!Instant.now().isBefore(login.expiresAt())
+                    && (network.isPresent() || NetworksFile.toName(login.file()).isEmpty())) {
                 throw e;
             }
-            Invocation.err().println("the login was not renewed: " + TerminalText.line(NetworkText.explain(e)));
+            Invocation.err()
+                    .println("the login" + NetworksFile.in(login.file()) + " was not renewed: "
+                            + TerminalText.line(NetworkText.explain(e)));
             return login;
         }
     }
@@ -82,8 +86,22 @@ record UpLogin(UpHome home, Optional<NetworkUrl> network, CredentialOptions how,
         }
         Needs needs = needs();
         enrollFor(needs);
+        boolean anyDue = needs.logins().stream().anyMatch(login -> login.isDue(Instant.now()));
+        List<CommandFailure> failures = new ArrayList<>();
         for (PersonLogin login : needs.logins()) {
-            print(login.renewed(how));
+            try {
+                print(login.isDue(Instant.now()) || !anyDue ? login.renewed(how) : login);
+            } catch (IOException | CommandFailure e) {
+                // The other networks need not wait for this one's provider.
+                String name = NetworksFile.toName(login.file()).orElse(null);
+                if (name == null) {
+                    throw e;
+                }
+                failures.add(new CommandFailure("network " + name + ": " + NetworkText.explain(e), e));
+            }
+        }
+        if (!failures.isEmpty()) {
+            throw failures.get(0);
         }
         return network.isPresent()
                 || !needs.logins().isEmpty()
@@ -112,7 +130,7 @@ record UpLogin(UpHome home, Optional<NetworkUrl> network, CredentialOptions how,
         }
         List<UpIdentityFile> deleted = new ArrayList<>();
         for (UpIdentityFile file : intact(home.storedIdentities())) {
-            LoginState state = LoginState.of(file.path());
+            LoginState state = stateOf(file);
             state.login().ifPresent(logins::add);
             if (state.is(LoginRefusal.Reason.IDENTITY_DELETED)
                     && !file.network().isEmpty()) {
@@ -120,6 +138,19 @@ record UpLogin(UpHome home, Optional<NetworkUrl> network, CredentialOptions how,
             }
         }
         return new Needs(logins, deleted, Optional.empty());
+    }
+
+    /** A network that is away must not keep the others from their logins. */
+    private static LoginState stateOf(UpIdentityFile file) throws IOException {
+        try {
+            return LoginState.of(file.path());
+        } catch (IOException e) {
+            String name = NetworksFile.toName(file.path()).orElseThrow(() -> e);
+            Invocation.err()
+                    .println("warning: the login in network " + name + " was not checked: "
+                            + TerminalText.line(NetworkText.explain(e)));
+            return LoginState.UNKNOWN;
+        }
     }
 
     private static List<UpIdentityFile> intact(List<UpIdentityFile> files) {
@@ -136,7 +167,11 @@ record UpLogin(UpHome home, Optional<NetworkUrl> network, CredentialOptions how,
             enroll(named.url().networkToken(), named.name(), named.files());
         }
         for (UpIdentityFile device : needs.deleted()) {
-            Invocation.err().println("the network has deleted this device, so it joins again");
+            Invocation.err()
+                    .println("the network"
+                            + NetworksFile.toName(device.path())
+                                    .map(" "::concat)
+                                    .orElse("") + " has deleted this device, so it joins again");
             enroll(device.networkToken(), device.network(), List.of(device));
         }
     }

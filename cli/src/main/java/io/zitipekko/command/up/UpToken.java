@@ -19,7 +19,8 @@ record UpToken(UpHome home, PastedInvitation token, Optional<Pkcs11Url> key) imp
 
     @Override
     public void join() throws IOException {
-        if (home.hasUsed(token) && Files.exists(home.identityFile(token))) {
+        if (home.hasUsed(token)
+                && (Files.exists(home.identityFile(token)) || Files.exists(home.otherIdentityFile(token)))) {
             return;
         }
         if (!token.method().equals("ott")) {
@@ -27,19 +28,20 @@ record UpToken(UpHome home, PastedInvitation token, Optional<Pkcs11Url> key) imp
                     + "', which needs more than the token: use 'enroll -o "
                     + home.identities().resolve("NAME.json") + "'");
         }
-        Path file = home.identityFile(token);
-        PkiFolder.requireWritable(file);
+        Path usual = home.identityFile(token);
+        PkiFolder.requireWritable(usual);
         home.requireRoom();
         // An identity that is invited again does not leave its PKCS #11 token unasked.
-        Optional<Pkcs11Url> url = key.or(() -> new UpKeys(home).urlIn(file));
+        Optional<Pkcs11Url> url = key.or(() -> new UpKeys(home).urlIn(usual));
         String identity = PatientEnrollment.USUAL
                 .run(() -> OwnEnrollment.withOneTimeToken(token.jwt(), MachineName.read(), url))
                 .toJson();
+        Path file = new UpIdentityFile(usual).isOfAnotherNetworkThan(identity) ? home.otherIdentityFile(token) : usual;
         if (token.isForDevice()) {
             new StoredLimits(home.folder()).makePersonal(DeviceOwner.name());
         }
         if (Files.exists(file)) {
-            // An identity that was invited again. Its old key stays, in case the token came from another network.
+            // An identity that was invited again. Its old key stays, in case the user was misled.
             Files.copy(
                     file,
                     Path.of(file + ".old"),

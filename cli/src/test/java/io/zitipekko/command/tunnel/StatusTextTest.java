@@ -73,7 +73,7 @@ class StatusTextTest {
                                                 10,
                                                 Optional.empty(),
                                                 "no address answers"))
-                                .map(PathText::row)
+                                .map(report -> PathText.row(report, ""))
                                 .toList()));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
 

@@ -21,7 +21,8 @@ final class UpgradeNoticeTest {
 
     private Instant now = Instant.EPOCH;
     private CompletionStage<JsonNode> answer = CompletableFuture.failedStage(new IllegalStateException("404"));
-    private final UpgradeNotice notice = new UpgradeNotice(OWN, () -> Stream.of(answer), () -> now);
+    private final UpgradeNotice notice =
+            new UpgradeNotice(OWN, () -> Stream.of(new UpgradeNotice.Asked("", answer)), () -> now);
 
     @Test
     void tellsOnlyOfANewerServer() {

@@ -6,6 +6,8 @@ import io.zitipekko.actors.tunneler.allow.PortUsers;
 import io.zitipekko.actors.tunneler.config.HostTerminator;
 import io.zitipekko.actors.tunneler.dial.Dials;
 import io.zitipekko.actors.tunneler.host.HostSettings;
+import io.zitipekko.actors.tunneler.network.Name;
+import io.zitipekko.actors.tunneler.network.Networks;
 import io.zitipekko.actors.tunneler.overlay.Overlay;
 import io.zitipekko.actors.tunneler.port.Forward;
 import io.zitipekko.actors.tunneler.port.ForwardState;
@@ -19,6 +21,7 @@ import io.zitipekko.transport.control.LimitQuestion;
 import io.zitipekko.transport.dial.TcpDialer;
 import io.zitipekko.transport.thread.Background;
 import io.zitipekko.transport.thread.Timers;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,6 +63,7 @@ public final class Engine implements AutoCloseable {
         this.state = new EngineState(settings);
         this.limits = new LimitAnswers(system, state, new AllowedTargets(settings.allowed(), TcpDialer.get(system)));
         this.actor = spawn.apply(EngineActor.create(state));
+        state.networks.whenOutdated(() -> actor.tell(EngineActor.Signal.CHANGED));
     }
 
     /** Starts an engine that stops with this actor. */
@@ -81,7 +85,7 @@ public final class Engine implements AutoCloseable {
     }
 
     /**
-     * Serves an identity, in place of any other with this key. Where services overlap, the smaller key wins.
+     * Serves an identity, in place of any other with this key. Where services of one network overlap, the smaller key wins.
      *
      * @return completes when the identity's present catalog is in force
      */
@@ -107,6 +111,19 @@ public final class Engine implements AutoCloseable {
             entry.served.complete(Done.done());
         }
         actor.tell(EngineActor.Signal.COMPARE);
+    }
+
+    /** Tell them of an identity before it is added. Without that, all identities count as one network. */
+    public Networks networks() {
+        return state.networks;
+    }
+
+    /** Gives names to a network, and completes when new connections go there. Open ones stay. */
+    public CompletionStage<Done> move(Collection<Name> names, String network) {
+        state.networks.move(names, network);
+        CompletableFuture<Done> inForce = new CompletableFuture<>();
+        actor.tell(new EngineActor.NamesMoved(inForce));
+        return inForce.orTimeout(SETTLING_SECONDS, TimeUnit.SECONDS);
     }
 
     public Dials dials() {
@@ -136,7 +153,10 @@ public final class Engine implements AutoCloseable {
         return CompletableFuture.allOf(state.identities().stream()
                         .map(identity -> identity.overlay()
                                 .check()
-                                .thenAccept(problem -> problem.ifPresent(text -> cutOff.put(identity.key(), text)))
+                                .thenAccept(problem -> problem.ifPresent(text -> {
+                                    cutOff.put(identity.key(), text);
+                                    state.networks.demote(identity.key());
+                                }))
                                 .toCompletableFuture())
                         .toArray(CompletableFuture<?>[]::new))
                 .thenCombine(

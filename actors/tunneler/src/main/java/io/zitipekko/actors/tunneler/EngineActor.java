@@ -43,6 +43,8 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
         COMPARE
     }
 
+    record NamesMoved(CompletableFuture<Done> inForce) implements Command {}
+
     record ForwardsChanged(CompletableFuture<Done> settled) implements Command {}
 
     private static final SupervisorStrategy RESTART =
@@ -53,12 +55,14 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
 
     private static final Duration LONGEST_SETTLING = Duration.ofMillis(500);
     private static final int SHARE_OF_PAUSES = 10;
+    private static final Duration WHILE_NAMES_WAIT = Duration.ofSeconds(1);
 
     private final TimerScheduler<Command> timers;
     private final EngineState state;
     private final Optional<ActorRef<TunnelHosting.Command>> hosting;
     private final Optional<ActorRef<ServicePorts.Command>> ports;
     private Map<EngineState.Entry, ServedIdentity> known = Map.of();
+    private long changesOfNetworks;
 
     /** The end of the pause after the last comparison, by {@link System#nanoTime}. */
     private long restsUntil = System.nanoTime();
@@ -114,6 +118,7 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
         return newReceiveBuilder()
                 .onMessageEquals(Signal.CHANGED, this::onChanged)
                 .onMessageEquals(Signal.COMPARE, this::onCompare)
+                .onMessage(NamesMoved.class, this::onNamesMoved)
                 .onMessage(ForwardsChanged.class, this::onForwardsChanged)
                 .build();
     }
@@ -122,6 +127,12 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
         ports.ifPresentOrElse(actor -> actor.tell(new ServicePorts.Settle(changed.settled())), () -> changed.settled()
                 .completeExceptionally(new IllegalStateException("this tunneler has no ports")));
         return this;
+    }
+
+    private Behavior<Command> onNamesMoved(NamesMoved moved) {
+        Behavior<Command> next = onCompare();
+        moved.inForce().complete(Done.done());
+        return next;
     }
 
     private Behavior<Command> onChanged() {
@@ -148,11 +159,18 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
         List<ServedIdentity> identities = List.copyOf(now.values());
         // First, so that no dial of a new service finds its right missing.
         state.circuits.follow(identities);
-        if (!identities.equals(state.identities())) {
+        long changes = state.networks.changes();
+        if (!identities.equals(state.identities())
+                || changes != changesOfNetworks
+                || state.dials.table().owners().isProvisional()) {
+            changesOfNetworks = changes;
             state.dials.follow(
                     state.dials.table().next(identities, state.settings.intercepts(), state.settings.allowed()));
             hosting.ifPresent(actor -> actor.tell(TunnelHosting.Compare.INSTANCE));
             ports.ifPresent(actor -> actor.tell(ServicePorts.Compare.INSTANCE));
+        }
+        if (state.dials.table().owners().isProvisional()) {
+            timers.startSingleTimer("names", Signal.COMPARE, WHILE_NAMES_WAIT);
         }
         now.keySet()
                 .forEach(entry -> hosting.ifPresentOrElse(

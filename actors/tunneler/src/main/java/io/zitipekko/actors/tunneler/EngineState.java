@@ -1,9 +1,11 @@
 package io.zitipekko.actors.tunneler;
 
 import io.zitipekko.actors.tunneler.circuit.OpenCircuits;
+import io.zitipekko.actors.tunneler.dial.DialTable;
 import io.zitipekko.actors.tunneler.dial.Dials;
 import io.zitipekko.actors.tunneler.host.HostedTerminators;
 import io.zitipekko.actors.tunneler.host.SpecialPorts;
+import io.zitipekko.actors.tunneler.network.Networks;
 import io.zitipekko.actors.tunneler.overlay.Overlay;
 import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
 import io.zitipekko.actors.tunneler.port.PortSettings;
@@ -35,6 +37,7 @@ final class EngineState {
 
     final EngineSettings settings;
     final Map<String, Entry> entries = new ConcurrentSkipListMap<>();
+    final Networks networks;
     final Counts counts;
     final OpenCircuits circuits;
     final Dials dials;
@@ -46,9 +49,11 @@ final class EngineState {
         this.settings = settings;
         this.ports = new PortStates(settings.ports().map(PortSettings::ports).orElse(List.of()));
         this.specialPorts = new SpecialPorts(settings.allowed(), settings.clock());
+        this.networks = new Networks(settings.clock());
         this.counts = new Counts(settings.clock());
         this.circuits = new OpenCircuits(settings.limits(), counts);
         this.dials = new Dials(circuits, counts, settings.limits());
+        dials.follow(DialTable.of(networks));
     }
 
     /** The identities in force. */

@@ -3,6 +3,7 @@ package io.zitipekko.actors.tunneler;
 import io.zitipekko.actors.tunneler.config.Intercept;
 import io.zitipekko.actors.tunneler.dial.DialTable;
 import io.zitipekko.actors.tunneler.dial.DialedService;
+import io.zitipekko.actors.tunneler.network.Name;
 import io.zitipekko.actors.tunneler.overlay.Protocol;
 import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
 import io.zitipekko.actors.tunneler.overlay.Service;
@@ -53,9 +54,12 @@ final class StatusReport {
                 all.stream().flatMap(waiting -> waiting.reconnecting().stream()).toList(), resumed, lost);
     }
 
-    private Optional<String> reconnecting(String service) {
-        return resuming.reconnecting().stream()
-                .filter(waiting -> !waiting.hosted() && waiting.service().equals(service))
+    private Optional<String> reconnecting(DialedService service) {
+        return service.identity().overlay().waiting().stream()
+                .filter(any -> !resuming.reconnecting().isEmpty())
+                .flatMap(all -> all.reconnecting().stream())
+                .filter(waiting -> !waiting.hosted()
+                        && waiting.service().equals(service.service().name()))
                 .findAny()
                 .map(waiting -> "reconnecting since " + waiting.since().truncatedTo(ChronoUnit.SECONDS));
     }
@@ -92,6 +96,11 @@ final class StatusReport {
                         .filter(Service::requiresVerification)
                         .map(Service::name)
                         .sorted()
+                        .toList(),
+                table.owners().toName(identity.key()).orElse(""),
+                table.services().stream()
+                        .filter(service -> service.identity().key().equals(identity.key()))
+                        .flatMap(service -> table.detour(service).stream())
                         .toList());
     }
 
@@ -100,13 +109,16 @@ final class StatusReport {
         Optional<Intercept> intercept = service.intercept();
         List<String> ports = List.copyOf(listening.getOrDefault(name, List.of()));
         boolean unreachable = state.settings.intercepts() && intercept.isEmpty() && ports.isEmpty();
+        Optional<Name> lost = service.share().lostAddresses().stream().findFirst();
         Optional<String> problem = service.problem()
                 .or(() -> Optional.ofNullable(portProblems.get(name)))
-                .or(() -> Optional.of("it has no intercept.v1 config to specify its addresses")
+                .or(() -> Optional.of(lost.map(address ->
+                                        table.owners().whyNot(service.identity().key(), address))
+                                .orElse("it has no intercept.v1 config to specify its addresses"))
                         .filter(any -> unreachable))
                 .or(() -> Optional.ofNullable(machine.byService().get(name)))
                 .or(() -> Optional.ofNullable(hidden.get(name)))
-                .or(() -> reconnecting(name))
+                .or(() -> reconnecting(service))
                 .or(() -> state.counts.outgoing().problem(name));
         return new TunnelStatus.Dialed(
                 name,

@@ -4,17 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.zitipekko.actors.tunneler.allow.PortUsers;
 import io.zitipekko.actors.tunneler.circuit.Limits;
 import io.zitipekko.actors.tunneler.config.AppData;
 import io.zitipekko.actors.tunneler.dial.DatagramFlows;
 import io.zitipekko.actors.tunneler.host.HostSettings;
+import io.zitipekko.actors.tunneler.network.Membership;
 import io.zitipekko.actors.tunneler.overlay.Circuit;
 import io.zitipekko.actors.tunneler.overlay.Client;
 import io.zitipekko.actors.tunneler.overlay.Dial;
 import io.zitipekko.actors.tunneler.overlay.MemoryOverlay;
 import io.zitipekko.actors.tunneler.overlay.Protocol;
+import io.zitipekko.actors.tunneler.port.Forward;
+import io.zitipekko.actors.tunneler.port.ForwardState;
+import io.zitipekko.actors.tunneler.port.PortSettings;
 import io.zitipekko.actors.tunneler.status.MachineProblems;
 import io.zitipekko.actors.tunneler.status.TunnelStatus;
+import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.dial.TcpConnection;
 import io.zitipekko.transport.memory.SharedMemory;
 import java.net.InetSocketAddress;
@@ -28,6 +34,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -123,6 +130,83 @@ final class EngineTest {
         assertThat(engine.add("late", late).thenApply(served -> engine.hosted()))
                 .succeedsWithin(25, TimeUnit.SECONDS)
                 .satisfies(hosted -> assertThat(hosted).hasSize(1));
+    }
+
+    /** The network of alice comes first. Returns an identity of the second one, whose host has these services. */
+    private MemoryOverlay secondNetwork(Engine laptop, String... services) {
+        MemoryOverlay guest = new MemoryOverlay(KIT.system(), "guest");
+        laptop.networks()
+                .follow(
+                        List.of(
+                                new Membership("alice", List.of("a"), List.of("work.test:443")),
+                                new Membership("guest", List.of("b"), List.of("other.test:443"))),
+                        false);
+        for (String name : services) {
+            alice.intercept(name, intercept(name + ".ziti", ""));
+            guest.intercept(name, intercept(name + ".ziti", ""));
+        }
+        laptop.add("alice", alice);
+        laptop.add("guest", guest);
+        await().until(() -> Stream.of(services).allMatch(name -> laptop.dials()
+                .table()
+                .find(client(Protocol.TCP, name + ".other.ziti", 80))
+                .isPresent()));
+        return guest;
+    }
+
+    @Test
+    void theHostOfAnAliasIsToldTheNameThatItKnows() {
+        Engine laptop = Engine.start(KIT.system(), EngineSettings.BARE.withIntercepts());
+        MemoryOverlay guest = secondNetwork(laptop, "db");
+
+        run(laptop.dials().intercepted(client(Protocol.TCP, "db.other.ziti", 80)));
+
+        assertThat(guest.dials).singleElement().satisfies(dial -> {
+            assertThat(dial.service().name()).isEqualTo("db");
+            assertThat(dial.appData().utf8String()).contains("\"db.ziti\"").doesNotContain("other");
+        });
+        assertThat(laptop.status().identities())
+                .map(TunnelStatus.Identity::network)
+                .containsExactly("work", "other");
+        assertThat(laptop.status().identities().get(1).shared())
+                .singleElement()
+                .asString()
+                .contains("at db.other.ziti");
+    }
+
+    @Test
+    void aLocalPortStaysWithItsNetwork() {
+        List<Forward> ports = Stream.of("db", "db.ziti:80", "db@other", "db.ziti@other:80", "db.other.ziti:80")
+                .map(target -> Forward.parse(target + ":" + FreePorts.neighbors(1), "127.0.0.1")
+                        .orElseThrow())
+                .toList();
+        Engine laptop = Engine.start(
+                KIT.system(),
+                EngineSettings.BARE
+                        .withIntercepts()
+                        .withPorts(new PortSettings(ports, "127.0.0.1", Duration.ofMinutes(1), "it", PortUsers.ANY)));
+        MemoryOverlay guest = secondNetwork(laptop, "db");
+        await().untilAsserted(() -> assertThat(laptop.forwards())
+                .map(ForwardState::service)
+                .containsExactly("db", "db", "db@other", "db@other", "db@other"));
+
+        String config = "{\"port\":" + FreePorts.neighbors(1) + ",\"protocols\":[\"tcp\"]}";
+        alice.put("ours", true, false, Map.of(PortSettings.CONFIG, config));
+        await().until(() -> !laptop.status().identities().get(0).dialed().stream()
+                .flatMap(row ->
+                        row.listening().stream().filter(any -> row.service().equals("ours")))
+                .toList()
+                .isEmpty());
+        alice.remove("ours");
+        alice.remove("db");
+        guest.put("theirs", true, false, Map.of(PortSettings.CONFIG, config));
+
+        await().untilAsserted(() -> {
+            assertThat(laptop.forwards().subList(0, 2))
+                    .allSatisfy(port -> assertThat(port.problem()).contains("belongs to network work"));
+            assertThat(laptop.status().identities().get(1).dialed())
+                    .anyMatch(row -> row.problem().contains("kept for another network"));
+        });
     }
 
     @Test

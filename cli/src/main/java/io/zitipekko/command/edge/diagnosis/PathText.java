@@ -13,9 +13,10 @@ import java.util.stream.Stream;
 public final class PathText {
     private PathText() {}
 
-    public static TunnelerStatus.Paths row(PathReport report) {
+    /** @param network empty unless the machine is in several */
+    public static TunnelerStatus.Paths row(PathReport report, String network) {
         return new TunnelerStatus.Paths(
-                report.service(),
+                report.service() + (network.isEmpty() ? "" : "@" + network),
                 report.hosted(),
                 report.peer(),
                 report.open(),

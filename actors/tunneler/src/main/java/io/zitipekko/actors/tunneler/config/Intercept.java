@@ -162,6 +162,16 @@ public record Intercept(
         return new PortRange(low.asInt(), high.asInt());
     }
 
+    /** The same at other addresses. Empty if there are none, or too many. */
+    public Optional<Intercept> at(
+            List<String> otherNames, List<String> otherDomains, List<AddressRange> otherNetworks) {
+        long addresses = (long) otherNames.size() + otherDomains.size() + otherNetworks.size();
+        return addresses == 0 || addresses * ports.size() > MAX_PAIRS
+                ? Optional.empty()
+                : Optional.of(
+                        new Intercept(protocols, otherNames, otherDomains, otherNetworks, ports, sources, sourceIp));
+    }
+
     /** Whether a client with this address is intercepted. */
     public boolean allows(InetAddress source) {
         return sources.isEmpty() || sources.stream().anyMatch(network -> network.contains(source));

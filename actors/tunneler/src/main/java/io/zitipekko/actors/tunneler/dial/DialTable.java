@@ -2,13 +2,18 @@ package io.zitipekko.actors.tunneler.dial;
 
 import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.actors.tunneler.config.Intercept;
+import io.zitipekko.actors.tunneler.network.Name;
+import io.zitipekko.actors.tunneler.network.Networks;
+import io.zitipekko.actors.tunneler.network.Owners;
 import io.zitipekko.actors.tunneler.overlay.Client;
 import io.zitipekko.actors.tunneler.overlay.Protocol;
 import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
 import io.zitipekko.actors.tunneler.overlay.Service;
 import io.zitipekko.bodies.destination.PortRange;
 import io.zitipekko.transport.address.AddressRange;
+import io.zitipekko.transport.refusal.NetworkName;
 import java.net.InetAddress;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,10 +31,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Where intercepts overlap, the more exact address wins: a name, then the longer wildcard, then the longer prefix.
  * Next comes the smaller port range, as in OpenZiti's C tunneler, and last the order of identities and service names.
- * A wildcard includes its domain itself.
+ * A wildcard includes its domain itself. All that holds within one network: a name leads only to the network that {@linkplain Networks owns} it.
  */
 public final class DialTable {
-    public static final DialTable EMPTY = new DialTable(List.of(), List.of());
+    public static final DialTable EMPTY =
+            new DialTable(List.of(), List.of(), List.of(), new Networks(InstantSource.system()), Owners.NONE);
 
     /** The ports are the leaves of a binary tree, whose nodes are numbered as in a heap. */
     private static final int LEAF = 1 << 16;
@@ -54,7 +61,10 @@ public final class DialTable {
             .thenComparingInt(Rule::order);
 
     private final List<ServedIdentity> identities;
+    private final List<DialedService> offered;
     private final List<DialedService> services;
+    private final Networks networks;
+    private final Owners owners;
     private final Map<String, DialedService> byName = new HashMap<>();
     /**
      * By a name, a {@link Domain} or a {@link AddressRange}, and then by the lowest node above the whole port range. So only
@@ -64,8 +74,16 @@ public final class DialTable {
 
     private final TreeSet<Integer> prefixLengths = new TreeSet<>(Comparator.reverseOrder());
 
-    private DialTable(List<ServedIdentity> identities, List<DialedService> services) {
+    private DialTable(
+            List<ServedIdentity> identities,
+            List<DialedService> offered,
+            List<DialedService> services,
+            Networks networks,
+            Owners owners) {
         this.identities = identities;
+        this.offered = offered;
+        this.networks = networks;
+        this.owners = owners;
         this.services = services;
         for (int i = 0; i < services.size(); i++) {
             DialedService service = services.get(i);
@@ -77,21 +95,36 @@ public final class DialTable {
         }
     }
 
+    /** An empty table, whose successors give names to these networks. */
+    public static DialTable of(Networks networks) {
+        return new DialTable(List.of(), List.of(), List.of(), networks, Owners.NONE);
+    }
+
     /**
-     * The table after a change. Reads only the configs that differ from those of this one.
+     * The table after a change. Reads only the configs that differ from those of this one. New names get their owner.
      *
      * @param intercepts whether to read the services' addresses; the same as for this table
      * @param allowed also the same
      */
     public DialTable next(List<ServedIdentity> identities, boolean intercepts, AllowList allowed) {
+        Map<List<String>, DialedService> before = new HashMap<>();
+        offered.forEach(service -> before.put(List.of(service.identity().key(), service.name()), service));
         List<DialedService> dialed = new ArrayList<>();
         List<DialedService> urls = new ArrayList<>();
-        for (ServedIdentity identity : identities) {
-            Function<Service, DialedService> read = service -> named(service.name())
-                    .filter(known -> known.service().configs().equals(service.configs()))
-                    .map(known ->
-                            new DialedService(identity, service, known.options(), known.intercept(), known.problem()))
-                    .orElseGet(() -> DialedService.of(identity, service, intercepts, allowed));
+        Map<String, List<Name>> offers = new HashMap<>();
+        Map<String, Integer> ranks = networks.ranks();
+        for (ServedIdentity identity : identities.stream()
+                .sorted(Comparator.comparing(each -> ranks.getOrDefault(each.key(), 0)))
+                .toList()) {
+            Function<Service, DialedService> read =
+                    service -> Optional.ofNullable(before.get(List.of(identity.key(), service.name())))
+                            .filter(known -> known.service().configs().equals(service.configs()))
+                            .map(known -> new DialedService(
+                                    identity, service, known.options(), known.intercept(), known.problem()))
+                            .orElseGet(() -> DialedService.of(identity, service, intercepts, allowed));
+            if (identity.catalog().problem().isEmpty()) {
+                offers.put(identity.key(), new ArrayList<>());
+            }
             identity.catalog().services().stream()
                     .filter(Service::mayDial)
                     .sorted(Comparator.comparing(Service::name))
@@ -106,7 +139,15 @@ public final class DialTable {
         }
         // An address that an administrator has given to a service wins.
         dialed.addAll(urls);
-        return new DialTable(List.copyOf(identities), List.copyOf(dialed));
+        dialed.forEach(service -> service.names()
+                .forEach(offers.computeIfAbsent(service.identity().key(), key -> new ArrayList<>())::add));
+        Owners now = networks.claim(offers);
+        return new DialTable(
+                List.copyOf(identities),
+                List.copyOf(dialed),
+                dialed.stream().map(service -> service.within(now, allowed)).toList(),
+                networks,
+                now);
     }
 
     private void add(Rule rule) {
@@ -136,9 +177,84 @@ public final class DialTable {
         return services;
     }
 
-    /** The service of this name, of the first identity that may dial one. */
+    /** The services with all their names, whoever owns those. */
+    public List<DialedService> offered() {
+        return offered;
+    }
+
+    public Networks networks() {
+        return networks;
+    }
+
+    public Owners owners() {
+        return owners;
+    }
+
+    /** The identities of one network. */
+    public List<ServedIdentity> identitiesOf(String network) {
+        return identities.stream()
+                .filter(identity -> owners.networkOf(identity.key()).equals(network))
+                .toList();
+    }
+
+    /** The service of this name, of the first identity that may dial one. {@code NAME@NETWORK} names that of one network. */
     public Optional<DialedService> named(String service) {
-        return Optional.ofNullable(byName.get(service));
+        return Optional.ofNullable(byName.get(service)).or(() -> owners.qualifier(service)
+                .flatMap(network -> Optional.ofNullable(byName.get(service.substring(0, service.lastIndexOf('@'))))
+                        .filter(found ->
+                                owners.networkOf(found.identity().key()).equals(network))));
+    }
+
+    /** The network to which this name of a service belongs, even if that does not offer it now. Empty unless there are several. */
+    public Optional<String> ownerOf(String service) {
+        return owners.qualifier(service).filter(any -> owners.areSeveral()).or(() -> owners.of(Name.service(service)));
+    }
+
+    /** Likewise for what a client has dialed. */
+    public Optional<String> ownerOf(Client client) {
+        if (!owners.areSeveral()) {
+            return Optional.empty();
+        }
+        return owners.of(Name.host(Intercept.normalized(client.hostname())))
+                .or(() -> Optional.ofNullable(client.destination().getAddress())
+                        .flatMap(ip -> owners.of(Name.range(AddressRange.of(ip)))));
+    }
+
+    /** Why this network's name leads nowhere, as the end of a sentence. */
+    public String lacks(String network) {
+        return "belongs to network " + network + ", which "
+                + (identitiesOf(network).stream()
+                                .allMatch(
+                                        identity -> identity.catalog().problem().isPresent())
+                        ? "is not connected"
+                        : "does not offer it to this machine");
+    }
+
+    /** What a service has lost to another network, and how users reach it. Empty if it has all its names. */
+    public Optional<String> detour(DialedService service) {
+        Share share = service.share();
+        String network = owners.networkOf(service.identity().key());
+        return Stream.concat(share.lostAddresses().stream(), share.lost().stream())
+                .findFirst()
+                .map(lost -> {
+                    String way = share.aliases().entrySet().stream()
+                            .filter(alias -> lost.equals(Name.host(alias.getValue())))
+                            .map(alias -> "at " + alias.getKey())
+                            .findFirst()
+                            .orElseGet(() -> "by 'forward "
+                                    + (lost.kind() == Name.Kind.SERVICE || lost.kind() == Name.Kind.HOST
+                                            ? NetworkName.of(service.service().name() + "@" + network) + ":PORT'"
+                                            : "HOST@" + network + ":PORT:LOCAL_PORT'"));
+                    return (lost.kind() == Name.Kind.SERVICE ? "the service name " : "")
+                            + owners.whyNot(service.identity().key(), lost) + ". Reach "
+                            + NetworkName.of(service.service().name())
+                            + " of network " + network + " " + way;
+                });
+    }
+
+    private boolean isOf(Rule rule, Optional<String> owner) {
+        return owner.isEmpty()
+                || owner.get().equals(owners.networkOf(rule.service().identity().key()));
     }
 
     /**
@@ -175,9 +291,10 @@ public final class DialTable {
 
     /** The service that intercepts this client. */
     public Optional<DialedService> find(Client client) {
+        Optional<String> owner = ownerOf(client);
         for (Object address : addresses(client)) {
             Map<Integer, List<Rule>> nodes = rules.get(address);
-            Rule best = nodes == null ? null : best(nodes, client);
+            Rule best = nodes == null ? null : best(nodes, client, owner);
             if (best != null) {
                 return Optional.of(best.service());
             }
@@ -185,11 +302,11 @@ public final class DialTable {
         return Optional.empty();
     }
 
-    private static @Nullable Rule best(Map<Integer, List<Rule>> nodes, Client client) {
+    private @Nullable Rule best(Map<Integer, List<Rule>> nodes, Client client, Optional<String> owner) {
         Rule best = null;
         for (int node = LEAF | client.destination().getPort(); node > 0; node >>= 1) {
             for (Rule rule : nodes.getOrDefault(node, List.of())) {
-                if (rule.matches(client) && (best == null || BEST.compare(rule, best) < 0)) {
+                if (rule.matches(client) && isOf(rule, owner) && (best == null || BEST.compare(rule, best) < 0)) {
                     best = rule;
                 }
             }
@@ -228,6 +345,7 @@ public final class DialTable {
                 .findFirst()
                 .flatMap(nodes ->
                         nodes.values().stream().map(list -> list.get(0)).min(Comparator.comparingInt(Rule::order)))
+                .filter(rule -> isOf(rule, owners.of(Name.host(Intercept.normalized(name)))))
                 .map(Rule::service);
     }
 }

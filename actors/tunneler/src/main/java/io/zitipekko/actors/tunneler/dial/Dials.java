@@ -94,8 +94,10 @@ public final class Dials {
         counts.incoming().forgetOld(next.identities());
         Map<String, String> problems = new LinkedHashMap<>();
         next.services().forEach(service -> service.problem()
-                .ifPresent(reason ->
-                        problems.put("service " + NetworkName.of(service.name()) + " cannot be intercepted", reason)));
+                .ifPresent(reason -> problems.put(
+                        "service " + NetworkName.of(service.name())
+                                + next.owners().in(service.identity().key()) + " cannot be intercepted",
+                        reason)));
         try (ChangeLog log = new ChangeLog(LOG)) {
             unusable.logNew(log::warn, problems);
         }
@@ -112,7 +114,11 @@ public final class Dials {
                 .orElseGet(() -> refuse(
                         "",
                         client,
-                        new RouteException(RouteErrorCode.GENERIC, "no service intercepts " + client.target())));
+                        new RouteException(
+                                RouteErrorCode.GENERIC,
+                                table.ownerOf(client)
+                                        .map(owner -> client.target() + " " + table.lacks(owner))
+                                        .orElse("no service intercepts " + client.target()))));
     }
 
     private Flow<ByteString, ByteString, Circuit> intercepted(DialedService service, Client client) {
@@ -133,7 +139,11 @@ public final class Dials {
                 .orElseGet(() -> refuse(
                         service,
                         client,
-                        new RouteException(RouteErrorCode.GENERIC, "no policy lets this identity dial it")));
+                        new RouteException(
+                                RouteErrorCode.GENERIC,
+                                table.ownerOf(service)
+                                        .map(owner -> "it " + table.lacks(owner))
+                                        .orElse("no policy lets this identity dial it"))));
     }
 
     /**
@@ -155,7 +165,10 @@ public final class Dials {
 
     private Flow<ByteString, ByteString, Circuit> dial(DialedService service, Client client, String sourceIp) {
         Catalog identity = service.identity().catalog();
-        AppData sent = AppData.of(client).withSource(sourceIp, identity);
+        // The host knows nothing of this machine's aliases.
+        String original = service.share().aliases().get(Intercept.normalized(client.hostname()));
+        AppData sent =
+                AppData.of(original == null ? client : client.at(original)).withSource(sourceIp, identity);
         DialOptions options = service.options();
         return open(
                 service,
@@ -170,6 +183,7 @@ public final class Dials {
     private Flow<ByteString, ByteString, Circuit> open(DialedService service, Dial dial) {
         // The circuit must not keep the whole catalog of this moment alive.
         String name = service.name();
+        String identity = service.identity().key();
         Client client = dial.client();
         OpenCircuits.Right right = new OpenCircuits.Right(
                 service.identity().overlay(), service.service().id(), false);
@@ -194,6 +208,9 @@ public final class Dials {
                     counts.dialed(name);
                     watch.opened();
                 } else {
+                    if (right.identity().isLockout(failure)) {
+                        table.networks().demote(identity);
+                    }
                     String reason = right.identity().reason(failure);
                     counts.outgoing().failed(name, reason);
                     tell(name, client, reason);
@@ -245,7 +262,14 @@ public final class Dials {
                 .serviceName(service.isEmpty() ? null : service)
                 .log(
                         "{}a connection from {} failed: {}{}",
-                        service.isEmpty() ? "" : "service " + NetworkName.of(service) + ": ",
+                        service.isEmpty()
+                                ? ""
+                                : "service " + NetworkName.of(service)
+                                        + table.named(service)
+                                                .map(known -> table.owners()
+                                                        .in(known.identity().key()))
+                                                .orElse("")
+                                        + ": ",
                         from,
                         reason,
                         more));

@@ -7,6 +7,7 @@ import io.zitipekko.actors.tunneler.dns.AddressPool;
 import io.zitipekko.actors.tunneler.dns.NameListener;
 import io.zitipekko.actors.tunneler.dns.NameServer;
 import io.zitipekko.actors.tunneler.dns.WantedNames;
+import io.zitipekko.actors.tunneler.network.Name;
 import io.zitipekko.actors.tunneler.overlay.Circuit;
 import io.zitipekko.actors.tunneler.overlay.Client;
 import io.zitipekko.actors.tunneler.overlay.Protocol;
@@ -20,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Keep;
@@ -69,9 +71,11 @@ final class InterceptedClients {
     /** @param exempt host names that keep their real addresses */
     static WantedNames namesOf(DialTable table, Collection<String> exempt) {
         return WantedNames.of(
-                table.services().stream()
-                        .flatMap(service -> service.intercept().stream())
-                        .flatMap(intercept -> intercept.addresses().stream())
+                Stream.concat(
+                                table.services().stream()
+                                        .flatMap(service -> service.intercept().stream())
+                                        .flatMap(intercept -> intercept.addresses().stream()),
+                                table.owners().enclosed().map(Name::toString))
                         .toList(),
                 exempt);
     }

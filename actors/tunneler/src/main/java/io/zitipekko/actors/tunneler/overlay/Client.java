@@ -21,6 +21,18 @@ public record Client(
         return new Client(protocol, source, destination, hostname, true);
     }
 
+    /** The same client, as if it had dialed this name. */
+    public Client at(String name) {
+        return new Client(
+                protocol,
+                source,
+                destination.isUnresolved()
+                        ? InetSocketAddress.createUnresolved(name, destination.getPort())
+                        : destination,
+                name,
+                guest);
+    }
+
     /** A client that has dialed an IP address. */
     public Client(Protocol protocol, InetSocketAddress source, InetSocketAddress destination) {
         this(protocol, source, destination, "");

@@ -10,18 +10,20 @@ import io.zitipekko.transport.address.AddressRange;
 import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.IpLiteral;
+import io.zitipekko.transport.refusal.NetworkName;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds where forwards lead in one table. A target is the first of these that exists: a service of exactly that name, a service and one
- * of its ports, or an address that the proxy would serve. So a service's name may have colons and dots. Not thread-safe.
+ * of its ports, or an address that the proxy would serve. So a service's name may have colons and dots. After a service or a host, {@code @NETWORK} chooses the network. Not thread-safe.
  */
 final class PortTargets {
     private static final Pattern WITH_PORT = Pattern.compile("(.+):([0-9]{1,5})");
@@ -30,11 +32,24 @@ final class PortTargets {
     private final DialTable table;
     private final AllowList allowed;
     private final String dialer;
+    /** What the engine's table calls a service of this one. */
+    private final Function<DialedService, String> naming;
+
     private @Nullable DialTable addressed;
     private @Nullable DialTable unlimited;
 
     /** @param intercepts whether the table has the services' addresses */
     PortTargets(DialTable table, boolean intercepts, AllowList allowed, String dialer) {
+        this(table, intercepts, allowed, dialer, DialedService::name);
+    }
+
+    private PortTargets(
+            DialTable table,
+            boolean intercepts,
+            AllowList allowed,
+            String dialer,
+            Function<DialedService, String> naming) {
+        this.naming = naming;
         this.table = table;
         this.allowed = allowed;
         this.dialer = dialer;
@@ -46,16 +61,37 @@ final class PortTargets {
         Optional<DialedService> exact =
                 table.named(forward.target()).or(() -> addressed().named(forward.target()));
         if (exact.isPresent()) {
-            return new ServiceReach(exact.get().service()).byName(forward, OptionalInt.empty());
+            return reach(exact.get()).byName(forward, OptionalInt.empty());
         }
         Matcher parts = WITH_PORT.matcher(forward.target());
         boolean hasPort = parts.matches() && Integer.parseInt(parts.group(2)) <= 65_535;
         String first = hasPort ? parts.group(1) : forward.target();
         OptionalInt port = hasPort ? OptionalInt.of(Integer.parseInt(parts.group(2))) : OptionalInt.empty();
         return table.named(first)
-                .map(service -> new ServiceReach(service.service()).byName(forward, port))
+                .map(service -> reach(service).byName(forward, port))
+                .or(() -> table.owners().qualifier(first).map(network -> inNetwork(forward, first, network, port)))
                 .or(() -> host(first).flatMap(host -> byAddress(forward, host, port)))
                 .orElseGet(() -> unknown(forward, first));
+    }
+
+    private ServiceReach reach(DialedService service) {
+        return new ServiceReach(service.service(), naming.apply(service));
+    }
+
+    /** Looks for the host as a machine would that is only in this network. */
+    private Resolution inNetwork(Forward forward, String qualified, String network, OptionalInt port) {
+        String first = qualified.substring(0, qualified.lastIndexOf('@'));
+        PortTargets own = new PortTargets(
+                DialTable.EMPTY.next(table.identitiesOf(network), true, allowed),
+                true,
+                allowed,
+                dialer + " in network " + network,
+                service -> table.named(service.name() + "@" + network)
+                        .map(DialedService::name)
+                        .orElse(service.name() + "@" + network));
+        return host(first)
+                .flatMap(host -> own.byAddress(forward, host, port))
+                .orElseGet(() -> own.unknown(forward, first));
     }
 
     private Resolution unknown(Forward forward, String first) {
@@ -66,6 +102,11 @@ final class PortTargets {
         if (first.contains(":") && (IpLiteral.matches(first) || IpLiteral.matches(forward.target()))) {
             return new Resolution.Unusable(
                     forward.target(), "an IPv6 address needs brackets: write [ADDRESS]:PORT:" + forward.local());
+        }
+        Optional<String> owner = table.ownerOf(first).or(() -> host(first).flatMap(host -> addressed()
+                .ownerOf(ServicePort.client(forward.protocol(), PROGRAM, new HostPort(host, 0)))));
+        if (owner.isPresent()) {
+            return new Resolution.Missing(NetworkName.of(first) + " " + table.lacks(owner.get()));
         }
         return new Resolution.Missing((host(first)
                                 .filter(host -> host.contains(".") || host.contains(":"))
@@ -88,29 +129,40 @@ final class PortTargets {
         HostPort to = new HostPort(host, port.orElse(forward.bind().port()));
         Optional<DialedService> found = find(addressed(), forward.protocol(), to);
         if (found.isPresent()) {
-            return found.map(service -> new ServiceReach(service.service()).byAddress(forward, to));
+            return found.map(service -> reach(service)
+                    .byAddress(forward, new HostPort(service.share().original(host), to.port())));
         }
         Optional<Resolution> blocked = find(unlimited(), forward.protocol(), to)
-                .flatMap(service -> addressed().named(service.name()))
-                .flatMap(
-                        service -> service.blockedBy(allowed).map(why -> new Resolution.Unusable(service.name(), why)));
+                .flatMap(service -> addressed()
+                        .named(service.name()
+                                + table.owners()
+                                        .toName(service.identity().key())
+                                        .map("@"::concat)
+                                        .orElse("")))
+                .flatMap(service ->
+                        service.blockedBy(allowed).map(why -> new Resolution.Unusable(naming.apply(service), why)));
         return blocked.or(() -> atOtherPort(forward, host, port.isEmpty()));
     }
 
     /** @param mayChoose whether the forward names no port. If the host then has only one, that is meant, as for a service */
     private Optional<Resolution> atOtherPort(Forward forward, String host, boolean mayChoose) {
+        Optional<String> owner =
+                addressed().ownerOf(ServicePort.client(forward.protocol(), PROGRAM, new HostPort(host, 0)));
         List<DialedService> having = addressed().services().stream()
+                .filter(service ->
+                        table.owners().toName(service.identity().key()).equals(owner))
                 .filter(service -> service.intercept()
                         .filter(config -> config.has(host) && config.allows(PROGRAM.getAddress()))
                         .isPresent())
                 .toList();
         return having.stream().findFirst().map(service -> {
             Intercept config = service.intercept().orElseThrow();
-            HostPort only = new HostPort(host, config.ports().get(0).low());
+            HostPort only = new HostPort(
+                    service.share().original(host), config.ports().get(0).low());
             boolean hasOne = having.size() == 1
                     && config.ports().size() == 1
                     && config.ports().get(0).high() == only.port();
-            ServiceReach reach = new ServiceReach(service.service());
+            ServiceReach reach = reach(service);
             return mayChoose && hasOne ? reach.byAddress(forward, only) : reach.besides(forward, host);
         });
     }
@@ -122,7 +174,7 @@ final class PortTargets {
     /** An engine that does not intercept reads the addresses only for a forward that needs them. */
     private DialTable addressed() {
         if (addressed == null) {
-            addressed = DialTable.EMPTY.next(table.identities(), true, allowed);
+            addressed = DialTable.of(table.networks()).next(table.identities(), true, allowed);
         }
         return addressed;
     }

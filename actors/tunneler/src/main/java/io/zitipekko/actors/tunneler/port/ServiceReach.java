@@ -33,13 +33,21 @@ public final class ServiceReach {
     private static final int MOST_SHOWN = 3;
 
     private final Service service;
+    /** What this machine calls it. */
+    private final String name;
+
     private final Optional<Intercept> intercept;
     private final List<HostTarget> hosts;
     /** Whether the dialed address chooses the host, as for the machines of an SSH service. */
     private final boolean addressChoosesHost;
 
     public ServiceReach(Service service) {
+        this(service, service.name());
+    }
+
+    ServiceReach(Service service, String name) {
         this.service = service;
+        this.name = name;
         this.intercept = readable(() -> Intercept.read(service.configs()), Optional.empty());
         this.hosts = readable(() -> HostConfigs.read(service.configs()), List.<HostTerminator>of()).stream()
                 .map(HostTerminator::target)
@@ -66,7 +74,7 @@ public final class ServiceReach {
             return unfit.get();
         }
         if (named.isEmpty() && takesOwnAddress(forward)) {
-            return new Resolution.Leads(new ServicePort(service.name(), forward.bind(), Optional.empty()));
+            return new Resolution.Leads(new ServicePort(name, forward.bind(), Optional.empty()));
         }
         List<String> addresses = addresses();
         boolean needsAddress = addressChoosesHost
@@ -82,7 +90,7 @@ public final class ServiceReach {
         boolean hasOne = ports.size() == 1 && ports.get(0).low() == ports.get(0).high();
         int port = named.orElse(hasOne ? ports.get(0).low() : forward.bind().port());
         if (!ports.isEmpty() && ports.stream().noneMatch(range -> range.contains(port))) {
-            return unusable(otherPorts(service.name(), forward));
+            return unusable(otherPorts(name, forward));
         }
         return byAddress(forward, new HostPort(host.orElse("127.0.0.1"), port));
     }
@@ -91,8 +99,7 @@ public final class ServiceReach {
     Resolution byAddress(Forward forward, HostPort to) {
         return unfit(forward)
                 .or(() -> refusal(forward.protocol(), to).map(this::unusable))
-                .orElseGet(
-                        () -> new Resolution.Leads(new ServicePort(service.name(), forward.bind(), Optional.of(to))));
+                .orElseGet(() -> new Resolution.Leads(new ServicePort(name, forward.bind(), Optional.of(to))));
     }
 
     /** For a forward to a host of this service, at a port or with a protocol that it lacks. */
@@ -187,6 +194,6 @@ public final class ServiceReach {
     }
 
     private Resolution unusable(String reason) {
-        return new Resolution.Unusable(service.name(), reason);
+        return new Resolution.Unusable(name, reason);
     }
 }

@@ -7,18 +7,21 @@ import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.actors.tunneler.allow.AllowedAddresses;
 import io.zitipekko.actors.tunneler.dial.DialTable;
 import io.zitipekko.actors.tunneler.dial.DialedService;
+import io.zitipekko.actors.tunneler.network.Name;
 import io.zitipekko.actors.tunneler.overlay.Protocol;
-import io.zitipekko.actors.tunneler.overlay.Service;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.refusal.NetworkName;
 import io.zitipekko.transport.text.Cause;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.IntFunction;
 
 /**
  * The ports that must be open now.
@@ -41,8 +44,16 @@ record WantedPorts(
             DialTable table, boolean intercepts, List<Forward> forwards, PortSettings settings, AllowList allowed) {
         WantedPorts wanted =
                 new WantedPorts(new LinkedHashSet<>(), new HashMap<>(), new HashMap<>(), new LinkedHashMap<>());
-        table.services().stream().map(DialedService::name).distinct().forEach(name -> table.named(name)
-                .ifPresent(service -> wanted.addConfigured(service.service(), settings, allowed)));
+        table.services().stream()
+                .filter(service -> service.service().configs().containsKey(PortSettings.CONFIG))
+                .sorted(Comparator.comparing(service -> table.owners()
+                        .networks()
+                        .indexOf(table.owners().networkOf(service.identity().key()))))
+                .map(DialedService::name)
+                .distinct()
+                .forEach(name -> table.named(name)
+                        .ifPresent(service -> wanted.addConfigured(
+                                service, settings, allowed, port -> taken(table, service, port, forwards))));
         // Until an identity knows its services, every service would seem to be missing.
         if (table.identities().stream()
                 .allMatch(identity -> identity.catalog().problem().isPresent())) {
@@ -86,17 +97,35 @@ record WantedPorts(
         return "service " + NetworkName.of(service) + " is not listening at " + forward.bind();
     }
 
-    private void addConfigured(Service service, PortSettings settings, AllowList allowed) {
-        String config = service.configs().get(PortSettings.CONFIG);
+    /** Why a config may not choose this port: programs that use it may mean another network. */
+    private static Optional<String> taken(DialTable table, DialedService service, int port, List<Forward> forwards) {
+        Optional<Forward> ofUser = forwards.stream()
+                .filter(forward -> table.owners().areSeveral() && forward.bind().port() == port)
+                .filter(forward -> !forward.target().equals(service.name()))
+                .findFirst();
+        if (ofUser.isPresent()) {
+            return Optional.of("local port " + port + " leads to "
+                    + NetworkName.of(ofUser.get().target()));
+        }
+        return table.networks().take(service.identity().key(), Name.port(port))
+                ? Optional.empty()
+                : Optional.of(Name.port(port) + " is kept for another network: see 'networks'");
+    }
+
+    private void addConfigured(
+            DialedService service, PortSettings settings, AllowList allowed, IntFunction<Optional<String>> taken) {
+        String config = service.service().configs().get(PortSettings.CONFIG);
         if (config == null) {
             return;
         }
         try {
             JsonNode json = JSON.readTree(config);
             String binding = settings.bindingFor(json.path("binding").asText(""));
-            AllowedAddresses.blockedPort(binding, allowed).ifPresent(reason -> {
-                throw new IllegalArgumentException(reason);
-            });
+            AllowedAddresses.blockedPort(binding, allowed)
+                    .or(() -> taken.apply(json.path("port").asInt()))
+                    .ifPresent(reason -> {
+                        throw new IllegalArgumentException(reason);
+                    });
             for (JsonNode protocol : json.path("protocols")) {
                 Forward forward = new Forward(
                         service.name(),
@@ -104,7 +133,7 @@ record WantedPorts(
                                 Protocol.of(protocol.asText()).text(),
                                 binding,
                                 json.path("port").asInt()));
-                add(forward, new ServiceReach(service).byName(forward, OptionalInt.empty()));
+                add(forward, new ServiceReach(service.service(), service.name()).byName(forward, OptionalInt.empty()));
             }
         } catch (JsonProcessingException | IllegalArgumentException e) {
             problems.put(service.name(), Cause.text(e));

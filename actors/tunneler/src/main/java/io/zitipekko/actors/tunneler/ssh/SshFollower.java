@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.zitipekko.actors.tunneler.dial.DialTable;
 import io.zitipekko.actors.tunneler.dial.Dials;
+import io.zitipekko.actors.tunneler.network.Owners;
 import io.zitipekko.actors.tunneler.overlay.Overlay;
 import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
 import io.zitipekko.actors.tunneler.overlay.Service;
@@ -198,6 +199,9 @@ public final class SshFollower extends AbstractBehavior<SshFollower.Command> {
         return connected(table).stream()
                 .map(identity -> List.of(
                         identity.key(),
+                        table.owners().areSeveral() ? table.networks().changes() : 0,
+                        table.owners().awaited(),
+                        table.owners().aliased(),
                         identity.catalog().services().stream()
                                 .filter(Service::isSsh)
                                 .toList()))
@@ -234,7 +238,8 @@ public final class SshFollower extends AbstractBehavior<SshFollower.Command> {
                             SshMachines machines = Bodies.read(list, SshMachines.class);
                             now.put(identity.key(), machines);
                             return report(identity.overlay(), machines.host()).exceptionally(failure -> {
-                                problems.add("clients lack this machine's SSH host key: "
+                                problems.add("clients" + table.owners().in(identity.key())
+                                        + " lack this machine's SSH host key: "
                                         + identity.overlay().reason(failure));
                                 return list;
                             });
@@ -262,12 +267,17 @@ public final class SshFollower extends AbstractBehavior<SshFollower.Command> {
     private boolean deliver(Map<String, SshMachines> now, Set<String> problems) {
         try {
             if (!now.isEmpty()) {
+                DialTable table = dials.table();
+                Owners owners = table.owners();
                 client.follow(
-                        now.values().stream()
-                                .flatMap(list -> list.machines().stream())
-                                .flatMap(row -> SshMachine.read(row).stream())
+                        now.keySet().stream()
+                                .sorted(Comparator.comparing(
+                                        key -> owners.networks().indexOf(owners.networkOf(key))))
+                                .flatMap(key -> now.getOrDefault(key, NONE).machines().stream()
+                                        .flatMap(row -> SshMachine.read(row).stream())
+                                        .flatMap(machine -> machine.within(table, key).stream()))
                                 .toList(),
-                        dials.table());
+                        table);
             }
         } catch (IOException | RuntimeException e) {
             problems.add("ssh cannot reach the SSH services: " + Explanation.of(e));

@@ -1,11 +1,15 @@
 package io.zitipekko.actors.tunneler.ssh;
 
+import io.zitipekko.actors.tunneler.dial.DialTable;
+import io.zitipekko.actors.tunneler.network.Name;
+import io.zitipekko.actors.tunneler.network.Owners;
 import io.zitipekko.bodies.SshMachines;
 import io.zitipekko.bodies.SshOffer;
 import io.zitipekko.transport.ssh.SshNames;
 import io.zitipekko.transport.ssh.SshPublicKey;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -40,12 +44,29 @@ public record SshMachine(
                 : Optional.empty();
     }
 
+    /** This machine without the names of other networks. Empty if no address leads to it. */
+    Optional<SshMachine> within(DialTable table, String identity) {
+        Owners owners = table.owners();
+        Predicate<String> own = name -> table.networks().take(identity, Name.host(name));
+        Optional<String> alias = owners.alias(identity, address).filter(SshNames::isName);
+        List<String> left =
+                Stream.concat(names.stream().filter(own), alias.stream()).toList();
+        String called = owners.mayUse(identity, Name.service(service))
+                        || (ask && owners.of(Name.service(service)).isEmpty())
+                ? service
+                : service + "@" + owners.networkOf(identity);
+        return Optional.of(address)
+                .filter(own)
+                .or(() -> alias)
+                .map(at -> new SshMachine(called, user, ask, at, left, keys));
+    }
+
     boolean isUsable() {
         return !ask && !keys.isEmpty();
     }
 
     String howToAsk(boolean needsSudo) {
         return "To log in as " + user + ", ask for access in the portal, or with: " + (needsSudo ? "sudo " : "")
-                + "ziti-pekko request " + service + " --for 1h --reason TEXT";
+                + "ziti-pekko request " + service.replace("@", " --network ") + " --for 1h --reason TEXT";
     }
 }

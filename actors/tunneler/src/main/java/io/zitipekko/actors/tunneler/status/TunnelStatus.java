@@ -32,6 +32,8 @@ public record TunnelStatus(
      * @param displayName the owner and host of a person's device, and otherwise the name
      * @param problem why it can use no service
      * @param verified the names of its services that require verified connections
+     * @param network empty unless the machine is in several
+     * @param shared for each name of its services that belongs to another network, a sentence with the way to the service
      */
     public record Identity(
             String key,
@@ -40,7 +42,26 @@ public record TunnelStatus(
             String problem,
             List<Dialed> dialed,
             List<Hosted> hosted,
-            List<String> verified) {}
+            List<String> verified,
+            String network,
+            List<String> shared) {
+        /** Of a machine in one network. */
+        public Identity(
+                String key,
+                String name,
+                String displayName,
+                String problem,
+                List<Dialed> dialed,
+                List<Hosted> hosted,
+                List<String> verified) {
+            this(key, name, displayName, problem, dialed, hosted, verified, "", List.of());
+        }
+
+        /** Such as " in network acme", if a message must name it. */
+        public String inNetwork() {
+            return network.isEmpty() ? "" : " in network " + network;
+        }
+    }
 
     /**
      * A service that an identity may dial.

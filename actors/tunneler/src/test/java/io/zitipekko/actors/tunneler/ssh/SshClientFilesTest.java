@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.actors.tunneler.dial.DialTable;
+import io.zitipekko.actors.tunneler.network.Membership;
+import io.zitipekko.actors.tunneler.network.Networks;
 import io.zitipekko.actors.tunneler.overlay.Catalog;
 import io.zitipekko.actors.tunneler.overlay.Overlay;
 import io.zitipekko.actors.tunneler.overlay.Rank;
@@ -12,6 +14,7 @@ import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
 import io.zitipekko.actors.tunneler.overlay.Service;
 import io.zitipekko.transport.ssh.SshPublicKey;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +52,25 @@ final class SshClientFilesTest {
                 .startsWith(
                         "Match host db1.ziti user root\n  ProxyCommand echo To log in as root, ask for access in the portal, or with: ziti-pekko request db1-root");
         assertThat(FILES.knownHosts(machines)).isEqualTo("db1.ziti " + KEYS.get(0) + "\n");
+    }
+
+    @Test
+    void anotherNetworkGetsNeitherTheNameOfAMachineNorAKeyForIt() {
+        Networks networks = new Networks(InstantSource.system());
+        networks.follow(
+                List.of(
+                        new Membership("a", List.of("a"), List.of("work.test:443")),
+                        new Membership("b", List.of("b"), List.of("other.test:443"))),
+                false);
+        networks.claim(Map.of("a", List.of(), "b", List.of()));
+        DialTable table = DialTable.of(networks).next(List.of(), true, AllowList.OPEN);
+        assertThat(WEB.within(table, "a")).map(SshMachine::names).contains(WEB.names());
+
+        assertThat(WEB.within(table, "b")).isEmpty();
+        assertThat(new SshMachine("own", "deploy", false, "own.ziti", List.of("git.ziti", "own.ziti"), WEB.keys())
+                        .within(table, "b"))
+                .map(SshMachine::names)
+                .contains(List.of("own.ziti"));
     }
 
     @Test

@@ -1,0 +1,374 @@
+package io.zitipekko.actors.tunneler.network;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The networks of an engine's identities, and the names of each. Thread-safe, and no method blocks.
+ *
+ * <p>A name belongs to the first network that offers it, unless a wildcard or range of another network includes it already. It stays there
+ * while that network is away, has withdrawn it or refuses the identity. Only {@link #move} and leaving the network change that.
+ */
+public final class Networks {
+    /** How long a network that has never listed its services is awaited, so that the faster login does not decide who gets a name. */
+    static final Duration GRACE = Duration.ofSeconds(10);
+
+    /** Of each network. Beyond it, the oldest names that it no longer offers are forgotten. */
+    static final int MOST_WITHDRAWN = 20_000;
+
+    /** A network while the engine runs. */
+    private static final class Joined {
+        Network network;
+        boolean listed;
+        final Set<String> aliased;
+
+        @Nullable
+        Instant awaitedUntil;
+
+        Joined(Network network) {
+            this.network = network;
+            this.listed = network.listed();
+            this.aliased = new LinkedHashSet<>(network.aliased());
+        }
+
+        String name() {
+            return network.name();
+        }
+    }
+
+    private record Offer(Joined by, Name name, int exactness) {}
+
+    private final InstantSource clock;
+    private final List<Joined> joined = new ArrayList<>();
+    private final Map<Name, String> owners = new LinkedHashMap<>();
+
+    /** The identities that have failed, the latest last. */
+    private final List<String> demoted = new ArrayList<>();
+
+    private Runnable store = () -> {};
+    private Runnable onOutdated = () -> {};
+    private long changes;
+
+    public Networks(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    /**
+     * Takes up what an earlier run has {@linkplain #all stored}. Call it first.
+     *
+     * @param store is told whenever there is something new to store. It must not block
+     */
+    public synchronized void restore(List<Network> stored, Runnable store) {
+        for (Network network : stored) {
+            joined.add(new Joined(network));
+            network.names()
+                    .forEach(text -> Name.ofStored(text).ifPresent(name -> owners.putIfAbsent(name, network.name())));
+        }
+        this.store = store;
+    }
+
+    /** In the order in which the machine has joined them. */
+    public synchronized List<Network> all() {
+        Map<String, List<String>> names = owners.entrySet().stream()
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getValue,
+                        Collectors.mapping(name -> name.getKey().stored(), Collectors.toList())));
+        return joined.stream()
+                .map(each -> new Network(
+                        each.name(),
+                        each.network.identities(),
+                        each.network.roots(),
+                        each.network.controllers(),
+                        each.listed,
+                        each.network.older(),
+                        names.getOrDefault(each.name(), List.of()),
+                        List.copyOf(each.aliased)))
+                .toList();
+    }
+
+    /** @param listener is told whenever {@link #changes} grows. It must not block */
+    public synchronized void whenOutdated(Runnable listener) {
+        onOutdated = listener;
+    }
+
+    /** An identity that its network refuses keeps its last services. So it must give way to the others of that network. */
+    public synchronized void demote(String identity) {
+        boolean hasPeers = find(network ->
+                        network.identities().size() > 1 && network.identities().contains(identity))
+                .isPresent();
+        if (hasPeers && (demoted.isEmpty() || !demoted.get(demoted.size() - 1).equals(identity))) {
+            demoted.remove(identity);
+            demoted.add(identity);
+            changes++;
+            onOutdated.run();
+        }
+    }
+
+    /** Of the identities that may dial a service, that with the lowest rank does. */
+    public synchronized Map<String, Integer> ranks() {
+        return demoted.stream().collect(Collectors.toMap(key -> key, key -> demoted.indexOf(key) + 1));
+    }
+
+    /** Grows whenever the same offers could give another table. */
+    public synchronized long changes() {
+        return changes;
+    }
+
+    /**
+     * Sorts these identities into networks, and forgets each network that has none left.
+     *
+     * @param older whether the new ones among them may have had names that are not recorded
+     */
+    public synchronized void follow(List<Membership> identities, boolean older) {
+        List<Network> before = joined.stream().map(each -> each.network).toList();
+        Map<Joined, List<Membership>> members = new HashMap<>();
+        for (Membership identity : identities) {
+            find(network -> network.keeps(identity))
+                    .or(() -> find(network -> network.admits(identity)))
+                    .or(() -> identity.isUnreadable() ? Optional.empty() : Optional.of(add(identity, older)))
+                    .ifPresent(own -> members.computeIfAbsent(own, first -> new ArrayList<>())
+                            .add(identity));
+        }
+        demoted.retainAll(identities.stream().map(Membership::key).toList());
+        members.forEach((own, all) -> own.network = withMembers(own.network, all));
+        List.copyOf(joined).stream()
+                .filter(own -> !members.containsKey(own))
+                .forEach(left -> forget(left, members.keySet()));
+        if (!before.equals(joined.stream().map(each -> each.network).toList())) {
+            changed();
+        }
+    }
+
+    private Optional<Joined> find(Predicate<Network> wanted) {
+        return joined.stream().filter(each -> wanted.test(each.network)).findFirst();
+    }
+
+    private Joined add(Membership identity, boolean older) {
+        String proposed = identity.proposedName();
+        String name = Stream.iterate(1, number -> number + 1)
+                .map(number -> number == 1 ? proposed : proposed + "-" + number)
+                .filter(free -> find(network -> network.name().equals(free)).isEmpty())
+                .findFirst()
+                .orElseThrow();
+        Joined added = new Joined(new Network(
+                name, List.of(), identity.roots(), identity.controllers(), false, older, List.of(), List.of()));
+        joined.add(added);
+        return added;
+    }
+
+    private static Network withMembers(Network network, List<Membership> members) {
+        List<Membership> readable =
+                members.stream().filter(member -> !member.isUnreadable()).toList();
+        return new Network(
+                network.name(),
+                members.stream().map(Membership::key).toList(),
+                readable.isEmpty()
+                        ? network.roots()
+                        : readable.get(readable.size() - 1).roots(),
+                readable.isEmpty()
+                        ? network.controllers()
+                        : readable.stream()
+                                .flatMap(member -> member.controllers().stream())
+                                .distinct()
+                                .toList(),
+                network.listed(),
+                network.older(),
+                network.names(),
+                network.aliased());
+    }
+
+    /** A network that was reinstalled at the same address takes over the place, the name and the names of the former one. */
+    private void forget(Joined left, Set<Joined> staying) {
+        Optional<Joined> successor = joined.stream()
+                .skip(joined.indexOf(left) + 1L)
+                .filter(other -> staying.contains(other) && left.network.isAt(other.network.controllers()))
+                .findFirst();
+        if (successor.isEmpty()) {
+            joined.remove(left);
+            owners.values().removeIf(left.name()::equals);
+            return;
+        }
+        Joined next = successor.get();
+        Network now = next.network;
+        owners.replaceAll((name, owner) -> owner.equals(now.name()) ? left.name() : owner);
+        next.network = new Network(
+                left.name(),
+                now.identities(),
+                now.roots(),
+                now.controllers(),
+                now.listed(),
+                false,
+                List.of(),
+                List.of());
+        next.listed |= left.listed;
+        next.aliased.addAll(left.aliased);
+        joined.remove(next);
+        joined.set(joined.indexOf(left), next);
+    }
+
+    /**
+     * Gives each name that has no owner to the network that offers it.
+     *
+     * @param offers those of each identity that has listed its services, by its key
+     */
+    public synchronized Owners claim(Map<String, List<Name>> offers) {
+        Map<Joined, Set<Name>> offered = new LinkedHashMap<>();
+        for (Joined each : joined) {
+            each.network.identities().stream().filter(offers::containsKey).forEach(key -> offered.computeIfAbsent(
+                            each, first -> new LinkedHashSet<>())
+                    .addAll(offers.get(key)));
+        }
+        boolean news = offered.keySet().stream().anyMatch(each -> !each.listed);
+        offered.keySet().forEach(each -> each.listed = true);
+        Map<String, String> awaited = new HashMap<>();
+        offered.keySet().forEach(each -> awaitedBy(each).ifPresent(other -> awaited.put(each.name(), other.name())));
+        int known = owners.size();
+        // Of the names that come together, the more exact one wins, as within a network.
+        offered.entrySet().stream()
+                .filter(each -> !awaited.containsKey(each.getKey().name()))
+                .flatMap(each -> each.getValue().stream()
+                        .filter(name -> !owners.containsKey(name))
+                        .map(name -> new Offer(each.getKey(), name, name.exactness())))
+                .sorted(Comparator.comparing(
+                                (Offer offer) -> !offer.by().network.older())
+                        .thenComparing(Offer::exactness, Comparator.reverseOrder()))
+                .forEachOrdered(offer -> give(offer.by(), offer.name()));
+        news |= owners.size() > known;
+        for (Map.Entry<Joined, Set<Name>> each : offered.entrySet()) {
+            for (Name name : each.getValue()) {
+                news |= giveAlias(each.getKey(), name);
+            }
+            forgetWithdrawn(each.getKey(), each.getValue());
+        }
+        if (news) {
+            store.run();
+        }
+        return snapshot(awaited);
+    }
+
+    /** Like {@link #claim}, for a name that is not among the addresses of a service. Returns whether the identity may use it. */
+    public synchronized boolean take(String identity, Name name) {
+        Optional<Joined> own = find(network -> network.identities().contains(identity));
+        if (own.isPresent() && !owners.containsKey(name) && awaitedBy(own.get()).isEmpty() && give(own.get(), name)) {
+            store.run();
+        }
+        return joined.size() < 2
+                || own.filter(its -> its.name().equals(owners.get(name))).isPresent();
+    }
+
+    private boolean give(Joined to, Name name) {
+        boolean free = joined.size() < 2
+                || Owners.ownerIn(owners, name).orElse(to.name()).equals(to.name());
+        return free && owners.putIfAbsent(name, to.name()) == null;
+    }
+
+    /** Returns whether the name has got one now. A wildcard for the whole domain of the aliases does not prevent it. */
+    private boolean giveAlias(Joined to, Name name) {
+        Predicate<Name> ofAnother =
+                wider -> !owners.getOrDefault(wider, to.name()).equals(to.name());
+        if (joined.size() < 2
+                || name.kind() != Name.Kind.HOST
+                || to.aliased.contains(name.text())
+                || Owners.ownerIn(owners, name).orElse(to.name()).equals(to.name())) {
+            return false;
+        }
+        Optional<Name> alias = Owners.aliasIn(to.name(), name.text())
+                .map(Name::host)
+                .filter(free -> !owners.containsKey(free)
+                        && free.andWider()
+                                .filter(wider -> !wider.text().equals(Owners.DOMAIN))
+                                .noneMatch(ofAnother));
+        alias.ifPresent(free -> {
+            owners.put(free, to.name());
+            to.aliased.add(name.text());
+        });
+        return alias.isPresent();
+    }
+
+    private void forgetWithdrawn(Joined of, Set<Name> offered) {
+        if (owners.size() > MOST_WITHDRAWN) {
+            List<Name> withdrawn = owners.entrySet().stream()
+                    .filter(name -> name.getValue().equals(of.name()) && !offered.contains(name.getKey()))
+                    .map(Map.Entry::getKey)
+                    .toList();
+            withdrawn.subList(0, Math.max(0, withdrawn.size() - MOST_WITHDRAWN)).forEach(owners::remove);
+            of.aliased.removeIf(host -> Owners.aliasIn(of.name(), host)
+                    .map(Name::host)
+                    .filter(owners::containsKey)
+                    .isEmpty());
+        }
+    }
+
+    /** An earlier network whose names were never recorded may have any of them, so it is awaited without an end. */
+    private Optional<Joined> awaitedBy(Joined waiting) {
+        List<Joined> unknown = joined.stream()
+                .filter(other -> !other.listed && !other.equals(waiting))
+                .toList();
+        unknown.stream()
+                .filter(other -> other.awaitedUntil == null)
+                .forEach(other -> other.awaitedUntil = clock.instant().plus(GRACE));
+        return unknown.stream()
+                .filter(other ->
+                        isInGrace(other) || (other.network.older() && joined.indexOf(other) < joined.indexOf(waiting)))
+                .findFirst();
+    }
+
+    private boolean isInGrace(Joined other) {
+        return !other.listed && other.awaitedUntil != null && clock.instant().isBefore(other.awaitedUntil);
+    }
+
+    private Owners snapshot(Map<String, String> awaited) {
+        Map<String, String> ofIdentities = new HashMap<>();
+        joined.forEach(each -> each.network.identities().forEach(key -> ofIdentities.put(key, each.name())));
+        return new Owners(
+                joined.stream().map(Joined::name).toList(),
+                ofIdentities,
+                joined.size() < 2 ? Map.of() : new HashMap<>(owners),
+                joined.stream().collect(Collectors.toMap(Joined::name, each -> new HashSet<>(each.aliased))),
+                awaited,
+                !awaited.isEmpty() && joined.stream().anyMatch(this::isInGrace));
+    }
+
+    /** Gives these names to a network, whoever has them or their wildcard. */
+    public synchronized void move(Collection<Name> names, String network) {
+        if (find(known -> known.name().equals(network)).isPresent()) {
+            names.forEach(name -> owners.put(name, network));
+            changed();
+        }
+    }
+
+    /** No network waits any longer for one that has never listed its services. */
+    public synchronized void awaitNone() {
+        joined.forEach(each -> each.listed = true);
+        changed();
+    }
+
+    /** The recorded names that a user means by this text. */
+    public synchronized List<Name> called(String text) {
+        return owners.keySet().stream()
+                .filter(name -> name.toString().equals(text))
+                .toList();
+    }
+
+    private void changed() {
+        changes++;
+        store.run();
+        onOutdated.run();
+    }
+}

@@ -1,0 +1,156 @@
+package io.zitipekko.command.tunnel;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.actors.tunneler.config.Intercept;
+import io.zitipekko.actors.tunneler.dial.DialTable;
+import io.zitipekko.actors.tunneler.dial.DialedService;
+import io.zitipekko.actors.tunneler.network.Name;
+import io.zitipekko.actors.tunneler.network.Network;
+import io.zitipekko.actors.tunneler.status.MachineProblems;
+import io.zitipekko.actors.tunneler.status.TunnelStatus;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.local.NetworkRow;
+import io.zitipekko.command.local.OwnServices;
+import io.zitipekko.command.run.Foreground;
+import io.zitipekko.node.agent.TunnelerSocket;
+import io.zitipekko.transport.address.AddressRange;
+import io.zitipekko.transport.refusal.NetworkName;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Answers the requests of {@code networks}, and those that must choose among the networks. Blocks. */
+record NetworkRequests(RunningTunnel tunnel) {
+
+    private DialTable table() {
+        return tunnel.engine().dials().table();
+    }
+
+    /**
+     * Asks each network whether it serves its identities.
+     *
+     * @param service may be empty
+     */
+    List<NetworkRow> rows(String service) {
+        List<TunnelStatus.Identity> checked = Foreground.await(
+                        tunnel.engine().checked(CompletableFuture.completedStage(MachineProblems.NONE)))
+                .identities();
+        Set<String> connected = checked.stream()
+                .filter(identity -> identity.problem().isEmpty())
+                .map(TunnelStatus.Identity::key)
+                .collect(Collectors.toSet());
+        List<Network> all = tunnel.engine().networks().all();
+        Optional<String> owner = table().ownerOf(service);
+        // A network that is away may be the one that the user means.
+        boolean searches = !service.isEmpty()
+                && owner.isEmpty()
+                && all.size() > 1
+                && all.stream().noneMatch(network -> Collections.disjoint(network.identities(), connected));
+        return all.stream()
+                .map(network -> {
+                    List<TunnelStatus.Identity> own = checked.stream()
+                            .filter(identity -> network.identities().contains(identity.key()))
+                            .toList();
+                    List<String> working = network.identities().stream()
+                            .filter(connected::contains)
+                            .toList();
+                    return new NetworkRow(
+                            network.name(),
+                            network.address(),
+                            network.identities(),
+                            working,
+                            own.stream()
+                                    .map(TunnelStatus.Identity::problem)
+                                    .filter(problem -> !problem.isEmpty())
+                                    .findFirst()
+                                    .orElse(""),
+                            own.stream()
+                                    .flatMap(identity -> identity.shared().stream())
+                                    .toList(),
+                            searches ? mayAskFor(working, service::equals) : owner.equals(Optional.of(network.name())));
+                })
+                .toList();
+    }
+
+    /** Whether any identity may ask for a service with such a name, or such a {@code NAME@NETWORK}. */
+    boolean mayAskFor(Predicate<String> service) {
+        DialTable table = table();
+        return table.identities().stream()
+                .filter(identity -> identity.catalog().problem().isEmpty())
+                .anyMatch(identity -> mayAskFor(
+                        List.of(identity.key()),
+                        name -> service.test(name)
+                                || service.test(name + "@" + table.owners().networkOf(identity.key()))));
+    }
+
+    private boolean mayAskFor(List<String> identities, Predicate<String> service) {
+        return identities.stream()
+                .flatMap(identity -> tunnel.logins().context(identity).stream())
+                .flatMap(OwnServices::requestable)
+                .anyMatch(row -> service.test(row.path("name").asText()));
+    }
+
+    /** Returns the names that had another owner, or none. Either all move, or none. */
+    List<String> move(JsonNode request, TunnelerSocket.Sender sender) {
+        if (sender == TunnelerSocket.Sender.OTHER) {
+            throw new CommandFailure("only root and the owner of the machine's tunneler move its names: use sudo");
+        }
+        DialTable table = table();
+        String network = request.path("network").asText();
+        if (!table.owners().networks().contains(network)) {
+            throw new CommandFailure("this machine is in no network '" + network + "': 'networks' lists them");
+        }
+        List<String> given =
+                request.path("names").valueStream().map(JsonNode::asText).toList();
+        List<DialedService> offered = table.offered().stream()
+                .filter(service ->
+                        table.owners().networkOf(service.identity().key()).equals(network))
+                .toList();
+        if (given.isEmpty()
+                && table.identitiesOf(network).stream()
+                        .allMatch(identity -> identity.catalog().problem().isPresent())) {
+            throw new CommandFailure(
+                    "network " + network + " is not connected, so its names are unknown: name those to move");
+        }
+        Stream<Name> wanted = given.isEmpty()
+                ? offered.stream().flatMap(DialedService::names)
+                : given.stream().flatMap(text -> meant(text, offered, network).stream());
+        List<Name> moving = wanted.distinct()
+                .filter(name -> table.owners().areSeveral()
+                        && !network.equals(table.owners().names().get(name)))
+                .toList();
+        if (given.isEmpty()) {
+            tunnel.engine().networks().awaitNone();
+        }
+        Foreground.await(tunnel.engine().move(moving, network));
+        tunnel.networks().flush();
+        return moving.stream()
+                .map(name ->
+                        name.kind() == Name.Kind.SERVICE ? "service " + NetworkName.of(name.text()) : name.toString())
+                .toList();
+    }
+
+    /** A name that the network does not offer now can move too, if any network has had it. */
+    private List<Name> meant(String text, List<DialedService> offered, String network) {
+        String address =
+                AddressRange.tryParse(text).map(AddressRange::toString).orElseGet(() -> Intercept.normalized(text));
+        return Stream.of(
+                        offered.stream()
+                                .filter(service ->
+                                        service.name().equals(text) || (service.name() + "@" + network).equals(text))
+                                .flatMap(DialedService::names),
+                        offered.stream().flatMap(DialedService::names).filter(name -> name.toString()
+                                .equals(address)),
+                        Stream.of(text, address).flatMap(each -> tunnel.engine().networks().called(each).stream()))
+                .map(Stream::toList)
+                .filter(names -> !names.isEmpty())
+                .findFirst()
+                .orElseThrow(() -> new CommandFailure("network " + network + " has no service or address '" + text
+                        + "': 'networks' shows the names that it shares with others"));
+    }
+}

@@ -1,0 +1,103 @@
+package io.zitipekko.command.up;
+
+import io.zitipekko.actors.tunneler.network.Name;
+import io.zitipekko.actors.tunneler.network.Network;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
+import io.zitipekko.command.TerminalText;
+import io.zitipekko.pki.FileOwner;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * What {@code down --forget} does with some of a home's identities, while the others stay. A running tunneler notices that their files are
+ * gone. Blocks.
+ */
+record Departure(UpHome home, Optional<String> network, Optional<Path> identity) {
+
+    /**
+     * Does nothing if all identities are meant, because the whole home must go then.
+     *
+     * @throws CommandFailure if the home is in several networks, and none is chosen
+     */
+    void leavePart() throws IOException {
+        List<Network> all = home.networks();
+        List<Path> chosen = chosen(all);
+        if (chosen.containsAll(home.identityFiles())) {
+            return;
+        }
+        Optional<Network> left = all.stream()
+                .filter(each -> each.identities().stream().map(Path::of).allMatch(chosen::contains))
+                .findFirst();
+        for (Path file : chosen) {
+            UpIdentityFile own = new UpIdentityFile(file);
+            String name = all.stream()
+                    .filter(each -> each.identities().contains(file.toString()))
+                    .map(each -> "Network " + each)
+                    .findFirst()
+                    .orElse("Its network");
+            new UpKeys(home).urlIn(file).ifPresent(DownCommand::printKeptKey);
+            // Root loads no identity of another user, because it can name a PKCS #11 driver.
+            boolean deleted = FileOwner.refusal(home.folder()).isEmpty() && own.leave();
+            own.delete();
+            Invocation.out()
+                    .println(TerminalText.line("The key in " + file + " is deleted. " + outcome(name, deleted)));
+        }
+        left.ifPresent(gone ->
+                printRest(all.stream().filter(other -> !other.equals(gone)).toList(), gone));
+    }
+
+    static String outcome(String network, boolean deleted) {
+        return network
+                + (deleted
+                        ? " no longer lists this device."
+                        : " still lists this machine, until an administrator deletes it.");
+    }
+
+    private static void printRest(List<Network> rest, Network gone) {
+        if (!rest.isEmpty()) {
+            Invocation.out()
+                    .println("This machine stays in "
+                            + rest.stream().map(Network::name).collect(Collectors.joining(", "))
+                            + ". The names of " + gone.name() + " are free: one that another network has too"
+                            + rest.stream()
+                                    .flatMap(other -> other.aliased().stream())
+                                    .filter(host -> gone.has(Name.host(host)))
+                                    .findFirst()
+                                    .map(host -> ", such as " + host + ",")
+                                    .orElse("")
+                            + " leads there from now on, also from a local port.");
+        }
+    }
+
+    private List<Path> chosen(List<Network> all) {
+        String known = all.stream().map(Network::toString).collect(Collectors.joining(", "));
+        if (identity.isPresent()) {
+            Path given = identity.get();
+            return List.of(home.identityFiles().stream()
+                    .filter(file -> file.equals(given.toAbsolutePath().normalize()) || given.equals(file.getFileName()))
+                    .findFirst()
+                    .orElseThrow(() -> new CommandFailure(
+                            given + " is no identity in " + home.identities() + ": 'networks' lists them")));
+        }
+        if (network.isPresent()) {
+            return all.stream()
+                    .filter(each -> each.isCalled(network.get()))
+                    .findFirst()
+                    .orElseThrow(() -> new CommandFailure("this machine is in no network '" + network.get() + "'"
+                            + (all.isEmpty() ? "" : " (expected: " + known + ")")))
+                    .identities()
+                    .stream()
+                    .map(Path::of)
+                    .toList();
+        }
+        if (all.size() > 1) {
+            throw new CommandFailure("nothing was changed, because this machine is in " + all.size() + " networks: "
+                    + known + ". Add --network NAME to leave one, or --all to leave them all");
+        }
+        return home.identityFiles();
+    }
+}
