@@ -45,7 +45,7 @@ record CurrentReads(Model model, ControllerCluster cluster, Timers timers) {
                         throw refusal();
                     }
                     return CompletableFuture.completedStage(deadline)
-                            .thenComposeAsync(same -> await(asksQuorum, same), timers.after(PAUSE));
+                            .thenComposeAsync(same -> await(asksQuorum, same), timers.inlineAfter(PAUSE));
                 });
     }
 

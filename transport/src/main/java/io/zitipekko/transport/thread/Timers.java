@@ -65,6 +65,11 @@ public abstract sealed class Timers permits SystemTimers, ProcessTimers {
         return task -> once(delay, task);
     }
 
+    /** Like {@link #after}, but on the timer's own thread, so that many waiting requests start no threads. A task must never block. */
+    public final Executor inlineAfter(Duration delay) {
+        return task -> set(delay, task, () -> {});
+    }
+
     private final class Task implements Timer {
         private final Runnable work;
         private final @Nullable Duration pause;

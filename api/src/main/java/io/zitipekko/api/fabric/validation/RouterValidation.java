@@ -97,7 +97,7 @@ final class RouterValidation<R extends MessageLite> implements ManagementRequest
                 .thenCompose(first -> check.agrees(first) || !again
                         ? CompletableFuture.completedFuture(first)
                         : CompletableFuture.runAsync(
-                                        () -> {}, context.api().timers().after(SECOND_LOOK))
+                                        () -> {}, context.api().timers().inlineAfter(SECOND_LOOK))
                                 .thenComposeAsync(
                                         later -> check.check(router),
                                         context.api().handlers()))

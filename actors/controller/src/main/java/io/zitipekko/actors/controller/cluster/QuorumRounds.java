@@ -34,7 +34,7 @@ public final class QuorumRounds {
     }
 
     private CompletionStage<Boolean> begin() {
-        timers.once(PAUSE, this::pauseEnded);
+        timers.inlineAfter(PAUSE).execute(this::pauseEnded);
         return cluster.confirmCurrent();
     }
 

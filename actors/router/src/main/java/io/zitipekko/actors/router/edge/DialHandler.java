@@ -227,7 +227,8 @@ final class DialHandler {
                     if (delay.isEmpty()) {
                         return CompletableFuture.failedFuture(failure);
                     }
-                    Executor later = parts.timers().after(delay.get());
+                    // Asking does not block, so the timer's own thread does it.
+                    Executor later = parts.timers().inlineAfter(delay.get());
                     return CompletableFuture.supplyAsync(
                                     () -> ask(dial, ControllerPreference.MOST_RESPONSIVE, circuitRequest), later)
                             .thenCompose(Function.identity());

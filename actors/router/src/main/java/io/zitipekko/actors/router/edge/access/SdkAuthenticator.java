@@ -106,7 +106,7 @@ public final class SdkAuthenticator {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         Duration pause = left.compareTo(AGAIN) < 0 ? left : AGAIN;
-        return CompletableFuture.runAsync(() -> {}, parts.timers().after(pause))
+        return CompletableFuture.runAsync(() -> {}, parts.timers().inlineAfter(pause))
                 .thenComposeAsync(later -> accessToken(token, leaf, presented, left.minus(pause)), parts.executor());
     }
 
