@@ -95,12 +95,12 @@ final class Laptop implements AutoCloseable {
         return host.attempt("getent ahostsv4 " + name).output().split(" ", 2)[0];
     }
 
-    /** Gives up IPv4, also for the name server. Returns the gateway's IPv6 address. */
-    String moveToIpv6Only() {
-        gateway.run("ip address add 2001:db8:6::1/64 dev eth0");
+    /** Gives up IPv4. The gateway's name server is then at 2001:db8:6::1 and at fe80::1. */
+    void moveToIpv6Only(String nameServer) {
+        gateway.run("ip address add 2001:db8:6::1/64 dev eth0; ip address add fe80::1/64 dev eth0");
         host.run("ip -4 address flush dev eth0; ip address add 2001:db8:6::10/64 dev eth0;"
                 + " ip -6 route replace default via 2001:db8:6::1");
-        return "2001:db8:6::1";
+        host.run("echo 'nameserver " + nameServer + "' >/etc/resolv.conf");
     }
 
     /** The first address that a program such as Node.js tries, or an error. */

@@ -4,6 +4,8 @@ import static io.zitipekko.actors.tunneler.intercept.Laptop.ask;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import io.zitipekko.actors.tunneler.namespace.Lab;
 import io.zitipekko.overlay.Running;
 import java.time.Duration;
@@ -64,10 +66,11 @@ final class NewNetworkIT {
         }
     }
 
-    @Test
-    void programsFindServicesOnANetworkWithIpv6OnlyUntilTheTunnelerIsKilled() {
+    @ParameterizedTest
+    @ValueSource(strings = {"2001:db8:6::1", "fe80::1%eth0"})
+    void programsFindServicesOnANetworkWithIpv6OnlyUntilTheTunnelerIsKilled(String nameServer) {
         laptop.up();
-        laptop.host.run("echo 'nameserver " + laptop.moveToIpv6Only() + "' >/etc/resolv.conf");
+        laptop.moveToIpv6Only(nameServer);
 
         await().atMost(PATIENCE).untilAsserted(() -> assertThat(laptop.test()).startsWith(Laptop.ALL_WELL));
         assertThat(laptop.configuredAddress("web.ziti")).startsWith("100.");
@@ -85,7 +88,7 @@ final class NewNetworkIT {
 
     @Test
     void theSelfTestFailsWhereProgramsAskForNoIpv4Address() {
-        laptop.host.run("echo 'nameserver " + laptop.moveToIpv6Only() + "' >/etc/resolv.conf");
+        laptop.moveToIpv6Only("2001:db8:6::1");
         // The tunneler's 'ip' then adds an address that glibc does not count.
         laptop.host.run(
                 """
