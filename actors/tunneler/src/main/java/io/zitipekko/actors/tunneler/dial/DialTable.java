@@ -19,7 +19,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -335,17 +334,5 @@ public final class DialTable {
             domains.add(new Domain(name.substring(dot + 1)));
         }
         return domains;
-    }
-
-    /** A service with the longest wildcard above this name, at any port. Its host can look up names there. */
-    public Optional<DialedService> ofWildcard(String name) {
-        return domainsOf(Intercept.normalized(name)).stream()
-                .map(rules::get)
-                .filter(Objects::nonNull)
-                .findFirst()
-                .flatMap(nodes ->
-                        nodes.values().stream().map(list -> list.get(0)).min(Comparator.comparingInt(Rule::order)))
-                .filter(rule -> isOf(rule, owners.of(Name.host(Intercept.normalized(name)))))
-                .map(Rule::service);
     }
 }

@@ -9,9 +9,11 @@ import io.zitipekko.actors.tunneler.dial.Dials;
 import io.zitipekko.actors.tunneler.dns.NameListener;
 import io.zitipekko.actors.tunneler.dns.WantedNames;
 import io.zitipekko.actors.tunneler.dns.Zones;
+import io.zitipekko.actors.tunneler.network.Name;
 import io.zitipekko.actors.tunneler.overlay.Circuit;
 import io.zitipekko.bodies.destination.Addresses;
 import io.zitipekko.bodies.destination.HostTarget;
+import io.zitipekko.transport.address.AddressRange;
 import io.zitipekko.transport.address.AddressText;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -53,7 +55,7 @@ final class ServiceZones implements Zones {
         this.direct = direct;
     }
 
-    private record Entry(DialedService service, Intercept intercept) {}
+    private record Entry(DialedService service, Intercept intercept, String network) {}
 
     private static final class Index {
         final DialTable table;
@@ -64,20 +66,22 @@ final class ServiceZones implements Zones {
         Index(DialTable table) {
             this.table = table;
             for (DialedService service : table.services()) {
+                String network = table.owners().networkOf(service.identity().key());
                 service.intercept()
                         .ifPresent(intercept -> intercept.addresses().forEach(address -> entries.computeIfAbsent(
                                         Addresses.of(address), none -> new ArrayList<>(1))
-                                .add(new Entry(service, intercept))));
+                                .add(new Entry(service, intercept, network))));
             }
         }
 
         /** Those with this name or address, from the most exact one on. Another network's services have no say in it. */
         List<Entry> covering(String host) {
-            List<Entry> all = Addresses.of(host).enclosing().stream()
+            Addresses addresses = Addresses.of(host);
+            AddressRange range = addresses.range();
+            Optional<String> owner = table.owners().of(range == null ? Name.host(host) : Name.range(range));
+            return addresses.enclosing().stream()
                     .flatMap(wider -> entries.getOrDefault(wider, List.of()).stream())
-                    .toList();
-            return all.stream()
-                    .filter(entry -> isSameIdentity(entry, all.get(0)))
+                    .filter(entry -> owner.map(entry.network()::equals).orElse(true))
                     .toList();
         }
 
@@ -159,14 +163,10 @@ final class ServiceZones implements Zones {
     }
 
     private static boolean includes(Entry wider, Entry entry) {
-        return isSameIdentity(wider, entry)
+        return wider.network().equals(entry.network())
                 && wider.intercept().protocols().containsAll(entry.intercept().protocols())
                 && entry.intercept().ports().stream().allMatch(ports -> wider.intercept().ports().stream()
                         .anyMatch(all -> all.low() <= ports.low() && ports.high() <= all.high()));
-    }
-
-    private static boolean isSameIdentity(Entry one, Entry other) {
-        return one.service().identity().key().equals(other.service().identity().key());
     }
 
     private static boolean excepts(List<HostTerminator> hosts, String name) {

@@ -108,13 +108,6 @@ final class DialTableTest {
     }
 
     @Test
-    void theLongestWildcardLooksUpNames() {
-        assertThat(TABLE.ofWildcard("_sip._tcp.eu.example.com.").map(DialedService::name))
-                .contains("deep");
-        assertThat(TABLE.ofWildcard("old.test")).isEmpty();
-    }
-
-    @Test
     void theIndexFindsWhatASearchFinds() {
         Random random = new Random(1);
         List<PortRange> ranges = Stream.generate(() -> random.nextInt(65_536))

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.actors.tunneler.dial.DialTable;
 import io.zitipekko.actors.tunneler.dns.Zones.Zone;
+import io.zitipekko.actors.tunneler.network.Membership;
+import io.zitipekko.actors.tunneler.network.Networks;
 import io.zitipekko.actors.tunneler.overlay.Catalog;
 import io.zitipekko.actors.tunneler.overlay.Overlay;
 import io.zitipekko.actors.tunneler.overlay.Rank;
@@ -13,6 +15,7 @@ import io.zitipekko.actors.tunneler.overlay.Service;
 import io.zitipekko.bodies.destination.ExceptedTargets;
 import io.zitipekko.bodies.destination.Target;
 import io.zitipekko.transport.address.IpLiteral;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,10 +54,13 @@ class ServiceZonesTest {
         return new Service(name, name, true, true, false, configs, OptionalInt.empty(), Optional.empty());
     }
 
+    private static ServedIdentity identity(String key, Service... services) {
+        Catalog catalog = new Catalog(key, "", Rank.DEFAULT, List.of(services), Optional.empty());
+        return new ServedIdentity(key, Overlay.unavailable("a test"), catalog);
+    }
+
     private static DialTable table(Service... services) {
-        Catalog catalog = new Catalog("alice", "", Rank.DEFAULT, List.of(services), Optional.empty());
-        return DialTable.EMPTY.next(
-                List.of(new ServedIdentity("alice", Overlay.unavailable("a test"), catalog)), true, AllowList.OPEN);
+        return DialTable.EMPTY.next(List.of(identity("alice", services)), true, AllowList.OPEN);
     }
 
     private static String shown(Optional<Zone> zone) {
@@ -83,6 +89,35 @@ class ServiceZonesTest {
         assertThat(Stream.of("192.168.0.5", "192.168.1.5", "203.0.113.5")
                         .map(address -> shown(zones.of(IpLiteral.parse(address).orElseThrow()))))
                 .containsExactly("office EXISTENCE", "none", "none");
+    }
+
+    @Test
+    void anotherNetworkIsNeitherAskedAboutANameNorTheTargetOfItsAlias() {
+        Networks networks = new Networks(InstantSource.system());
+        networks.follow(
+                Stream.of("work", "other")
+                        .map(key ->
+                                new Membership(key, List.of("root of " + key), List.of("ziti." + key + ".example:443")))
+                        .toList(),
+                false);
+        ServedIdentity other = identity("other", service("all", "*.corp", List.of("*.corp")));
+        DialTable both = DialTable.of(networks)
+                .next(
+                        List.of(identity("work", service("eu", "*.eu.corp", List.of("*.eu.corp"))), other),
+                        true,
+                        AllowList.OPEN);
+        DialTable away = both.next(
+                List.of(new ServedIdentity("work", Overlay.unavailable("a test"), Catalog.unavailable("away")), other),
+                true,
+                AllowList.OPEN);
+        ServiceZones withBoth = new ServiceZones(() -> both, service -> Flow.create(), address -> false);
+        ServiceZones withOne = new ServiceZones(() -> away, service -> Flow.create(), address -> false);
+
+        assertThat(shown(withBoth.of("db.eu.corp"))).isEqualTo("eu EXISTENCE");
+        assertThat(withBoth.standsIn("db.corp", "db.eu.corp")).isFalse();
+        assertThat(withBoth.standsIn("db.eu.corp", "db.corp")).isFalse();
+        assertThat(shown(withOne.of("db.eu.corp"))).isEqualTo("none");
+        assertThat(shown(withOne.of("db.corp"))).isEqualTo("all EXISTENCE");
     }
 
     @Test

@@ -143,7 +143,6 @@ final class NetworksTest {
         now = now.plusSeconds(3_600);
         compare();
         assertThat(List.of(at(dialed), network(table.named("db")))).as("away").containsOnly("none");
-        assertThat(table.ofWildcard(dialed)).isEmpty();
         assertThat(network(table.named("db@other"))).isEqualTo("other");
 
         offer(WORK, "db=" + ofWork);

@@ -4,8 +4,6 @@ import static io.zitipekko.actors.tunneler.intercept.Laptop.ask;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import io.zitipekko.actors.tunneler.namespace.Lab;
 import io.zitipekko.overlay.Running;
 import java.time.Duration;
@@ -14,6 +12,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The way between programs and the tunneler, while the machine's addresses change. {@code RoamingIT} has the whole way. */
 final class NewNetworkIT {
