@@ -40,9 +40,4 @@ metadata:
   labels: {{- include "labels" . | nindent 4 }}
 automountServiceAccountToken: false
 {{- end }}
-{{- else if .Release.IsUpgrade }}
-{{- $tunneler := printf "%s-tunneler" $name }}
-{{- if and (not $controller) (or (lookup "apps/v1" "StatefulSet" .Release.Namespace $tunneler) (lookup "apps/v1" "Deployment" .Release.Namespace $tunneler)) (not $own.tokenSecret) }}
-{{- fail "this release has joined a network, and without the values of 'join' it would leave that and create a new one: add --reuse-values, or pass them again" }}
-{{- end }}
 {{- end }}

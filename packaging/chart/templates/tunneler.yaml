@@ -1,11 +1,15 @@
 {{- $own := .Values.tunneler | default dict }}
 {{- $join := .Values.join | default dict }}
 {{- $joins := include "joins" . }}
+{{- $name := include "name" . }}
+{{- $runs := or (lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-tunneler" $name)) (lookup "apps/v1" "Deployment" .Release.Namespace (printf "%s-tunneler" $name)) }}
+{{- if and $runs (not $joins) (not (lookup "v1" "Service" .Release.Namespace (printf "%s-controller" $name))) }}
+{{- fail "this release has joined a network, and without the values of 'join' it would leave that and create a new one: add --reuse-values, or pass them again" }}
+{{- end }}
 {{- if or $joins (int $own.replicas) }}
 {{- if not (or $joins $own.tokenSecret) }}
 {{- fail "tunneler.replicas needs tunneler.tokenSecret: the name of a Secret whose key 'token' holds what 'invite' printed. To join an existing network instead, set join.token" }}
 {{- end }}
-{{- $name := include "name" . }}
 {{- $home := printf "/var/lib/%s/up" .Chart.Name }}
 {{- /* The audience of a service account's token must be spelled as the network does. */}}
 {{- $url := regexReplaceAll "(:443)?/*(#|$)" ($join.url | default "") "${2}" }}

@@ -55,7 +55,7 @@ start laptop on_laptop env ZITI_PEKKO_JAVA_OPTS=$quick_start laptop/.local/bin/z
 
 say "Helm: two replicas join with a key, under the restricted Pod Security level"
 start_kubernetes "ziti-pekko:$version"
-add_volumes volume{1..5}
+add_volumes volume{1..6}
 mkdir shop
 echo hello >shop/index.html
 start shop python3 -m http.server -b $machine -d shop 8000
@@ -92,10 +92,10 @@ await "the web app has its certificate" on_laptop curl -sS https://web.net.examp
 say "Helm: an upgrade, a refused token and a new install keep the identities"
 identities() { ziti edge list identities 'anyOf(roleAttributes)="k8s"' -j | jq -r '.data[].id' | sort; }
 before=$(identities)
-says 'add --reuse-values' helm upgrade k8s "$chart"
+says 'add --reuse-values' helm upgrade k8s "$chart" --set tunneler.replicas=2
 ziti invite revoked --role other >revoked.token
 ziti invite --revoke revoked
-helm upgrade k8s "$chart" --reuse-values --set-file join.token=revoked.token --set tunneler.replicas=1,tunneler.allowTargets=null --wait
+helm upgrade k8s "$chart" --reuse-values --set-file join.token=revoked.token --set tunneler.replicas=1 --set-json 'tunneler.allowTargets=[]' --wait
 says 'keeps its identity' kubectl logs $pod -c enroll
 says '^limits +targets open' in_pod status
 helm uninstall k8s --wait
