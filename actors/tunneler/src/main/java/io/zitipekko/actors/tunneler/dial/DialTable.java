@@ -11,6 +11,7 @@ import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
 import io.zitipekko.actors.tunneler.overlay.Service;
 import io.zitipekko.bodies.destination.PortRange;
 import io.zitipekko.transport.address.AddressRange;
+import io.zitipekko.transport.address.IpLiteral;
 import io.zitipekko.transport.refusal.NetworkName;
 import java.net.InetAddress;
 import java.time.InstantSource;
@@ -209,6 +210,13 @@ public final class DialTable {
         return owners.qualifier(service).filter(any -> owners.areSeveral()).or(() -> owners.of(Name.service(service)));
     }
 
+    /** Likewise for a host name or an IP address. */
+    public Optional<String> ownerOfHost(String host) {
+        return owners.of(IpLiteral.parse(host)
+                .map(ip -> Name.range(AddressRange.of(ip)))
+                .orElseGet(() -> Name.host(Intercept.normalized(host))));
+    }
+
     /** Likewise for what a client has dialed. */
     public Optional<String> ownerOf(Client client) {
         if (!owners.areSeveral()) {
@@ -251,9 +259,10 @@ public final class DialTable {
                 });
     }
 
-    private boolean isOf(Rule rule, Optional<String> owner) {
+    /** Whether the service is of this network, if there is one. */
+    public boolean isOf(DialedService service, Optional<String> owner) {
         return owner.isEmpty()
-                || owner.get().equals(owners.networkOf(rule.service().identity().key()));
+                || owner.get().equals(owners.networkOf(service.identity().key()));
     }
 
     /**
@@ -305,7 +314,9 @@ public final class DialTable {
         Rule best = null;
         for (int node = LEAF | client.destination().getPort(); node > 0; node >>= 1) {
             for (Rule rule : nodes.getOrDefault(node, List.of())) {
-                if (rule.matches(client) && isOf(rule, owner) && (best == null || BEST.compare(rule, best) < 0)) {
+                if (rule.matches(client)
+                        && isOf(rule.service(), owner)
+                        && (best == null || BEST.compare(rule, best) < 0)) {
                     best = rule;
                 }
             }

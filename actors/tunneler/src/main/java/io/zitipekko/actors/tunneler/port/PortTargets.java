@@ -103,8 +103,8 @@ final class PortTargets {
             return new Resolution.Unusable(
                     forward.target(), "an IPv6 address needs brackets: write [ADDRESS]:PORT:" + forward.local());
         }
-        Optional<String> owner = table.ownerOf(first).or(() -> host(first).flatMap(host -> addressed()
-                .ownerOf(ServicePort.client(forward.protocol(), PROGRAM, new HostPort(host, 0)))));
+        Optional<String> owner = table.ownerOf(first)
+                .or(() -> host(first).flatMap(host -> addressed().ownerOfHost(host)));
         if (owner.isPresent()) {
             return new Resolution.Missing(NetworkName.of(first) + " " + table.lacks(owner.get()));
         }
@@ -146,11 +146,9 @@ final class PortTargets {
 
     /** @param mayChoose whether the forward names no port. If the host then has only one, that is meant, as for a service */
     private Optional<Resolution> atOtherPort(Forward forward, String host, boolean mayChoose) {
-        Optional<String> owner =
-                addressed().ownerOf(ServicePort.client(forward.protocol(), PROGRAM, new HostPort(host, 0)));
+        Optional<String> owner = addressed().ownerOfHost(host);
         List<DialedService> having = addressed().services().stream()
-                .filter(service ->
-                        table.owners().toName(service.identity().key()).equals(owner))
+                .filter(service -> table.isOf(service, owner))
                 .filter(service -> service.intercept()
                         .filter(config -> config.has(host) && config.allows(PROGRAM.getAddress()))
                         .isPresent())
