@@ -117,6 +117,7 @@ say 'a new invitation replaces a revoked identity, and keeps its names'
 in_network work revoke laptop
 nowhere db.ziti
 in_network work invite laptop2 --role staff -o again.token
+refused "stop 'up' with 'down'" "$program" up again.token --home laptop
 stop up
 says 'in network work no longer works' "$program" up again.token --home laptop --enroll-only
 start up "$program" up --home laptop
@@ -140,6 +141,9 @@ await 'all is well' "$program" status
 say 'one network is left alone'
 refused 'Add --network NAME' "$program" down --forget --home laptop
 leads db.ziti work
+cp -a laptop copy
+says 'Network other (ziti.other.test:9002) still lists' "$program" down --forget --all --home copy
+[ ! -e copy ] || fail 'the copy of the home is still there'
 says 'such as db.ziti' "$program" down --forget --network work --home laptop
 await 'its names are free' leads db.ziti other
 leads db.other.ziti other

@@ -12,6 +12,7 @@ import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.pem.WholeFile;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,7 +89,7 @@ public record NetworksFile(Path directory) {
     public static Optional<String> toName(Path identity) {
         List<Network> all = beside(identity);
         return all.stream()
-                .filter(network -> all.size() > 1 && network.identities().contains(key(identity)))
+                .filter(network -> all.size() > 1 && has(network, identity))
                 .map(Network::name)
                 .findFirst();
     }
@@ -96,8 +97,13 @@ public record NetworksFile(Path directory) {
     /** Whether its directory has a further identity of the same network. */
     public static boolean hasPeer(Path identity) {
         return beside(identity).stream()
-                .map(Network::identities)
-                .anyMatch(keys -> keys.size() > 1 && keys.contains(key(identity)));
+                .anyMatch(network -> network.identities().size() > 1 && has(network, identity));
+    }
+
+    /** By the file's name, because the directory may have moved, or be reached by a link. */
+    private static boolean has(Network network, Path identity) {
+        String name = String.valueOf(identity.getFileName());
+        return network.identities().stream().anyMatch(key -> key.endsWith(File.separator + name));
     }
 
     private static List<Network> beside(Path identity) {

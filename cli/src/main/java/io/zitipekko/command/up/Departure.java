@@ -34,20 +34,25 @@ record Departure(UpHome home, Optional<String> network, Optional<Path> identity)
                 .findFirst();
         for (Path file : chosen) {
             UpIdentityFile own = new UpIdentityFile(file);
-            String name = all.stream()
-                    .filter(each -> each.identities().contains(file.toString()))
-                    .map(each -> "Network " + each)
-                    .findFirst()
-                    .orElse("Its network");
             new UpKeys(home).urlIn(file).ifPresent(DownCommand::printKeptKey);
             // Root loads no identity of another user, because it can name a PKCS #11 driver.
             boolean deleted = FileOwner.refusal(home.folder()).isEmpty() && own.leave();
             own.delete();
             Invocation.out()
-                    .println(TerminalText.line("The key in " + file + " is deleted. " + outcome(name, deleted)));
+                    .println(TerminalText.line(
+                            "The key in " + file + " is deleted. " + outcome(networkOf(file, all), deleted)));
         }
         left.ifPresent(gone ->
                 printRest(all.stream().filter(other -> !other.equals(gone)).toList(), gone));
+    }
+
+    /** As a sentence begins with it. */
+    static String networkOf(Path identity, List<Network> all) {
+        return all.stream()
+                .filter(each -> each.identities().contains(identity.toString()))
+                .map(each -> "Network " + each)
+                .findFirst()
+                .orElse("Its network");
     }
 
     static String outcome(String network, boolean deleted) {
@@ -62,14 +67,14 @@ record Departure(UpHome home, Optional<String> network, Optional<Path> identity)
             Invocation.out()
                     .println("This machine stays in "
                             + rest.stream().map(Network::name).collect(Collectors.joining(", "))
-                            + ". The names of " + gone.name() + " are free: one that another network has too"
+                            + ". The names of " + gone.name() + " are free. If another network has the same name"
                             + rest.stream()
                                     .flatMap(other -> other.aliased().stream())
                                     .filter(host -> gone.has(Name.host(host)))
                                     .findFirst()
-                                    .map(host -> ", such as " + host + ",")
+                                    .map(host -> ", such as " + host)
                                     .orElse("")
-                            + " leads there from now on, also from a local port.");
+                            + ", it leads there from now on, and so do its local ports.");
         }
     }
 

@@ -1,10 +1,10 @@
 package io.zitipekko.command.up;
 
+import io.zitipekko.actors.tunneler.network.Network;
 import io.zitipekko.actors.tunneler.tproxy.Tproxy;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.TerminalText;
-import io.zitipekko.command.joined.NetworksFile;
 import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.UpFolder;
 import io.zitipekko.command.ssh.OwnSession;
@@ -186,6 +186,7 @@ public final class DownCommand implements Callable<Integer> {
         }
         boolean several = home.identityFiles().size() > 1;
         if (FileOwner.refusal(home.folder()).isEmpty()) {
+            List<Network> networks = home.networks();
             boolean leftAll = true;
             for (UpIdentityFile file : home.storedIdentities()) {
                 boolean left = file.leave();
@@ -193,11 +194,7 @@ public final class DownCommand implements Callable<Integer> {
                 if (several) {
                     Invocation.out()
                             .println(TerminalText.line(file.path().getFileName() + ": "
-                                    + Departure.outcome(
-                                            NetworksFile.toName(file.path())
-                                                    .map("Network "::concat)
-                                                    .orElse("The network"),
-                                            left)));
+                                    + Departure.outcome(Departure.networkOf(file.path(), networks), left)));
                 }
             }
             return leftAll;

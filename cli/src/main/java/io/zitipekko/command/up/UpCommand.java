@@ -228,6 +228,13 @@ public final class UpCommand implements Callable<Integer> {
             throw new CommandFailure("'up' is running already: add the port with '" + Launcher.typed()
                     + " forward SERVICE:PORT', or stop it first");
         }
+        boolean joins = url.isPresent()
+                || choice.token().filter(token -> !home.hasUsed(token)).isPresent();
+        if (joins && !home.identityFiles().isEmpty() && home.isRunning()) {
+            throw new CommandFailure(
+                    home.folder() + " is in use: stop 'up' with 'down', and run this again. It then serves the"
+                            + " new identity too, also in another network");
+        }
         if (autostarted) {
             tunneler.useOnlyKeptPorts();
             new LoginPrompt(home.folder()).keepWatching();

@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -342,5 +344,34 @@ final class DailyLifeIT {
         assertThat(run(joining("host", invite("host")))).contains(".json.old");
         assertConnects("host");
         assertThat(refusal(joining("router", invite("branch --router")))).contains("down --forget");
+    }
+
+    @Test
+    @Order(7)
+    void aNetworkThatIsAwayHoldsUpNeitherTheLoginToAnotherNorLeavingIt() {
+        List<String> other = List.of("env", "ZITI_CONFIG_DIR=" + folder.resolve("other-logins"));
+        Function<String, Running> inOther = command -> machine.start(
+                        Stream.concat(other.stream(), Jvm.of(Main.class, command.split(" ", -1)).stream())
+                                .toList())
+                .withPatience(Duration.ofMinutes(3));
+        try (Running server = inOther.apply("server --address localhost:9443 --router-port 9443" + home("other"))) {
+            server.awaitLine("is running");
+            run(joining("both", inOther.apply("invite guest").awaitMatch(" up (ey\\S+)")));
+        }
+        assertThat(run(joining("both", url))).contains("now in 2 networks");
+
+        shell.send("& up" + home("both")).awaitLine("in network localhost is not connected");
+        try {
+            assertThat(run("up" + home("both")))
+                    .contains("the login in network localhost was not checked", "logging in to network new")
+                    .containsPattern("The login of bob@example.com in network new lasts");
+            assertThat(refusal("down --forget" + home("both"))).contains("nothing was changed", "--network");
+            assertThat(run("down --forget --network new" + home("both")))
+                    .contains("no longer lists this device", "stays in localhost");
+            eventually(
+                    () -> assertThat(run("networks")).contains("localhost:9443").doesNotContain("new.test"));
+        } finally {
+            run("stop up");
+        }
     }
 }
