@@ -97,6 +97,8 @@ final class VocabularyTest {
         "NAT, networking",
         "backup, backup-and-restore",
         "expire, certificates",
+        "exit node, subnets",
+        "split DNS, tunneler-names",
         "key expiry, sso",
         "audit log, history"
     })
