@@ -81,7 +81,7 @@ public record NetworksFile(Path directory) {
     }
 
     public static String loss(IOException failure) {
-        return "it is no longer known which network has which name, so each is given out anew: "
+        return "it is no longer known which network has which name, so each is given out again: "
                 + Explanation.of(failure);
     }
 

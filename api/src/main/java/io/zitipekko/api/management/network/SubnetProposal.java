@@ -196,7 +196,7 @@ final class SubnetProposal {
             notes.add(
                     machine.scattered().size() + " ports of " + machine.host() + " ("
                             + ChangingPorts.span(machine.scattered())
-                            + ") were used only once or twice. If a server chooses them anew, replace their services by one with its range.");
+                            + ") were used only once or twice. If a server changes them, replace their services by one with its range.");
         }
     }
 
