@@ -100,7 +100,7 @@ if [ "$(id -u)" = 0 ] && command -v micromamba >/dev/null; then
   micromamba create -y -q -p "$work/engines" -c conda-forge kubernetes-{server,node,client}=1.34 etcd coredns cni-plugins docker-compose >"$work/conda.log" 2>&1
   export PATH=$work/engines/bin:$PATH CNI_PATH=$work/engines/lib/cni
 fi
-lacking=$(for tool in docker{,d,-compose} containerd iptables pebble coredns helm etcd kube{ctl,let,-{apiserver,controller-manager,scheduler,proxy}}; do
+lacking=$(for tool in docker{,d,-compose} containerd iptables age-keygen pebble coredns helm etcd kube{ctl,let,-{apiserver,controller-manager,scheduler,proxy}}; do
   PATH=$PATH:/usr/sbin command -v "$tool" >/dev/null || printf ' %s' "$tool"
 done)
 if [ -n "$lacking" ]; then

@@ -141,13 +141,15 @@ await "a daily backup" compgen -G 'backups/*.zip'
 
 say "Compose: a backup by hand restores the network, also into a new volume"
 ziti controller backup /var/lib/ziti-pekko-server /backups/backup.zip --with-history
+age-keygen -o backup.key
+ziti controller backup /var/lib/ziti-pekko-server /backups/backup.age --encrypt-to "$(age-keygen -y backup.key)"
 ziti unexpose shop
 compose stop
 compose run --rm -T --entrypoint mv server ziti-pekko-server ziti-pekko-server.old </dev/null
 compose run --rm -T server controller restore /backups/backup.zip ziti-pekko-server </dev/null
 says shop compose run --rm -T server controller compare /backups/backup.zip ziti-pekko-server.old </dev/null
 compose down --volumes
-compose run --rm -T server controller restore /backups/backup.zip ziti-pekko-server </dev/null
+compose run --rm -T server controller restore /backups/backup.age ziti-pekko-server --decrypt-with /dev/stdin <backup.key
 compose up --wait
 says shop ziti list services
 await "the laptop reaches the shop" reaches_shop
