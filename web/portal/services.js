@@ -19,7 +19,7 @@ const STATES = {
   online: ['good', 'Host online'],
   failing: ['warn', 'Host online, but with errors'],
   server_down: ['bad', 'Down: its server fails the health check'],
-  blocked: ['bad', 'Down: its host’s --allow-target blocks it'],
+  blocked: ['bad', 'Down: its host’s owner does not allow its server'],
   down: ['bad', 'Down: no machine serves it'],
 };
 /** @type {Record<string, (host: string) => string>} */

@@ -390,7 +390,7 @@ final class PortalIT {
                 assertThat(browser.sees("stopped"))
                         .contains(
                                 "stopped Down: its server fails the health check",
-                                "outside Down: its host’s --allow-target blocks it");
+                                "outside Down: its host’s owner does not allow its server");
             });
         } finally {
             api.create("network/apply", (ObjectNode) JSON.readTree("{\"unexpose\": [\"stopped\", \"outside\"]}"));
