@@ -91,18 +91,18 @@ ns.$zone. A 192.168.50.53
 vm.hosting.example. A 192.168.50.11
 wiki.hosting.example. CNAME vm.hosting.example.
 intranet.home.example. A 192.0.2.80
-10.50.168.192.in-addr.arpa. PTR app1.$zone.
 80.2.0.192.in-addr.arpa. PTR intranet.home.example.
-11.50.168.192.in-addr.arpa. PTR vm.hosting.example.
 END
+{ head -n 3 root.zone | sed 's/^\. /@ /'; printf '%s\n' "10 PTR app1.$zone." '11 PTR vm.hosting.example.'; } >reverse.zone
 cat >named.conf <<END
 options { directory "$work"; pid-file none; session-keyfile none; dnssec-validation no; empty-zones-enable no; max-records-per-type 0; };
 controls { };
 zone "." { type primary; file "root.zone"; };
+zone "50.168.192.in-addr.arpa" { type primary; file "reverse.zone"; };
 zone "$zone" { type primary; file "names/corp.zone"; };
 END
 serve named ' running$' on office "exec named -g -n 1 -c $work/named.conf"
-serve dnsmasq started on hotel 'exec dnsmasq -d -C /dev/null -R -h --host-record=intranet.home.example,192.0.2.80 --address=/#/'
+serve dnsmasq started on hotel 'exec dnsmasq -d -C /dev/null -R -h --host-record=intranet.home.example,printer.home.example,192.0.2.80 --address=/#/'
 cat >krb5.conf <<END
 [libdefaults]
   default_realm = CORP.EXAMPLE.COM
@@ -167,13 +167,23 @@ admin 'expose wiki --add --name vm.hosting.example'
 await "the second name" prints laptop "$work/names/glibc wiki.hosting.example | cut -d ' ' -f 1" vm.hosting.example
 reaches wiki.hosting.example
 
-say "while the host is away, its last answers stand"
+say "a record does not open the host's own servers"
+on gateway "ip address add 169.254.7.7/32 dev lo; echo 127.0.1.1 gateway.$zone >>/etc/hosts"
+start own on gateway 'exec python3 -m http.server 8000'
+await "the host's own name" reaches gateway.$zone
+for name in {own,blocked,link}.$zone; do ! reaches "$name" || fail "$name leads to the host's own server"; done
+on laptop "ziti-pekko explain corp --address own.$zone:8000 || true" | tee /dev/stderr | grep 'loopback.*--allow-local-target' >/dev/null ||
+  fail "explain does not name the cause"
+
+say "while the host is away, its last answers stand, and no name is invented"
 check laptop "$work/names/glibc www.$zone" "app1.$zone app1.$zone"
 halt gateway
 check laptop "$work/names/glibc www.$zone" "app1.$zone app1.$zone"
-check laptop "$work/names/glibc new.$zone" "new.$zone new.$zone"
-up gateway
-await "the host's return" prints laptop "dig +short new.$zone" ''
+check laptop "dig unseen.$zone | grep -o SERVFAIL" SERVFAIL
+for program in glibc musl; do check laptop "$work/names/$program printer | cut -d ' ' -f 1" printer.home.example; done
+up gateway "--allow-local-target own.$zone"
+await "the host's return" on laptop "dig unseen.$zone | grep NXDOMAIN"
+await "the name that the owner has allowed" reaches own.$zone
 
 say "the same through systemd-resolved"
 # shellcheck disable=SC2016 # The machine's shell expands it.
@@ -208,6 +218,7 @@ theirs() { serve "$1" . on "$1" "echo \$\$ | tee pid; exec $2 -i tunneler/identi
 works() { # NAME-SERVER
   await "an SRV record" prints laptop "dig +short @$1 SRV _ldap._tcp.$zone" "0 5 389 app1.$zone."
   await "a connection" on laptop "curl -sf -m 10 --resolve www.$zone:8000:\$(dig +short @$1 www.$zone | tail -n 1) http://www.$zone:8000/"
+  [ "$1" != 127.0.0.153 ] || await "a new name" prints laptop "dig +short @$1 new$RANDOM.$zone | cut -c -4" 100.
   await "an alias with its own address" prints laptop "dig +short @$1 www.$zone | cut -c -4" 100.
   halt laptop
 }

@@ -38,6 +38,14 @@ public final class LimitOptions {
     List<String> lowPorts = List.of();
 
     @Option(
+            names = "--allow-local-target",
+            paramLabel = "HOST[:PORTS]",
+            description =
+                    "Let a name under a service's wildcard lead to this machine's loopback or to a link-local address. Give the name,"
+                            + " a wildcard or the address. May be repeated (default: none).")
+    List<String> localTargets = List.of();
+
+    @Option(
             names = AllowList.WEB_USER,
             paramLabel = "USER",
             description =
@@ -54,7 +62,8 @@ public final class LimitOptions {
             throw new CommandFailure("--no-host contradicts --allow-target: leave out one of them");
         }
         AllowList limits = with(ofWebUser(), Kind.TARGET, noHost ? List.of(AllowList.NONE) : targets);
-        return with(with(with(limits, Kind.NAME, names), Kind.ROUTE, routes), Kind.LOW_PORT, lowPorts);
+        limits = with(with(limits, Kind.NAME, names), Kind.ROUTE, routes);
+        return with(with(limits, Kind.LOW_PORT, lowPorts), Kind.LOCAL_TARGET, localTargets);
     }
 
     private AllowList ofWebUser() {

@@ -62,6 +62,7 @@ record LimitChange(AllowList given, boolean notStrict, List<HostPort> session) {
      */
     void requireKnownTo(String running) {
         String needed = given.given().containsKey(AllowList.Kind.LOW_PORT)
+                        || given.given().containsKey(AllowList.Kind.LOCAL_TARGET)
                 ? "0.7.0"
                 : given.webUser().isPresent() ? "0.6.0" : given.direct().isPresent() ? "0.5.0" : "0.3.0";
         Matcher release = RELEASE.matcher(running);

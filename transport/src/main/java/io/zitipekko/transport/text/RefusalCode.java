@@ -33,6 +33,7 @@ public enum RefusalCode {
     TFTP_PORT("the TFTP server answers from another port"),
     PEER_CLOSED("peer closed the connection"),
     NAMES_UNSUPPORTED("cannot fix a router's names"),
+    LOOKUPS_UNSUPPORTED("DNS lookups over a service are not supported"),
     // A tunneler tells these two to commands.
     NO_RESPONSE("no response within "),
     NO_COMPLETE_RESPONSE("no complete response within "),

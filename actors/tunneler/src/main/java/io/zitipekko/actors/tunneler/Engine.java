@@ -1,7 +1,6 @@
 package io.zitipekko.actors.tunneler;
 
 import io.zitipekko.actors.tunneler.allow.AllowList;
-import io.zitipekko.actors.tunneler.allow.AllowedTargets;
 import io.zitipekko.actors.tunneler.allow.PortUsers;
 import io.zitipekko.actors.tunneler.config.HostTerminator;
 import io.zitipekko.actors.tunneler.dial.Dials;
@@ -18,7 +17,6 @@ import io.zitipekko.actors.tunneler.status.MachineProblems;
 import io.zitipekko.actors.tunneler.status.TunnelStatus;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.LimitQuestion;
-import io.zitipekko.transport.dial.TcpDialer;
 import io.zitipekko.transport.thread.Background;
 import io.zitipekko.transport.thread.Timers;
 import java.util.Collection;
@@ -61,7 +59,7 @@ public final class Engine implements AutoCloseable {
             Function<Behavior<EngineActor.Command>, ActorRef<EngineActor.Command>> spawn) {
         this.system = system;
         this.state = new EngineState(settings);
-        this.limits = new LimitAnswers(system, state, new AllowedTargets(settings.allowed(), TcpDialer.get(system)));
+        this.limits = new LimitAnswers(system, state, settings.targets(system));
         this.actor = spawn.apply(EngineActor.create(state));
         state.networks.whenOutdated(() -> actor.tell(EngineActor.Signal.CHANGED));
     }

@@ -8,7 +8,6 @@ import io.zitipekko.actors.tunneler.host.TunnelHosting;
 import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
 import io.zitipekko.actors.tunneler.port.ServicePorts;
 import io.zitipekko.actors.tunneler.ssh.SshLogins;
-import io.zitipekko.transport.dial.TcpDialer;
 import io.zitipekko.transport.tls.SystemRoots;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -99,7 +98,7 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
             ActorContext<?> context, EngineState state, HostSettings settings) {
         ActorSystem<?> system = context.getSystem();
         Optional<SshLogins> ssh = settings.ssh().map(server -> SshLogins.start(context, server, state::identities));
-        AllowedTargets targets = new AllowedTargets(state.settings.allowed(), TcpDialer.get(system));
+        AllowedTargets targets = state.settings.targets(system);
         ServerProbes probes = new ServerProbes(
                 targets, system.dispatchers().lookup(DispatcherSelector.blocking()), SystemRoots::trust);
         return TunnelHosting.create(new TunnelHosting.Parts(

@@ -176,7 +176,7 @@ record LimitAnswers(ActorSystem<?> system, EngineState state, AllowedTargets tar
                 .server(config.client(ByteString.fromString(question.appData())).dialed());
         return config.proxy().isPresent()
                 ? CompletableFuture.completedStage(targets.blockedBehindProxy(server.host(), server.port()))
-                : targets.blocked(server.host(), server.port());
+                : targets.blocked(config.target(), server);
     }
 
     private CompletionStage<Optional<String>> ofClient(String key, LimitQuestion question) {

@@ -29,7 +29,7 @@ public final class AllowSection {
         }
         if (!allow.unread().isEmpty()) {
             throw new ConfigException(
-                    allow.unread().get(0) + " is unknown (expected: targets, names, routes or lowPorts)");
+                    allow.unread().get(0) + " is unknown (expected: targets, names, routes, lowPorts or localTargets)");
         }
         return limits;
     }

@@ -40,13 +40,22 @@ record LimitSteps(
     private static final int MOST_ROUTERS = 16;
     private static final String LOW_PORT = "--allow-low-port";
     private static final String TARGET = "--allow-target";
+    private static final String LOCAL_TARGET = "--allow-local-target";
     private static final String NFS_PORT = "2049";
     private static final String TFTP_PORT = "69";
     private static final String INSECURE = " Or add 'insecure' to the NFS export.";
 
     /** The step for a host whose limits block the service. The identity itself learns only the option. */
     static Optional<Step> ofHost(Step.Kind kind, String host, String reason) {
-        return OwnerLimit.in(reason).map(OwnerLimit::option).map(option -> kind.failed(host + " refuses: " + reason)
+        Optional<String> needed = OwnerLimit.in(reason).map(OwnerLimit::option);
+        if (needed.equals(Optional.of(LOCAL_TARGET))) {
+            return Optional.of(kind.failed(host + " refuses: " + reason)
+                    .own("the name leads to the host's own loopback or to a link-local address, which needs "
+                            + LOCAL_TARGET + " there")
+                    .fix("If that is a mistake, correct the name's DNS record, or its line in the host's /etc/hosts. "
+                            + advice("the host's", LOCAL_TARGET)));
+        }
+        return needed.map(option -> kind.failed(host + " refuses: " + reason)
                 .own("the limits of the host's machine block it: its owner must extend the list of " + option)
                 .fix(advice("the host's", option)));
     }

@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the network may do with a machine, as its owner has set it. A kind without an option is open, except {@link Kind#LOW_PORT}.
+ * What the network may do with a machine, as its owner has set it. A kind without an option is open, except {@link Kind#LOW_PORT} and
+ * {@link Kind#LOCAL_TARGET}.
  *
  * @param strict allows loopback, the names below {@code ziti} and neither a route nor a direct path, besides what the options add
  * @param given no rules for {@code none}
@@ -45,7 +46,9 @@ public record AllowList(
         /** The addresses that it intercepts, listens at, or uses as a client's source address. */
         ROUTE("an IP address, or a network such as 10.0.0.0/8"),
         /** The servers at which a client with a source port below 1024 gets one too. They take it for this machine's root. */
-        LOW_PORT("a server's address, network, name or wildcard, with ports or without, as in 10.0.0.5");
+        LOW_PORT("a server's address, network, name or wildcard, with ports or without, as in 10.0.0.5"),
+        /** The servers on loopback or at a link-local address to which a name under a service's wildcard may lead. */
+        LOCAL_TARGET("a name, a wildcard, an address or a network, with ports or without, as in *.test:8080");
 
         /** Those that are open without an option. */
         private static final List<Kind> LIMITING = List.of(TARGET, NAME, ROUTE);
@@ -62,13 +65,17 @@ public record AllowList(
 
         /** Its key in a config file. */
         public String plural() {
-            return this == LOW_PORT ? "lowPorts" : name().toLowerCase(Locale.ROOT) + "s";
+            return switch (this) {
+                case LOW_PORT -> "lowPorts";
+                case LOCAL_TARGET -> "localTargets";
+                default -> name().toLowerCase(Locale.ROOT) + "s";
+            };
         }
 
         private AllowRule parse(String text) {
             return AllowRule.tryParse(text)
                     .filter(rule -> this == TARGET
-                            || this == LOW_PORT
+                            || !LIMITING.contains(this)
                             || (rule.ports().equals(AllowRule.ALL_PORTS)
                                     && (this == NAME
                                             ? rule.isName()
@@ -169,7 +176,7 @@ public record AllowList(
         if (own != null && own.contains(AllowRule.ANY)) {
             return Optional.empty();
         }
-        if (kind == Kind.LOW_PORT) {
+        if (!Kind.LIMITING.contains(kind)) {
             return Optional.of(own == null ? List.of() : own);
         }
         if (!strict || (own != null && own.isEmpty())) {
@@ -315,8 +322,10 @@ public record AllowList(
                                         .orElse("open"))
                         .collect(Collectors.joining("; "));
         List<AllowRule> lowPorts = given.getOrDefault(Kind.LOW_PORT, List.of());
+        List<AllowRule> local = given.getOrDefault(Kind.LOCAL_TARGET, List.of());
         return kinds
                 + (lowPorts.isEmpty() ? "" : "; low source ports for " + text(lowPorts, ", "))
+                + (local.isEmpty() ? "" : "; local targets " + text(local, ", "))
                 + (allowsDirect() ? "" : "; no direct paths")
                 + onlyWebUser()
                         .map(name -> "; web apps take only " + WebUser.withRoot(name) + " for the device")

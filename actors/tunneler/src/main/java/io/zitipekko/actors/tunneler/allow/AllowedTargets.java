@@ -1,9 +1,11 @@
 package io.zitipekko.actors.tunneler.allow;
 
 import io.zitipekko.actors.tunneler.allow.AllowList.Kind;
+import io.zitipekko.bodies.destination.HostTarget;
 import io.zitipekko.bodies.destination.PortRange;
 import io.zitipekko.transport.address.AddressRange;
 import io.zitipekko.transport.address.IpLiteral;
+import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.OwnerLimit;
 import io.zitipekko.transport.dial.TcpDialer;
 import io.zitipekko.transport.text.Cause;
@@ -13,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * Guards each connection that the network makes a machine open. The addresses that it has checked are the ones that get
@@ -22,8 +25,16 @@ public final class AllowedTargets {
     private final AllowList limits;
     private final TcpDialer unlimited;
     private final Optional<List<AllowRule>> rules;
+    private final Function<String, CompletionStage<List<InetAddress>>> ownName;
 
     public AllowedTargets(AllowList limits, TcpDialer unlimited) {
+        this(limits, unlimited, name -> CompletableFuture.completedStage(List.of()));
+    }
+
+    /** @param ownName those addresses of this machine that DNS has for a name, whatever {@code /etc/hosts} says */
+    public AllowedTargets(
+            AllowList limits, TcpDialer unlimited, Function<String, CompletionStage<List<InetAddress>>> ownName) {
+        this.ownName = ownName;
         this.limits = limits;
         this.unlimited = unlimited;
         this.rules = limits.rules(Kind.TARGET);
@@ -38,14 +49,50 @@ public final class AllowedTargets {
         return isOpen() ? unlimited : unlimited.withLookup(host -> addresses(host, port));
     }
 
+    /** Like {@link #dialer(int)}, for a server that a client may have chosen from this target. See {@link LocalTargets}. */
+    public TcpDialer dialer(HostTarget target, TransportAddress server) {
+        TcpDialer limited = dialer(server.port());
+        LocalTargets local = new LocalTargets(limits, target, server);
+        return local.isUnderWildcard()
+                ? limited.withLookup(host -> limited.addresses(host).thenCompose(all -> {
+                    List<InetAddress> allowed =
+                            all.stream().filter(local::allows).toList();
+                    return allowed.isEmpty() ? ofOwnName(local) : CompletableFuture.completedStage(allowed);
+                }))
+                : limited;
+    }
+
+    private CompletionStage<List<InetAddress>> ofOwnName(LocalTargets local) {
+        return new AllowedTargets(limits, unlimited.withLookup(ownName))
+                .dialer(local.server().port())
+                .addresses(local.server().host())
+                .handle((own, refused) -> {
+                    List<InetAddress> allowed =
+                            refused == null ? own.stream().filter(local::allows).toList() : List.of();
+                    if (allowed.isEmpty()) {
+                        throw new CompletionException(new TcpDialer.Forbidden(local.refusal()));
+                    }
+                    return allowed;
+                });
+    }
+
     /** Why this server would not be dialed now. Never fails. */
     public CompletionStage<Optional<String>> blocked(String host, int port) {
-        return isOpen()
-                ? CompletableFuture.completedStage(Optional.empty())
-                : addresses(host, port).handle((found, failure) -> Optional.ofNullable(failure)
-                        .map(Throwable::getCause)
-                        .filter(TcpDialer.Forbidden.class::isInstance)
-                        .map(Cause::text));
+        return isOpen() ? CompletableFuture.completedStage(Optional.empty()) : refusalIn(addresses(host, port));
+    }
+
+    /** Like {@link #blocked(String, int)}, for a server that a client may have chosen from this target. */
+    public CompletionStage<Optional<String>> blocked(HostTarget target, TransportAddress server) {
+        return new LocalTargets(limits, target, server).isUnderWildcard()
+                ? refusalIn(dialer(target, server).addresses(server.host()))
+                : blocked(server.host(), server.port());
+    }
+
+    private static CompletionStage<Optional<String>> refusalIn(CompletionStage<List<InetAddress>> lookup) {
+        return lookup.handle((found, failure) -> Optional.ofNullable(failure)
+                .map(Throwable::getCause)
+                .filter(TcpDialer.Forbidden.class::isInstance)
+                .map(Cause::text));
     }
 
     /** Why a proxy may not be asked for this server. The proxy looks up its name, so the name itself must be allowed. */

@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
  * Gives each wanted name an address. The address follows from a hash of the name, so it nearly always survives a restart
  * even without the file, which settles collisions and tells the names under wildcards.
  *
- * <p>A name keeps its address when its service goes, because clients may have cached it. Only a full pool frees
- * addresses, and only those that nobody has used for an hour. Thread-safe; only a new name takes a lock.
+ * <p>A name keeps its address when its service goes, because clients may have cached it. A full pool frees
+ * the addresses that nobody has used for an hour. Thread-safe; only a new name takes a lock.
  */
 public final class AddressPool implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AddressPool.class);
@@ -121,6 +121,32 @@ public final class AddressPool implements AutoCloseable {
                 .filter(wanted::mayHaveAddress)
                 .map(known -> Optional.ofNullable(byName.get(known)).orElseGet(() -> assign(known, wildcardOf(known))))
                 .orElse(null));
+    }
+
+    /** Whether this {@linkplain HostNames#normalized normalized} name has got an address before. */
+    boolean has(String name) {
+        return byName.containsKey(name);
+    }
+
+    /** Frees the address of a name under a wildcard that does not exist. */
+    void forget(String name) {
+        if (has(name)) {
+            forgetKnown(name);
+        }
+    }
+
+    private synchronized void forgetKnown(String name) {
+        Entry entry = byName.get(name);
+        if (entry != null && !entry.wildcard.isEmpty() && !wanted.plain().contains(name)) {
+            remove(entry);
+            file.ifPresent(AddressFile::changed);
+        }
+    }
+
+    private void remove(Entry entry) {
+        byName.remove(entry.name);
+        bySlot.remove(entry.slot);
+        count(entry, -1);
     }
 
     private String wildcardOf(String name) {
@@ -247,9 +273,7 @@ public final class AddressPool implements AutoCloseable {
         lastSweep = now;
         for (Entry entry : List.copyOf(byName.values())) {
             if (now - entry.used > HOLD.toMillis() && !wanted.plain().contains(entry.name)) {
-                byName.remove(entry.name);
-                bySlot.remove(entry.slot);
-                count(entry, -1);
+                remove(entry);
             }
         }
     }

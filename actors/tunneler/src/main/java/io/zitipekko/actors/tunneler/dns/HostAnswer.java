@@ -23,6 +23,7 @@ import org.xbill.DNS.Type;
  *
  * @param exists false for NXDOMAIN
  * @param aliases the chain from the name, in its order
+ * @param renames the DNAME records from which the server has made aliases of the chain
  * @param records those at the end of the chain
  * @param authority the zone's SOA record, if the reply had it
  * @param additional the names whose addresses the reply had as additional records
@@ -31,17 +32,18 @@ record HostAnswer(
         Name name,
         boolean exists,
         List<CNAMERecord> aliases,
+        List<Record> renames,
         List<Record> records,
         List<Record> authority,
         List<Name> additional) {
     private static final int MAX_ALIASES = 16;
     /** Signatures do not fit changed answers, and a denial names the neighbors of a name. */
-    private static final Set<Integer> LEFT_OUT = Set.of(Type.RRSIG, Type.NSEC, Type.NSEC3, Type.CNAME, Type.DNAME);
+    private static final Set<Integer> LEFT_OUT = Set.of(Type.RRSIG, Type.NSEC, Type.NSEC3, Type.CNAME);
     /** For an answer that has no record from which to take it. */
     static final int BRIEF_TTL_SECONDS = 5;
 
     static HostAnswer of(Name name, List<Record> records) {
-        return new HostAnswer(name, true, List.of(), records, List.of(), List.of());
+        return new HostAnswer(name, true, List.of(), List.of(), records, List.of(), List.of());
     }
 
     /** Takes only what answers the question. Empty for a failure, and for a chain that does not end. */
@@ -66,6 +68,9 @@ record HostAnswer(
                 reply.getRcode() == Rcode.NOERROR,
                 List.copyOf(aliases),
                 section.stream()
+                        .filter(record -> aliases.stream().anyMatch(alias -> renames(record, alias)))
+                        .toList(),
+                section.stream()
                         .filter(record -> record.getName().equals(owner) && !LEFT_OUT.contains(record.getType()))
                         .filter(record -> type == Type.ANY || record.getType() == type)
                         .toList(),
@@ -86,6 +91,12 @@ record HostAnswer(
                         record instanceof CNAMERecord && record.getName().equals(owner))
                 .map(CNAMERecord.class::cast)
                 .findFirst();
+    }
+
+    static boolean renames(Record record, CNAMERecord alias) {
+        return record.getType() == Type.DNAME
+                && alias.getName().subdomain(record.getName())
+                && !alias.getName().equals(record.getName());
     }
 
     static boolean isAddress(Record record) {
@@ -113,6 +124,9 @@ record HostAnswer(
                 name,
                 exists,
                 kept,
+                renames.stream()
+                        .filter(record -> kept.stream().anyMatch(alias -> renames(record, alias)))
+                        .toList(),
                 records.stream().map(record -> record.withName(end)).toList(),
                 authority,
                 additional);
@@ -125,6 +139,9 @@ record HostAnswer(
                 name,
                 exists,
                 cut.aliases,
+                cut.renames.stream()
+                        .filter(record -> allowed.test(record.getName()))
+                        .toList(),
                 cut.records,
                 authority.stream().filter(soa -> allowed.test(soa.getName())).toList(),
                 additional.stream().filter(allowed).toList());
@@ -144,6 +161,7 @@ record HostAnswer(
     ByteString encode() {
         Message message = new Message(0);
         message.getHeader().setRcode(exists ? Rcode.NOERROR : Rcode.NXDOMAIN);
+        renames.forEach(rename -> message.addRecord(rename, Section.ANSWER));
         aliases.forEach(alias -> message.addRecord(alias, Section.ANSWER));
         if (hasAddress()) {
             message.addRecord(someAddress(end(), ttl()), Section.ANSWER);

@@ -1,8 +1,11 @@
 package io.zitipekko.actors.tunneler.dns;
 
+import io.zitipekko.transport.address.AddressRange;
+import io.zitipekko.transport.address.IpLiteral;
 import java.net.IDN;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -19,6 +22,7 @@ public final class HostNames {
     private static final Pattern NAME = Pattern.compile("(?:[a-z0-9_-]{1,63}+\\.)*+(?![0-9]++$)[a-z0-9_-]{1,63}+");
 
     private static final Name ARPA = Name.fromConstantString("arpa.");
+    private static final Name IN_ADDR = Name.fromConstantString("in-addr.arpa.");
 
     private HostNames() {}
 
@@ -53,6 +57,29 @@ public final class HostNames {
         } catch (UnknownHostException | IllegalArgumentException noAddress) {
             return Optional.empty();
         }
+    }
+
+    /** The addresses whose names are at or below this one under {@code .arpa}. */
+    static Optional<AddressRange> reversedRange(Name name) {
+        boolean four = name.subdomain(IN_ADDR);
+        int labels = name.labels() - IN_ADDR.labels();
+        int missing = (four ? 4 : 32) - labels;
+        return !name.subdomain(ARPA) || labels < 1 || missing < 0
+                ? Optional.empty()
+                : parse("0.".repeat(missing) + name)
+                        .flatMap(HostNames::reversed)
+                        // An IPv4 address in its IPv6 form has no such name.
+                        .filter(first -> four == (first.getAddress().length == 4))
+                        .map(first -> new AddressRange(first, labels * (four ? 8 : 4)));
+    }
+
+    /** The first and the last address. A service that has both is taken to have the reverse zone. */
+    static List<InetAddress> ends(AddressRange range) {
+        byte[] last = range.address().getAddress();
+        for (int bit = range.prefixLength(); bit < range.addressBits(); bit++) {
+            last[bit / 8] |= (byte) (0x80 >> (bit % 8));
+        }
+        return List.of(range.address(), IpLiteral.of(last));
     }
 
     /** Empty if the text is no host name, such as an IP address, a network or a wildcard. */

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.tunneler.dns;
 
+import io.zitipekko.transport.address.AddressRange;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
 import java.net.InetAddress;
@@ -167,6 +168,10 @@ public final class NameServer {
         if (reverse.isPresent()) {
             return forAddress(replies, bytes, reverse.get());
         }
+        Optional<AddressRange> reverseZone = HostNames.reversedRange(question.getName());
+        if (reverseZone.isPresent() && !wanted.covers(name)) {
+            return orElse(services.ofRealAddresses(replies, reverseZone.get()), () -> forward(replies, bytes));
+        }
         if (wanted.isApex(name)) {
             return forApex(replies, bytes, name);
         }
@@ -205,12 +210,25 @@ public final class NameServer {
     }
 
     private CompletionStage<Optional<ByteString>> forService(Replies replies, ByteString bytes, String name) {
-        return orElse(services.ofName(replies, name), () -> forwardForService(replies, bytes));
+        return services.ofName(replies, name)
+                .handle((reply, unknown) -> unknown != null
+                        ? forUnknown(replies, name)
+                        : reply.map(NameServer::now).orElseGet(() -> forwardForService(replies, bytes)))
+                .thenCompose(reply -> reply);
+    }
+
+    /** musl ends its search at a failure. So a name is denied if a later search domain has it, and no cache keeps that without an SOA. */
+    private CompletionStage<Optional<ByteString>> forUnknown(Replies replies, String name) {
+        return search.get().after(name).stream()
+                .map(later ->
+                        pool.wanted().covers(later) ? CompletableFuture.completedStage(pool.has(later)) : exists(later))
+                .reduce(CompletableFuture.completedStage(false), (a, b) -> a.thenCombine(b, Boolean::logicalOr))
+                .thenApply(found -> Optional.of(replies.empty(found ? Rcode.NXDOMAIN : Rcode.SERVFAIL)));
     }
 
     private CompletionStage<Optional<ByteString>> forAddress(Replies replies, ByteString bytes, InetAddress address) {
         if (!pool.contains(address)) {
-            return orElse(services.ofRealAddress(replies, address), () -> forward(replies, bytes));
+            return orElse(services.ofRealAddresses(replies, AddressRange.of(address)), () -> forward(replies, bytes));
         }
         // Providers use the default pool too, so an address without a name may be theirs.
         return pool.name(address)

@@ -27,16 +27,23 @@ public record RealAddresses(AddressPool pool, Forwarding upstreams) {
         if (name.isEmpty()) {
             return CompletableFuture.completedStage(found);
         }
-        return ask(name.get(), Type.A).thenCombine(ask(name.get(), Type.AAAA), (four, six) -> {
-            if (four.isEmpty() && six.isEmpty()) {
+        return of(upstreams, name.get()).thenApply(real -> {
+            if (real.isEmpty()) {
                 throw new CompletionException(new UnknownHostException(
                         name.get() + " is intercepted here, and no upstream name server knows its real address"));
             }
-            return Stream.concat(four.stream(), six.stream()).toList();
+            return real;
         });
     }
 
-    private CompletionStage<List<InetAddress>> ask(String name, int type) {
+    /** What the upstreams say about a {@linkplain HostNames#normalized normalized} name. Never fails. */
+    public static CompletionStage<List<InetAddress>> of(Forwarding upstreams, String name) {
+        return ask(upstreams, name, Type.A)
+                .thenCombine(ask(upstreams, name, Type.AAAA), (four, six) -> Stream.concat(four.stream(), six.stream())
+                        .toList());
+    }
+
+    private static CompletionStage<List<InetAddress>> ask(Forwarding upstreams, String name, int type) {
         Record question = Record.newRecord(Name.fromConstantString(name + "."), type, DClass.IN);
         return upstreams.ask(DnsBytes.of(Message.newQuery(question))).handle((reply, failure) -> Stream.ofNullable(
                         reply)

@@ -1,11 +1,14 @@
 package io.zitipekko.actors.tunneler.dns;
 
 import io.zitipekko.actors.tunneler.dns.ResolverMessage.Form;
+import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.text.RefusalCode;
 import io.zitipekko.transport.thread.Timers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,6 +29,9 @@ final class ResolverConnection {
     private static final Duration TIMEOUT = Duration.ofSeconds(6);
 
     private static final Duration IN_USE = Duration.ofSeconds(15);
+
+    private static final Set<RefusalCode> WITHOUT_LOOKUPS =
+            Set.of(RefusalCode.LOOKUPS_UNSUPPORTED, RefusalCode.NOT_SENT, RefusalCode.REJECTED);
 
     /** The connection is open, but brings no reply. */
     static final class Silence extends IOException {
@@ -56,8 +62,18 @@ final class ResolverConnection {
         ended = running.second()
                 .handle((done, failure) -> failure == null ? new IOException("it closed the connection") : failure)
                 .toCompletableFuture();
-        var unused = ended.thenAccept(
-                cause -> List.copyOf(waiting.values()).forEach(reply -> reply.completeExceptionally(cause)));
+        var unused = ended.thenAccept(cause -> List.copyOf(waiting.values()).forEach(reply -> end(reply, cause)));
+    }
+
+    /** A host that refuses the connection itself is there, and knows as little as one that replies in OpenZiti's form. */
+    private static void end(CompletableFuture<ResolverMessage> reply, Throwable cause) {
+        if (RefusalCode.of(Explanation.of(cause))
+                .filter(WITHOUT_LOOKUPS::contains)
+                .isPresent()) {
+            reply.complete(ResolverMessage.query(0, "", 0, Form.OPENZITI));
+        } else {
+            reply.completeExceptionally(cause);
+        }
     }
 
     boolean takesQueries() {
@@ -76,7 +92,7 @@ final class ResolverConnection {
         // A query that the queue refuses fails with the stream, or by its timer.
         queries.offer(ResolverMessage.query(id, name, type, form).encode());
         if (ended.isDone()) {
-            reply.completeExceptionally(ended.join());
+            end(reply, ended.join());
         }
         return reply.whenComplete((done, failure) -> {
             timer.cancel();

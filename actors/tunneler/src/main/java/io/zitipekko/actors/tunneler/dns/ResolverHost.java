@@ -85,11 +85,10 @@ public record ResolverHost(Predicate<String> allowed, Forwarding upstreams, Othe
     }
 
     private boolean allows(Name name) {
-        return HostNames.reversed(name)
-                .map(AddressText::of)
-                .or(() -> HostNames.standIn(name))
-                .filter(allowed)
-                .isPresent();
+        return HostNames.reversedRange(name)
+                .map(range ->
+                        HostNames.ends(range).stream().map(AddressText::of).allMatch(allowed))
+                .orElseGet(() -> HostNames.standIn(name).filter(allowed).isPresent());
     }
 
     private CompletionStage<Optional<HostAnswer>> records(Name name, int type) {
@@ -99,7 +98,7 @@ public record ResolverHost(Predicate<String> allowed, Forwarding upstreams, Othe
             return CompletableFuture.completedStage(Optional.of(withAddress));
         }
         return (type == Type.A ? addresses(name) : ask(name, type)).thenCompose(found -> {
-            if (found.isEmpty() || HostNames.reversed(name).isPresent()) {
+            if (found.isEmpty() || HostNames.reversedRange(name).isPresent()) {
                 return CompletableFuture.completedStage(found);
             }
             HostAnswer answer = found.get();

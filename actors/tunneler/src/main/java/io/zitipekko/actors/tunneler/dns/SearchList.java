@@ -22,4 +22,15 @@ public record SearchList(List<String> domains, int ndots) {
                 .filter(origin -> origin.chars().filter(c -> c == '.').count() < ndots)
                 .toList();
     }
+
+    /** The names that the resolver may try in the other domains if this one does not exist. */
+    List<String> after(String name) {
+        return origins(name).stream()
+                .flatMap(origin -> domains.stream()
+                        .map(domain -> origin + "." + domain)
+                        .dropWhile(tried -> !tried.equals(name))
+                        .skip(1))
+                .flatMap(later -> HostNames.normalized(later).stream())
+                .toList();
+    }
 }

@@ -4,6 +4,7 @@ import io.zitipekko.actors.tunneler.dns.OverlayQueries.Found;
 import io.zitipekko.actors.tunneler.dns.ResolverMessage.Form;
 import io.zitipekko.actors.tunneler.dns.Zones.Reach;
 import io.zitipekko.actors.tunneler.dns.Zones.Zone;
+import io.zitipekko.transport.address.AddressRange;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,12 +13,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.util.ByteString;
 import org.xbill.DNS.AAAARecord;
 import org.xbill.DNS.ARecord;
 import org.xbill.DNS.CNAMERecord;
 import org.xbill.DNS.DClass;
+import org.xbill.DNS.DNAMERecord;
 import org.xbill.DNS.HTTPSRecord;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.PTRRecord;
@@ -54,13 +57,22 @@ public final class ServiceRecords {
         return pool;
     }
 
-    /** For a wanted name. Empty if the machine's own name servers may add records to it. Never fails. */
+    /**
+     * For a wanted name. Empty if the machine's own name servers may add records to it. Fails if only the host could tell whether the
+     * name exists, and it gives no answer.
+     */
     CompletionStage<Optional<ByteString>> ofName(Replies replies, String name) {
         int type = replies.question().getType();
         boolean underWildcard = pool.wanted().domainOf(name).isPresent();
         return ofHost(replies, name).handle((reply, failure) -> {
             if (failure == null && reply.isPresent()) {
                 return reply;
+            }
+            if (failure != null
+                    && !pool.has(name)
+                    && zone(name, Reach.EXISTENCE).isPresent()) {
+                // With an address for it, a search list would end here for the short names of all other domains.
+                throw new CompletionException(failure);
             }
             if (LEAD_TO_ADDRESSES.contains(type)) {
                 // The connection then tells why it fails, or waits for the host.
@@ -110,20 +122,35 @@ public final class ServiceRecords {
                         .orElseGet(() -> List.of(new PTRRecord(asked, DClass.IN, found.ttl(), own)))));
     }
 
-    /** For an address of a service's subnet. Empty if no host can tell. Never fails. */
-    CompletionStage<Optional<ByteString>> ofRealAddress(Replies replies, InetAddress address) {
+    /** For an address of a service's subnet, or a reverse zone inside it. Empty if no host can tell. Fails if the host is away. */
+    CompletionStage<Optional<ByteString>> ofRealAddresses(Replies replies, AddressRange range) {
         Name asked = replies.question().getName();
-        return zones.of(address)
-                .filter(zone -> replies.question().getType() == Type.PTR)
-                .map(zone -> hosts.ask(zone, asked, Type.PTR, Form.RECORDS))
+        int type = replies.question().getType();
+        List<InetAddress> ends = HostNames.ends(range);
+        return zones.of(ends.get(0))
+                .filter(zone -> ResolverHost.isAnswered(type)
+                        && zones.of(ends.get(1))
+                                .filter(other -> other.key().equals(zone.key()))
+                                .isPresent())
+                .map(zone -> hosts.ask(zone, asked, type, Form.RECORDS))
                 .orElseGet(() -> CompletableFuture.completedStage(Found.NOTHING))
-                .exceptionally(away -> Found.NOTHING)
-                .thenApply(found -> found.answer()
-                        .map(answer -> replies.of(
-                                answer.exists() ? Rcode.NOERROR : Rcode.NXDOMAIN,
-                                copies(answer.records(), asked, found.ttl()),
-                                List.of(),
-                                List.of())));
+                .thenApply(found -> found.answer().map(answer -> {
+                    List<Record> records = answer.records().stream()
+                            .filter(record -> !HostAnswer.isAddress(record))
+                            .toList();
+                    return replies.of(
+                            answer.exists() ? Rcode.NOERROR : Rcode.NXDOMAIN,
+                            copies(records, asked, found.ttl()),
+                            records.isEmpty() ? authority(answer, asked, found.ttl()) : List.of(),
+                            List.of());
+                }));
+    }
+
+    private static List<Record> authority(HostAnswer answer, Name name, long ttl) {
+        return answer.authority().stream()
+                .filter(soa -> name.subdomain(soa.getName()))
+                .map(soa -> copy(soa, soa.getName(), ttl))
+                .toList();
     }
 
     /** The name's address from the pool, whatever a host may know. */
@@ -158,12 +185,16 @@ public final class ServiceRecords {
         Name owner = replies.question().getName();
         List<Record> records = new ArrayList<>();
         for (CNAMERecord alias : answer.aliases()) {
+            answer.renames().stream()
+                    .filter(rename -> HostAnswer.renames(rename, alias) && staysInside(rename))
+                    .forEach(rename -> records.add(copy(rename, rename.getName(), ttl)));
             records.add(copy(alias, owner, ttl));
+            if (type == Type.CNAME || type == Type.ANY) {
+                return replies.of(records);
+            }
             owner = alias.getTarget();
         }
-        if (!records.isEmpty() && (type == Type.CNAME || type == Type.ANY)) {
-            return replies.of(records.subList(0, 1));
-        }
+        int chain = records.size();
         String name = HostNames.standIn(owner).orElse("");
         boolean decided = zone(name, Reach.EXISTENCE).isPresent();
         // The reply to ANY ends at an alias.
@@ -180,16 +211,15 @@ public final class ServiceRecords {
         }
         records.addAll(copies(
                 answer.records().stream()
-                        .filter(record -> !HostAnswer.isAddress(record))
+                        .filter(record -> !HostAnswer.isAddress(record) && staysInside(record))
                         .flatMap(record -> withinService(record, name).stream())
                         .toList(),
                 owner,
                 ttl));
-        Name end = owner;
-        List<Record> authority = answer.authority().stream()
-                .filter(soa -> records.size() == answer.aliases().size() && end.subdomain(soa.getName()))
-                .map(soa -> copy(soa, soa.getName(), ttl))
-                .toList();
+        List<Record> authority = records.size() == chain ? authority(answer, owner, ttl) : List.of();
+        if (decided && !answer.exists()) {
+            pool.forget(name);
+        }
         return replies.of(
                 answer.exists() || !decided ? Rcode.NOERROR : Rcode.NXDOMAIN,
                 records,
@@ -203,6 +233,14 @@ public final class ServiceRecords {
                 .filter(name -> zone(name, Reach.ALIASES).isPresent())
                 .filter(name -> standsIn(alias.getTarget(), name))
                 .isPresent();
+    }
+
+    /** A cache applies a DNAME record to all names below it, so those below its target must lead to the same services. */
+    private boolean staysInside(Record record) {
+        return !(record instanceof DNAMERecord rename)
+                || HostNames.parse("_." + rename.getTarget())
+                        .flatMap(target -> HostNames.of(rename.getName()).filter(name -> standsIn(target, "_." + name)))
+                        .isPresent();
     }
 
     private boolean standsIn(Name target, String name) {

@@ -183,7 +183,7 @@ public final class ServerDialer {
                 server,
                 config.proxy()
                         .map(proxy -> proxy.to(targets.dialer(proxy.port()), server.host(), server.port(), timeout))
-                        .orElseGet(() ->
-                                settings.sockets().to(system, targets.dialer(server.port()), server, local, timeout)));
+                        .orElseGet(() -> settings.sockets()
+                                .to(system, targets.dialer(config.target(), server), server, local, timeout)));
     }
 }

@@ -3,13 +3,19 @@ package io.zitipekko.actors.tunneler.allow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.zitipekko.bodies.destination.ExceptedTargets;
+import io.zitipekko.bodies.destination.HostTarget;
+import io.zitipekko.bodies.destination.Target;
+import io.zitipekko.transport.address.AddressPattern;
 import io.zitipekko.transport.address.IpLiteral;
+import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.dial.TcpDialer;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -51,6 +57,66 @@ final class AllowedTargetsTest {
 
     private AllowedTargets targets(String options) {
         return new AllowedTargets(AllowListTest.limits(options), unlimited);
+    }
+
+    /** The service's addresses that begin with a minus sign are cut out. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            *.test                        | a.test      | 127.0.1.1 ::1 0.0.0.0 :: ::ffff:127.0.0.1 | ''                             | ''
+            *.test                        | a.test      | 169.254.1.1 fe80::1 fd00:ec2::254         | ''                             | ''
+            *.test                        | test        | 127.0.0.1                                 | ''                             | ''
+            *                             | 127.1       | 127.0.0.1                                 | ''                             | ''
+            *                             | a.localhost | 127.0.0.1                                 | ''                             | ''
+            *.test                        | a.test      | 127.0.0.1 192.0.2.5                       | ''                             | 192.0.2.5
+            *.test a.test                 | A.test      | 127.0.0.1                                 | ''                             | 127.0.0.1
+            *.test 127.0.0.1              | a.test      | 127.0.0.1 127.0.0.2                       | ''                             | 127.0.0.1
+            *.test 0.0.0.0/0 -127.0.0.0/8 | a.test      | 127.0.0.1                                 | ''                             | ''
+            *.localhost                   | a.localhost | 127.0.0.1 169.254.1.1                     | ''                             | 127.0.0.1
+            *.test                        | a.test      | 127.0.0.1 169.254.1.1                     | --allow-local-target=localhost | 127.0.0.1
+            *.test                        | a.test      | 127.0.0.1                                 | --allow-local-target=b.test    | ''
+            *.test                        | a.test      | 127.0.0.1 169.254.1.1                     | --allow-local-target=any       | 127.0.0.1 169.254.1.1
+            """)
+    void aNameUnderAWildcardGetsALocalAddressOnlyIfTheServiceOrTheOwnerSaysSo(
+            String service, String name, String records, String options, String dialed) {
+        List<String> words = List.of(service.split(" "));
+        HostTarget target = new HostTarget(
+                "tcp",
+                List.of(),
+                "",
+                words.stream()
+                        .filter(word -> !word.startsWith("-"))
+                        .map(AddressPattern::new)
+                        .toList(),
+                80,
+                List.of(),
+                List.of(),
+                ExceptedTargets.read(ExceptedTargets.config(words.stream()
+                        .filter(word -> word.startsWith("-"))
+                        .map(word -> word.substring(1))
+                        .toList())));
+        AllowedTargets targets = new AllowedTargets(
+                AllowListTest.limits(options),
+                unlimited.withLookup(host -> CompletableFuture.completedStage(Stream.of(records.split(" "))
+                        .map(text -> IpLiteral.parse(text).orElseThrow())
+                        .toList())));
+        TransportAddress server = new TransportAddress("tcp", name, 80);
+
+        if (dialed.isEmpty()) {
+            assertThat(targets.blocked(target, server).toCompletableFuture().join())
+                    .get()
+                    .asString()
+                    .contains("--allow-local-target");
+        } else {
+            assertThat(targets.dialer(target, server)
+                            .addresses(name)
+                            .toCompletableFuture()
+                            .join())
+                    .map(InetAddress::getHostAddress)
+                    .containsExactly(dialed.split(" "));
+        }
     }
 
     @ParameterizedTest
@@ -97,6 +163,28 @@ final class AllowedTargetsTest {
         AllowListTest.assertNeeds(
                 targets(options).blocked(host, 80).toCompletableFuture().join(), direct);
         AllowListTest.assertNeeds(targets(options).blockedBehindProxy(host, 80), proxied);
+    }
+
+    @Test
+    void theHostsOwnNameLeadsToItsAddressInDnsIfTheLimitsHaveThat() {
+        HostTarget zone = HostTarget.read(Target.parse("*.test:80").hostConfig(), ExceptedTargets.NONE);
+        TransportAddress server = new TransportAddress("tcp", "gateway.test", 80);
+        TcpDialer hostsFile = unlimited.withLookup(host -> unlimited.addresses("127.0.1.1"));
+        Function<String, AllowedTargets> with = options ->
+                new AllowedTargets(AllowListTest.limits(options), hostsFile, name -> unlimited.addresses("192.0.2.1"));
+
+        assertThat(with.apply("")
+                        .dialer(zone, server)
+                        .addresses(server.host())
+                        .toCompletableFuture()
+                        .join())
+                .map(InetAddress::getHostAddress)
+                .containsExactly("192.0.2.1");
+        assertThat(with.apply("--allow-target=127.0.0.0/8")
+                        .blocked(zone, server)
+                        .toCompletableFuture()
+                        .join())
+                .isPresent();
     }
 
     @Test

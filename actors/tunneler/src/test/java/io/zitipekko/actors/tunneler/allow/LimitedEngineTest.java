@@ -8,6 +8,8 @@ import com.typesafe.config.ConfigFactory;
 import io.zitipekko.actors.tunneler.Engine;
 import io.zitipekko.actors.tunneler.EngineSettings;
 import io.zitipekko.actors.tunneler.config.HealthCheck;
+import io.zitipekko.actors.tunneler.dns.NameServerSettings;
+import io.zitipekko.actors.tunneler.dns.Upstream;
 import io.zitipekko.actors.tunneler.health.ServerProbes;
 import io.zitipekko.actors.tunneler.host.HostSettings;
 import io.zitipekko.actors.tunneler.overlay.Circuit;
@@ -53,6 +55,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class LimitedEngineTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
     private static final Duration PATIENCE = Duration.ofSeconds(30);
+    /** A tunneler never asks its own address. */
+    private static final NameServerSettings NO_DNS = new NameServerSettings(
+            NameServerSettings.DEFAULT.addresses(),
+            List.of(new Upstream(NameServerSettings.DEFAULT.addresses().get(0), false)),
+            NameServerSettings.DEFAULT.mode(),
+            NameServerSettings.DEFAULT.unanswerable());
+
     private static final Map<String, InetAddress> DNS = new ConcurrentHashMap<>();
     private static final ActorSystem<Void> SYSTEM = ActorSystem.create(
             Behaviors.empty(),
@@ -100,7 +109,9 @@ final class LimitedEngineTest {
     private Engine host(String options, String fields) {
         Engine host = Engine.start(
                 SYSTEM,
-                EngineSettings.BARE.withHosting(HostSettings.BY_CONFIGS).allowing(AllowListTest.limits(options)));
+                EngineSettings.BARE
+                        .withHosting(HostSettings.BY_CONFIGS.withNameServer(NO_DNS))
+                        .allowing(AllowListTest.limits(options)));
         server.bind("web", ("{" + fields + "}").replace('\'', '"'));
         host.add("server", server);
         return host;
@@ -166,6 +177,44 @@ final class LimitedEngineTest {
             assertThat(blocked(host, "{'dst_protocol':'tcp','dst_ip':'127.0.0.1','dst_port':'" + bad + "'}"))
                     .endsWith("--allow-target 127.0.0.1:" + bad);
         }
+    }
+
+    private Engine zone(String options, String addresses) {
+        DNS.put("own.zone.test", LOOPBACK);
+        Engine host = host(
+                options,
+                "'forwardProtocol':true,'allowedProtocols':['tcp','udp'],'forwardAddress':true,'allowedAddresses':["
+                        + addresses + "],'forwardPort':true,'allowedPortRanges':[{'low':1,'high':65535}]");
+        awaitBound();
+        return host;
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "--allow-target=*.zone.test",
+                "--allow-target=*.zone.test,127.0.0.1",
+                "--strict --allow-target=*.zone.test"
+            })
+    void aNameUnderAWildcardDoesNotLeadToTheHostsOwnServers(String options) {
+        Engine host = zone(options, "'*.zone.test'");
+        String needed = "--allow-local-target own.zone.test:" + bad;
+
+        assertThat(refusal(Protocol.TCP, "own.zone.test", bad))
+                .contains("loopback")
+                .endsWith(needed);
+        assertThat(refusal(Protocol.UDP, "own.zone.test", bad)).endsWith(needed);
+        assertThat(blocked(host, "{'dst_protocol':'tcp','dst_hostname':'own.zone.test','dst_port':'" + bad + "'}"))
+                .endsWith(needed);
+    }
+
+    @Test
+    void theOwnerCanLetAWildcardLeadToLoopback() {
+        zone("--allow-local-target=*.zone.test:" + good, "'*.zone.test'");
+
+        assertThat(refusal(Protocol.TCP, "own.zone.test", good)).isEmpty();
+        assertThat(refusal(Protocol.TCP, "own.zone.test", bad)).contains("--allow-local-target");
     }
 
     @Test

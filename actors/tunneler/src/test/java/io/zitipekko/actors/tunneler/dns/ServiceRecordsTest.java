@@ -30,6 +30,8 @@ import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.CNAMERecord;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Flags;
@@ -77,6 +79,14 @@ class ServiceRecordsTest {
                             "_ldap._tcp.corp. SRV 1 2 389 app1.corp.",
                             "_ldap._tcp.corp. SRV 1 2 389 vm.example.",
                             "My\\032Printer._ipp._tcp.corp. SRV 0 0 631 app1.corp.",
+                            "old.corp. DNAME new.corp.",
+                            "a.old.corp. CNAME a.new.corp.",
+                            "a.new.corp. A 192.168.0.10",
+                            "sold.corp. DNAME buyer.example.",
+                            "0.168.192.in-addr.arpa. SOA ns.corp. admin.corp. 5 2 3 4 300",
+                            "0.168.192.in-addr.arpa. NS ns.corp.",
+                            "168.192.in-addr.arpa. NS secret.corp.",
+                            "10.0.168.192.in-addr.arpa. TXT rack",
                             "10.0.168.192.in-addr.arpa. PTR app1.corp."),
                     IntStream.range(0, 150).mapToObj(i -> "large.corp. TXT " + i + "x".repeat(250)))
             .map(ServiceRecordsTest::record)
@@ -133,6 +143,9 @@ class ServiceRecordsTest {
             for (int i = 0;
                     i < 20 && !found.isEmpty() && found.get(0) instanceof CNAMERecord alias && type != Type.CNAME;
                     i++) {
+                at(zone, new Name(alias.getName(), 1)).stream()
+                        .filter(parent -> parent.getType() == Type.DNAME)
+                        .forEach(parent -> reply.addRecord(parent, Section.ANSWER));
                 reply.addRecord(alias, Section.ANSWER);
                 found = at(zone, alias.getTarget());
             }
@@ -143,7 +156,10 @@ class ServiceRecordsTest {
                     at(zone, record.getAdditionalName()).forEach(more -> reply.addRecord(more, Section.ADDITIONAL));
                 }
             }
-            zone.stream().limit(1).forEach(soa -> reply.addRecord(soa, Section.AUTHORITY));
+            zone.stream()
+                    .filter(soa -> soa.getType() == Type.SOA
+                            && reply.getQuestion().getName().subdomain(soa.getName()))
+                    .forEach(soa -> reply.addRecord(soa, Section.AUTHORITY));
             return CompletableFuture.completedStage(DnsBytes.of(reply));
         };
     }
@@ -195,7 +211,32 @@ class ServiceRecordsTest {
         assertThat(ask("WWW.corp.", Type.AAAA)).isEqualTo("NOERROR WWW.corp. app.corp., app.corp. app1.corp.");
         assertThat(ask("www.corp.", Type.CNAME)).isEqualTo("NOERROR www.corp. app.corp.");
         assertThat(ask("app.corp.", Type.CAA)).endsWith("app1.corp., app1.corp. 0 issue \"ca.example\"");
-        assertThat(ask("loop.corp.", Type.TXT)).isEqualTo("SERVFAIL");
+    }
+
+    @Test
+    void aFailureOfTheOfficesServerIsOneHereToo() {
+        for (int type : List.of(Type.A, Type.AAAA, Type.HTTPS, Type.TXT)) {
+            assertThat(ask("loop.corp.", type)).isEqualTo("SERVFAIL");
+        }
+        assertThat(pool.size()).isZero();
+    }
+
+    @Test
+    void aDnameIsPassedOnUnlessItLeadsOutOfTheServices() {
+        assertThat(ask("old.corp.", Type.DNAME)).isEqualTo("NOERROR old.corp. new.corp.");
+        assertThat(ask("a.old.corp.", Type.A))
+                .isEqualTo("NOERROR old.corp. new.corp., a.old.corp. a.new.corp., a.new.corp. @a.new.corp");
+        assertThat(ask("sold.corp.", Type.DNAME)).isEqualTo("NOERROR");
+    }
+
+    @Test
+    void aReverseZoneInsideTheSubnetHasAllItsRecords() {
+        assertThat(ask("0.168.192.in-addr.arpa.", Type.SOA)).endsWith("ns.corp. admin.corp. 5 2 3 4 300");
+        assertThat(ask("0.168.192.in-addr.arpa.", Type.NS)).endsWith(" ns.corp.");
+        assertThat(ask("10.0.168.192.in-addr.arpa.", Type.TXT)).endsWith(" rack");
+        assertThat(shown(reply("99.0.168.192.in-addr.arpa.", Type.SOA, Transport.UDP), Section.AUTHORITY))
+                .startsWith("0.168.192.in-addr.arpa. ns.corp.");
+        assertThat(ask("168.192.in-addr.arpa.", Type.NS)).isEqualTo("NXDOMAIN");
     }
 
     @Test
@@ -234,7 +275,7 @@ class ServiceRecordsTest {
                                 ResolverMessage.query(1, "vm\\.corp", Type.A, Form.RECORDS),
                                 ResolverMessage.query(1, "vm.example", Type.PTR, Form.REVERSE),
                                 ResolverMessage.query(1, "8.2.0.192.in-addr.arpa", Type.PTR, Form.RECORDS),
-                                ResolverMessage.query(1, "0.168.192.in-addr.arpa", Type.ANY, Form.RECORDS),
+                                ResolverMessage.query(1, "168.192.in-addr.arpa", Type.ANY, Form.RECORDS),
                                 ResolverMessage.query(1, "corp", Type.AXFR, Form.RECORDS))
                         .map(query -> Rcode.string(ofHost(query.encode()).status())))
                 .containsExactly("REFUSED", "REFUSED", "REFUSED", "REFUSED", "REFUSED", "NOTIMP");
@@ -351,22 +392,69 @@ class ServiceRecordsTest {
     }
 
     @Test
-    void whileTheHostIsAwayItsLastAnswersStandAndOtherNamesGetAnAddress() {
+    void whileTheHostIsAwayItsLastAnswersStandAndNoNameIsInvented() {
         String before = ask("app.corp.", Type.A);
         connection.abort(new IOException("the host has stopped"));
         now = now.plusSeconds(3_600);
 
         assertThat(ask("app.corp.", Type.A)).isEqualTo(before);
-        assertThat(ask("www.corp.", Type.A)).isEqualTo("NOERROR www.corp. @www.corp");
-        assertThat(ttl("www.corp.")).isEqualTo(5);
+        assertThat(ask("www.corp.", Type.A)).isEqualTo("SERVFAIL");
         assertThat(ask("www.corp.", Type.TXT)).isEqualTo("SERVFAIL");
+    }
+
+    @Test
+    void afterARestartWithoutTheHostANameKeepsItsAddressUnlessTheHostHasDeniedIt() {
+        ask("app1.corp.", Type.A);
+        // An older host has let it have an address.
+        pool.addresses("gone.corp");
+        ask("gone.corp.", Type.A);
+        connection.abort(new IOException("the host has stopped"));
+        server = server(Reach.EXISTENCE, List.of());
+
+        assertThat(ask("app1.corp.", Type.A)).isEqualTo("NOERROR app1.corp. @app1.corp");
+        assertThat(ttl("app1.corp.")).isEqualTo(5);
+        assertThat(ask("gone.corp.", Type.A)).isEqualTo("SERVFAIL");
+    }
+
+    @Test
+    void whileTheHostIsAwayASearchGoesOnToTheDomainThatHasTheName() {
+        server = server(Reach.EXISTENCE, List.of(record("printer.home. A 192.0.2.1"), record("app1.home. A 192.0.2.2")))
+                .searching(() -> new SearchList(List.of("corp", "home"), 1));
+        pool.addresses("app1.corp");
+        connection.abort(new IOException("the host has stopped"));
+
+        assertThat(ask("printer.corp.", Type.A)).isEqualTo("NXDOMAIN");
+        assertThat(ask("printer.corp.", Type.AAAA)).isEqualTo("NXDOMAIN");
+        assertThat(ask("www.corp.", Type.A)).isEqualTo("SERVFAIL");
+        assertThat(ask("app1.corp.", Type.A)).endsWith("@app1.corp");
+    }
+
+    @Test
+    void aNameThatAServiceHasByItselfNeedsNoHost() {
+        server = server(Reach.ALIASES, List.of());
+        connection.abort(new IOException("the host has stopped"));
+
+        assertThat(ask("www.corp.", Type.A)).isEqualTo("NOERROR www.corp. @www.corp");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "DNS lookups over a service are not supported by this tunneler",
+                "rejected by application",
+                "the client did not send dst_ip"
+            })
+    void withAHostThatRefusesLookupsEachNameHasAnAddress(String refusal) {
+        connection.abort(new IOException("dial failed: " + refusal));
+
+        assertThat(ask("www.corp.", Type.A)).isEqualTo("NOERROR www.corp. @www.corp");
     }
 
     @Test
     void aSilentHostDelaysOnlyTheFirstLookups() {
         Flow<ByteString, ByteString, ?> working = host;
         host = Flow.of(ByteString.class).filter(query -> false);
-        assertThat(ask("app.corp.", Type.A)).isEqualTo("NOERROR app.corp. @app.corp");
+        assertThat(ask("app.corp.", Type.A)).isEqualTo("SERVFAIL");
 
         ByteString query =
                 DnsBytes.of(Message.newQuery(Record.newRecord(Name.fromConstantString("b.corp."), Type.A, DClass.IN)));
