@@ -41,6 +41,11 @@ port_leads() { [ "$(curl -sf -m 20 "http://127.0.0.1:$1/")" = "$2" ]; }
 nowhere() { leads "$1" '' || fail "$1 leads somewhere"; }
 laptop() { start up setpriv --bounding-set -net_admin "$program" up --home laptop; }
 
+# The local DNS server answers every name, as that of a hotel may.
+start hotel dnsmasq -k --no-resolv --no-hosts --conf-file=/dev/null --pid-file= -u root -z -a 127.0.0.9 --address=/#/192.0.2.1
+asks_hotel() { [[ "$(getent hosts "$1")" == 192.0.2.1* ]]; }
+unasked() { ! asks_hotel "$1" || fail "the local DNS server has answered for $1"; }
+
 say 'two networks with the same service, and with addresses that overlap'
 for network in work other; do
   mkdir -p "www/$network"
@@ -54,6 +59,10 @@ for network in work other; do
 done
 in_network work expose wiki --on router1 --to 8001 --port 80 --name wiki.corp.test,10.1.2.3 --allow '#staff'
 in_network other expose zone --on router1 --to 8002 --port 80 --name '*.corp.test,10.1.0.0/16' --allow '#staff'
+in_network work expose own --on router1 --to 8001 --port 80 --name own.ziti,portal.vendor.test --allow '#staff'
+in_network other expose twin --on router1 --to 8002 --port 80 --name 10.1.2.3 --allow '#staff'
+refused 'copy the whole' "$program" up "$(head -c -20 work.token)" --home laptop --enroll-only
+refused 'https://ziti.work.test:9001' "$program" up ziti.work.test:9001 --home laptop --enroll-only
 "$program" up work.token --home laptop --enroll-only
 says 'now in 2 networks' "$program" up other.token --home laptop --enroll-only
 
@@ -69,8 +78,12 @@ says 'Reach db of network other at db.other.ziti' "$program" status
 says 'ziti.other.test:9002' "$program" networks
 says 'db@other' "$program" list services
 says 'network work' "$program" explain db
-says 'network other' "$program" explain db@other
-"$program" forward db:15001 db@other:15002 10.1.2.3@other:80:15003
+says "can dial 'db@other'" "$program" explain db@other
+refused 'networks twin --move-to other' "$program" ping twin
+refused "no network 'othr'" "$program" forward db@othr:15004
+refused "no service or address 'own'" "$program" networks own --move-to other
+"$program" forward db:15001 db@other:15002 10.1.2.3@other:80:15003 db@work:15004 twin:15005
+says "can dial 'twin@other'" "$program" explain twin
 port_leads 15001 work
 port_leads 15002 other
 port_leads 15003 other
@@ -78,6 +91,7 @@ port_leads 15003 other
 say 'a request goes to the network that the user means'
 refused 'choose one with --network' "$program" request prod --reason test
 says 'requests --network other' "$program" request prod@other --reason test
+refused 'network other: ' "$program" request nosuch@other --reason test
 says prod "$program" requests --network other
 says 'No requests' "$program" requests --network work
 
@@ -91,6 +105,8 @@ port_leads 15001 ''
 port_leads 15002 other
 refused 'in network work' "$program" connect db.ziti 80
 refused 'network work' "$program" explain db
+refused 'nothing is listening' "$program" explain db
+refused 'work is not connected' "$program" networks twin --move-to work
 says 'in network work are missing' "$program" list services
 stop up
 
@@ -100,10 +116,17 @@ start up "$program" up --home laptop
 await 'other is reached' leads db.other.ziti other
 leads mail.corp.test other
 for name in db.ziti wiki.corp.test 10.1.2.3; do nowhere "$name"; done
+for name in db.ziti own.ziti portal.vendor.test; do unasked "$name"; done
+asks_hotel www.vendor.test
 start_server work
 await 'work is back' leads db.ziti work
 leads wiki.corp.test work
 leads 10.1.2.3 work
+
+say 'a withdrawn name is public again, unless it is below .ziti'
+in_network work unexpose own
+await 'the public name is free' asks_hotel portal.vendor.test
+unasked own.ziti
 
 say 'the user moves a name, and moves it back'
 says 'db.ziti now leads to network other' "$program" networks db --move-to other
@@ -112,6 +135,22 @@ await 'the first has an alias' leads db.work.ziti work
 await 'its port has moved too' port_leads 15001 other
 "$program" networks db --move-to work
 await 'it is back' leads db.ziti work
+
+say 'a damaged record gives no name away'
+stop up
+cp laptop/identities/.networks record
+: >laptop/identities/.networks
+start up "$program" up --home laptop
+await 'other is reached' port_leads 15002 other
+await 'work is reached' port_leads 15004 work
+nowhere db.ziti
+unasked db.ziti
+refused '.networks' "$program" status
+stop up
+[ ! -s laptop/identities/.networks ] || fail 'the damaged record was replaced'
+cp record laptop/identities/.networks
+start up "$program" up --home laptop
+await 'the record counts again' leads db.ziti work
 
 say 'a new invitation replaces a revoked identity, and keeps its names'
 in_network work revoke laptop
@@ -142,11 +181,25 @@ say 'one network is left alone'
 refused 'Add --network NAME' "$program" down --forget --home laptop
 leads db.ziti work
 cp -a laptop copy
+cp -a laptop by-hand
 says 'Network other (ziti.other.test:9002) still lists' "$program" down --forget --all --home copy
 [ ! -e copy ] || fail 'the copy of the home is still there'
+grep -l ziti.other.test by-hand/identities/*.json | xargs rm
+says 'db@other:15002 is removed' "$program" up --home by-hand --enroll-only
 says 'such as db.ziti' "$program" down --forget --network work --home laptop
 await 'its names are free' leads db.ziti other
 leads db.other.ziti other
-unset 'pid[up]'
+port_leads 15001 '' || fail 'a port of work leads to other'
+port_leads 15002 other
+! grep work laptop/service-ports || fail 'a port of work is kept'
+! compgen -G 'laptop/identities/*.old' || fail 'a former key of work is kept'
+
+say 'a server with other keys takes over the names, and up says so'
+stop up
+stop other
+rm -r other admin-other
+start_server other
+in_network other invite laptop -o reinstalled.token
+says 'takes over its names and local ports' "$program" up reinstalled.token --home laptop --enroll-only
 says 'still lists this machine' "$program" down --forget --home laptop
 [ ! -e laptop ] || fail "the home is still there: $(ls -AR laptop)"

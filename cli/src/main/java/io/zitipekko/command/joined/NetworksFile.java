@@ -5,12 +5,10 @@ import io.zitipekko.actors.tunneler.network.Membership;
 import io.zitipekko.actors.tunneler.network.Network;
 import io.zitipekko.actors.tunneler.network.Networks;
 import io.zitipekko.bodies.json.Bodies;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.json.JsonText;
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.pem.WholeFile;
-import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
 import java.io.File;
 import java.io.IOException;
@@ -71,18 +69,27 @@ public record NetworksFile(Path directory) {
      */
     public List<Network> of(List<Path> files, boolean older) {
         Networks networks = new Networks(InstantSource.system());
-        try {
-            networks.restore(read(), () -> {});
-        } catch (IOException e) {
-            Invocation.err().println("warning: " + loss(e));
-        }
+        networks.restore(readOrNone(), () -> {});
         networks.follow(files.stream().map(NetworksFile::membership).toList(), older);
         return networks.all();
     }
 
-    public static String loss(IOException failure) {
-        return "it is no longer known which network has which name, so each is given out again: "
-                + Explanation.of(failure);
+    /** A damaged record of several networks must stay until its owner has decided. */
+    public boolean isDamaged() {
+        try {
+            read();
+            return false;
+        } catch (IOException e) {
+            return true;
+        }
+    }
+
+    public List<Network> readOrNone() {
+        try {
+            return read();
+        } catch (IOException toldByTheTunneler) {
+            return List.of();
+        }
     }
 
     /** The network that a message about this identity must name. Empty unless its directory has several. */
@@ -107,11 +114,7 @@ public record NetworksFile(Path directory) {
     }
 
     private static List<Network> beside(Path identity) {
-        try {
-            return new NetworksFile(identity.toAbsolutePath().resolveSibling("")).read();
-        } catch (IOException toldByTheTunneler) {
-            return List.of();
-        }
+        return new NetworksFile(identity.toAbsolutePath().resolveSibling("")).readOrNone();
     }
 
     /** Such as " in network acme", to follow what a message is about. */

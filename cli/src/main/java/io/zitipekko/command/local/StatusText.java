@@ -302,7 +302,7 @@ public record StatusText(TunnelerStatus status, int limit, PrintStream out) {
     private String state(TunnelStatus.Identity identity) {
         return status.eachLogin()
                 .filter(login -> login.refused() && login.file().equals(identity.key()))
-                .map(login -> login.expired() ? "its login has expired" : "its login is refused")
+                .map(login -> login.expired() ? "its login has expired" : "it cannot log in")
                 .findAny()
                 .orElseGet(() -> state(problem(identity), true));
     }

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -98,8 +99,7 @@ public final class RequestCommand implements Callable<Integer> {
             }
         }
         Optional<NetworkRow> chosen = network.choose(file, service);
-        JsonNode answer = RequestApi.asIdentity(
-                file, chosen, api -> api.post().apply(RequestApi.COLLECTION, body(chosen, seconds)));
+        JsonNode answer = ask(chosen, api -> api.post().apply(RequestApi.COLLECTION, body(chosen, seconds)));
         if (json.isRequested()) {
             json.printData(answer);
             return 0;
@@ -114,6 +114,17 @@ public final class RequestCommand implements Callable<Integer> {
                 .println("'" + Launcher.typed() + " requests"
                         + chosen.map(row -> " --network " + row.name()).orElse("") + "' shows the decision.");
         return 0;
+    }
+
+    /** A controller does not know what this machine calls its network. */
+    private <T> T ask(Optional<NetworkRow> chosen, Function<RequestApi, T> task) {
+        try {
+            return RequestApi.asIdentity(file, chosen, task);
+        } catch (CommandFailure | ZitiException e) {
+            throw chosen.<RuntimeException>map(
+                            row -> new CommandFailure("network " + row.name() + ": " + NetworkText.explain(e), e))
+                    .orElse(e);
+        }
     }
 
     private ObjectNode body(Optional<NetworkRow> chosen, Optional<Long> seconds) {
@@ -142,7 +153,6 @@ public final class RequestCommand implements Callable<Integer> {
         Optional<NetworkRow> chosen = network.choose(file, service);
         // With -i, the tunneler must still be asked for the service of that identity's network.
         Optional<String> name = file == null ? chosen.map(NetworkRow::name) : NetworksFile.toName(file);
-        return RequestApi.asIdentity(
-                file, chosen, api -> new CommandAccess(api, reach, name).run(body(chosen, seconds), command));
+        return ask(chosen, api -> new CommandAccess(api, reach, name).run(body(chosen, seconds), command));
     }
 }

@@ -112,7 +112,9 @@ final class IdentityDirectory implements AutoCloseable {
             // A logout cancels the login that still waits.
             if (failure != null && !(Cause.of(failure) instanceof CancellationException) && Files.exists(file)) {
                 LOG.warn(
-                        logins.willRetry(failure) ? "{} cannot log in yet: {}" : "skipping {} until it changes: {}",
+                        logins.willRetry(failure)
+                                ? "{} cannot log in yet: {}"
+                                : "skipping {} until it changes or the tunneler restarts: {}",
                         file + NetworksFile.in(file),
                         logins.explained(failure, file));
             }

@@ -1,5 +1,7 @@
 package io.zitipekko.command.tunnel;
 
+import io.zitipekko.actors.tunneler.network.Network;
+import io.zitipekko.actors.tunneler.network.Owners;
 import io.zitipekko.actors.tunneler.port.Forward;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
@@ -11,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,6 +44,20 @@ public record KeptForwards(Path home) {
             Invocation.err().println("warning: the kept local ports stay closed: " + Explanation.of(e));
             return List.of();
         }
+    }
+
+    /** Those that lead to one of these networks. */
+    public List<Forward> leadingTo(List<Network> some, List<Network> all) throws IOException {
+        Owners owners = Owners.of(all);
+        Set<String> names = some.stream().map(Network::name).collect(Collectors.toSet());
+        return read().stream()
+                .filter(port -> port.network(owners).filter(names::contains).isPresent())
+                .toList();
+    }
+
+    /** Only while no tunneler runs. */
+    public void remove(Forward port) throws IOException {
+        write(read().stream().filter(other -> !other.equals(port)).toList());
     }
 
     void write(List<Forward> forwards) throws IOException {

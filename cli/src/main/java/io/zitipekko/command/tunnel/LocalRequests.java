@@ -14,6 +14,7 @@ import io.zitipekko.actors.tunneler.network.Name;
 import io.zitipekko.actors.tunneler.overlay.Client;
 import io.zitipekko.actors.tunneler.overlay.Protocol;
 import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
+import io.zitipekko.actors.tunneler.port.ForwardState;
 import io.zitipekko.actors.tunneler.status.LastDials;
 import io.zitipekko.actors.tunneler.status.MachineProblems;
 import io.zitipekko.bodies.destination.Target;
@@ -174,7 +175,7 @@ final class LocalRequests {
                         .map(known -> machine(known, address(known, address)))
                         .orElseGet(() -> Steps.none("", service))
                         .json());
-            case EXPLAIN -> inTurn(() -> explain(service, address).json());
+            case EXPLAIN -> inTurn(() -> qualified(explain(service, address).json(), service));
             case PING -> inTurn(() -> ping(service, address));
         };
     }
@@ -303,7 +304,7 @@ final class LocalRequests {
     private List<TunnelerStatus.Port> ports() {
         return forwards.list(service -> table().named(service)
                 .flatMap(dialed -> refused(dialed.identity()))
-                .map(login -> login.expired() ? "your login has expired" : "your login is refused"));
+                .map(login -> login.expired() ? "your login has expired" : "this machine cannot log in"));
     }
 
     private JsonNode about() {
@@ -338,8 +339,14 @@ final class LocalRequests {
                 .map(TunnelerStatus.Login::text);
     }
 
-    private static Optional<String> problem(ServedIdentity identity) {
-        return Foreground.await(identity.overlay().check()).or(identity.catalog()::problem);
+    private Optional<String> problem(ServedIdentity identity) {
+        return Foreground.await(identity.overlay().check())
+                .or(identity.catalog()::problem)
+                // Until the first login, only the reminder has heard why no controller responds.
+                .map(problem -> logins.filter(
+                                any -> tunnel.logins().context(identity.key()).isEmpty())
+                        .flatMap(reminder -> reminder.failure(identity.key()))
+                        .orElse(problem));
     }
 
     /** @throws CommandFailure with the reason if the network does not serve the identity */
@@ -413,6 +420,15 @@ final class LocalRequests {
                 .flatMap(intercept -> intercept.addresses().stream());
     }
 
+    /** The verdict names the service, and must say which network's it is. */
+    private JsonNode qualified(ObjectNode explanation, String name) {
+        DialTable table = table();
+        if (table.owners().areSeveral()) {
+            explanation.put("service", table.named(name).map(table::qualified).orElse(name));
+        }
+        return explanation;
+    }
+
     private Steps explain(String name, String address) {
         Optional<DialedService> app = webApp(name).filter(any -> table().named(name)
                 .filter(other -> other.service().behindGateway().isEmpty())
@@ -429,7 +445,7 @@ final class LocalRequests {
                 return refused(identity)
                         .map(state -> none.failed(
                                 "login",
-                                state.expired() ? "your login has expired" : "your login is refused",
+                                state.expired() ? "your login has expired" : "this machine cannot log in",
                                 state.text()))
                         .orElseGet(() -> none.failed(
                                 "network",
@@ -455,8 +471,10 @@ final class LocalRequests {
                                     .failed(
                                             "dial-policy",
                                             unknown(name),
-                                            "'" + Launcher.typed()
-                                                    + " list services' shows yours. An administrator can add others."));
+                                            elsewhere(name)
+                                                    .orElse(
+                                                            "'" + Launcher.typed()
+                                                                    + " list services' shows yours. An administrator can add others.")));
         }
         DialedService service = found.get();
         Optional<String> url = service.service().webUrl();
@@ -489,11 +507,10 @@ final class LocalRequests {
         DialedService service = found.orElseThrow(() -> new CommandFailure(unknown(name)));
         Steps way = address(service, address);
         if (way.hasFailed()) {
-            throw new CommandFailure(way.json()
-                    .path("steps")
-                    .path(way.json().path("steps").size() - 1)
-                    .path("text")
-                    .asText());
+            JsonNode failed =
+                    way.json().path("steps").path(way.json().path("steps").size() - 1);
+            throw new CommandFailure(
+                    failed.path("text").asText() + ". " + failed.path("advice").asText());
         }
         return trial(service, address).ping();
     }
@@ -509,6 +526,17 @@ final class LocalRequests {
                         .map(alias -> address.replace(alias.getKey(), alias.getValue()))
                         .findFirst()
                         .orElse(address));
+    }
+
+    /** The advice if this name leads nowhere, although another network offers such a service. */
+    private Optional<String> elsewhere(String name) {
+        DialTable table = table();
+        return table.services().stream()
+                .filter(service -> service.service().name().equals(name))
+                .findFirst()
+                .flatMap(service -> table.owners().toName(service.identity().key()))
+                .map(network -> "Network " + network + " has one too: write " + Launcher.quoted(name + "@" + network)
+                        + ", or see '" + Launcher.typed() + " networks'.");
     }
 
     private String unknown(String service) {
@@ -527,10 +555,15 @@ final class LocalRequests {
                         "it is a service of network " + network
                                 + detour.map(text -> "; " + text).orElse("")));
         if (service.intercept().isEmpty() && !service.share().lostAddresses().isEmpty()) {
+            if (tunnel.engine().forwards().stream()
+                    .anyMatch(port -> port.kind() == ForwardState.Kind.OPEN
+                            && port.service().equals(service.name()))) {
+                return steps.ok("address", "programs dial it at a local port, which 'forward' shows");
+            }
             return steps.failed(
                     "address",
                     "none of its addresses leads to it",
-                    "Use a local port, or move its names: " + Launcher.typed() + " networks "
+                    "Add a local port with 'forward', or move its names: " + Launcher.typed() + " networks "
                             + Launcher.quoted(service.service().name()) + " --move-to "
                             + table().owners().networkOf(service.identity().key()));
         }

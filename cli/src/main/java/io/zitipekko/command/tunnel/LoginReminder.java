@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -49,6 +50,9 @@ public final class LoginReminder {
     private final UpFolder home;
     private final Logins logins;
     private volatile Map<Path, Known> known = Map.of();
+
+    /** Why no controller has answered the last question about an identity, by its key. */
+    private final Map<String, String> failures = new ConcurrentHashMap<>();
 
     /** One look runs at a time. It is not the lock of {@link #ask}, which must not wait for a controller. */
     private final Object looking = new Object();
@@ -126,12 +130,14 @@ public final class LoginReminder {
         }
         try {
             LoginState state = LoginState.of(file);
+            failures.remove(Logins.key(file));
             if (state.refusal().isEmpty()) {
                 logins.retryRefused(file);
             }
             return new Known(written, askAgain(state, now), state, last.warning());
         } catch (IOException e) {
             LOG.debug("cannot ask for the SSO login of {}: {}", file, Explanation.of(e));
+            failures.put(Logins.key(file), Explanation.of(e));
             Optional<LoginRefusal> untrusted = LoginState.untrusted(e);
             LoginState state = untrusted.isPresent() || last.state().isUntrusted()
                     ? new LoginState(Optional.empty(), untrusted)
@@ -158,6 +164,10 @@ public final class LoginReminder {
         }
         // No controller gives an ordinary identity a person later.
         return state.login().isPresent() ? now.plus(ASK_EVERY) : Instant.MAX;
+    }
+
+    Optional<String> failure(String key) {
+        return Optional.ofNullable(failures.get(key)).map("not logged in yet: "::concat);
     }
 
     /** The identities that cannot log in. Blocks. */

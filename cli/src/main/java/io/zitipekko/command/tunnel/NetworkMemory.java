@@ -3,6 +3,7 @@ package io.zitipekko.command.tunnel;
 import io.zitipekko.actors.tunneler.network.Membership;
 import io.zitipekko.actors.tunneler.network.Network;
 import io.zitipekko.actors.tunneler.network.Networks;
+import io.zitipekko.actors.tunneler.network.Owners;
 import io.zitipekko.command.joined.NetworksFile;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
@@ -48,7 +49,11 @@ final class NetworkMemory {
         try {
             stored = file.isPresent() ? file.get().read() : stored;
         } catch (IOException e) {
-            LOG.warn(NetworksFile.loss(e));
+            LOG.warn(
+                    "cannot read which network has which name: {}. In several networks, no name then leads anywhere: {}",
+                    Explanation.of(e),
+                    Owners.REPAIR);
+            networks.loseRecord(file.orElseThrow().path().toString());
             older = true;
         }
         networks.restore(stored, () -> {
@@ -72,7 +77,7 @@ final class NetworkMemory {
 
     /** Blocks. */
     synchronized void flush() {
-        if (pending.getAndSet(false)) {
+        if (pending.getAndSet(false) && !networks.isUndecided()) {
             List<Network> now = networks.all();
             try {
                 file.orElseThrow().write(now);

@@ -6,6 +6,7 @@ import io.zitipekko.actors.tunneler.dial.DialTable;
 import io.zitipekko.actors.tunneler.dial.DialedService;
 import io.zitipekko.actors.tunneler.network.Name;
 import io.zitipekko.actors.tunneler.network.Network;
+import io.zitipekko.actors.tunneler.network.Owners;
 import io.zitipekko.actors.tunneler.status.MachineProblems;
 import io.zitipekko.actors.tunneler.status.TunnelStatus;
 import io.zitipekko.command.CommandFailure;
@@ -107,27 +108,12 @@ record NetworkRequests(RunningTunnel tunnel) {
         }
         List<String> given =
                 request.path("names").valueStream().map(JsonNode::asText).toList();
-        List<DialedService> offered = table.offered().stream()
-                .filter(service ->
-                        table.owners().networkOf(service.identity().key()).equals(network))
-                .toList();
-        if (given.isEmpty()
-                && table.identitiesOf(network).stream()
-                        .allMatch(identity -> identity.catalog().problem().isPresent())) {
-            throw new CommandFailure(
-                    "network " + network + " is not connected, so its names are unknown: name those to move");
-        }
-        Stream<Name> wanted = given.isEmpty()
-                ? offered.stream().flatMap(DialedService::names)
-                : given.stream().flatMap(text -> meant(text, offered, network).stream());
-        List<Name> moving = wanted.distinct()
-                .filter(name -> table.owners().areSeveral()
-                        && !network.equals(table.owners().names().get(name)))
-                .toList();
+        List<Name> moving = table.owners().areSeveral() ? moving(table, given, network) : List.of();
+        Foreground.await(tunnel.engine().move(moving, network));
         if (given.isEmpty()) {
+            // Only now, or another network could take some of these names for a moment.
             tunnel.engine().networks().awaitNone();
         }
-        Foreground.await(tunnel.engine().move(moving, network));
         tunnel.networks().flush();
         return moving.stream()
                 .map(name ->
@@ -135,8 +121,31 @@ record NetworkRequests(RunningTunnel tunnel) {
                 .toList();
     }
 
-    /** A name that the network does not offer now can move too, if any network has had it. */
-    private List<Name> meant(String text, List<DialedService> offered, String network) {
+    /** @throws CommandFailure unless the network offers all that is given */
+    static List<Name> moving(DialTable table, List<String> given, String network) {
+        if (table.isAway(network)) {
+            throw new CommandFailure(
+                    "nothing has moved: network " + network
+                            + " is not connected, so its services and their addresses are unknown. Try again when 'networks' shows it as connected");
+        }
+        if (!given.isEmpty() && table.owners().damaged().isPresent()) {
+            throw new CommandFailure(
+                    "nothing has moved, because " + table.owners().damaged().get() + " is damaged: " + Owners.REPAIR);
+        }
+        List<DialedService> offered = table.offered().stream()
+                .filter(service -> table.isOf(service, Optional.of(network)))
+                .toList();
+        Stream<Name> wanted = given.isEmpty()
+                ? offered.stream().flatMap(DialedService::names)
+                : given.stream().flatMap(text -> meant(table, text, offered, network).stream());
+        return wanted.distinct()
+                .filter(name -> !network.equals(table.owners().names().get(name)))
+                .toList();
+    }
+
+    /** A configured port and the name of an SSH machine are no addresses of a service, so the record must know them. */
+    private static List<Name> meant(DialTable table, String text, List<DialedService> offered, String network) {
+        Set<String> aliased = table.owners().aliased().getOrDefault(network, Set.of());
         String address =
                 AddressRange.tryParse(text).map(AddressRange::toString).orElseGet(() -> Intercept.normalized(text));
         return Stream.of(
@@ -146,7 +155,9 @@ record NetworkRequests(RunningTunnel tunnel) {
                                 .flatMap(DialedService::names),
                         offered.stream().flatMap(DialedService::names).filter(name -> name.toString()
                                 .equals(address)),
-                        Stream.of(text, address).flatMap(each -> tunnel.engine().networks().called(each).stream()))
+                        table.networks().called(address).stream()
+                                .filter(name -> name.kind() == Name.Kind.PORT
+                                        || (name.kind() == Name.Kind.HOST && aliased.contains(name.text()))))
                 .map(Stream::toList)
                 .filter(names -> !names.isEmpty())
                 .findFirst()

@@ -73,7 +73,7 @@ final class ServiceSummary {
     private static String dialed(TunnelStatus.Dialed service) {
         return "  " + NetworkName.of(service.service())
                 + (service.addresses().isEmpty()
-                        ? " has no address"
+                        ? service.problem().isEmpty() ? " is reached only by a local port" : " has no address"
                         : service.service()
                                         .startsWith(
                                                 "https://" + service.addresses().get(0))

@@ -1,12 +1,19 @@
 package io.zitipekko.command.up;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.zitipekko.actors.tunneler.network.Name;
 import io.zitipekko.actors.tunneler.network.Network;
+import io.zitipekko.actors.tunneler.port.Forward;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.TerminalText;
+import io.zitipekko.command.joined.NetworksFile;
+import io.zitipekko.command.local.LocalTunneler;
+import io.zitipekko.command.tunnel.KeptForwards;
 import io.zitipekko.pki.FileOwner;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +39,10 @@ record Departure(UpHome home, Optional<String> network, Optional<Path> identity)
         Optional<Network> left = all.stream()
                 .filter(each -> each.identities().stream().map(Path::of).allMatch(chosen::contains))
                 .findFirst();
+        if (left.isPresent()) {
+            removePorts(left.get(), all);
+            deleteFormerKeys(left.get());
+        }
         for (Path file : chosen) {
             UpIdentityFile own = new UpIdentityFile(file);
             new UpKeys(home).urlIn(file).ifPresent(DownCommand::printKeptKey);
@@ -44,6 +55,41 @@ record Departure(UpHome home, Optional<String> network, Optional<Path> identity)
         }
         left.ifPresent(gone ->
                 printRest(all.stream().filter(other -> !other.equals(gone)).toList(), gone));
+    }
+
+    /** Another network may get the names of these ports, and also the name of their network. */
+    private void removePorts(Network gone, List<Network> all) throws IOException {
+        KeptForwards kept = new KeptForwards(home.folder());
+        boolean running = LocalTunneler.ask(LocalTunneler.Request.ABOUT)
+                .filter(about ->
+                        about.path("home").asText().equals(home.folder().toString()))
+                .isPresent();
+        for (Forward port : kept.leadingTo(List.of(gone), all)) {
+            if (running) {
+                LocalTunneler.require(
+                        LocalTunneler.Request.REMOVE_FORWARD,
+                        JsonNodeFactory.instance.objectNode().put("forward", port.toString()));
+            } else {
+                kept.remove(port);
+            }
+            printRemoved(port);
+        }
+    }
+
+    static void printRemoved(Forward port) {
+        Invocation.out()
+                .println(TerminalText.line("The local port " + port + " is removed, because its network is left."));
+    }
+
+    /** An administrator could enable an identity that was set aside. */
+    private void deleteFormerKeys(Network gone) throws IOException {
+        try (DirectoryStream<Path> former = Files.newDirectoryStream(home.identities(), "*.json.old")) {
+            for (Path file : former) {
+                if (gone.admits(NetworksFile.membership(file))) {
+                    Files.delete(file);
+                }
+            }
+        }
     }
 
     /** As a sentence begins with it. */
@@ -74,7 +120,7 @@ record Departure(UpHome home, Optional<String> network, Optional<Path> identity)
                                     .findFirst()
                                     .map(host -> ", such as " + host)
                                     .orElse("")
-                            + ", it leads there from now on, and so do its local ports.");
+                            + ", it leads there from now on.");
         }
     }
 

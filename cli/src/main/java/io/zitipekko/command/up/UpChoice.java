@@ -86,6 +86,10 @@ record UpChoice(
         if (words.size() > 1 || (PastedInvitation.looksLikeToken(given) && !new File(given).exists())) {
             return Optional.of(PastedInvitation.of(given));
         }
+        if (given.matches("[\\w.-]+:[0-9]{1,5}(#.*)?") && !new File(given).exists()) {
+            throw new CommandFailure(
+                    "the network's URL needs its scheme: write " + TerminalText.line("https://" + given));
+        }
         // A unit may name a token file that was deleted after its use.
         if (enrolled && Files.notExists(Path.of(given))) {
             Invocation.err()
@@ -96,7 +100,10 @@ record UpChoice(
         try {
             return Optional.of(PastedInvitation.of(SavedText.read(Path.of(given), MAX_BYTES)));
         } catch (IOException e) {
-            throw new CommandFailure("the argument is neither a token nor a readable file: " + Explanation.of(e), e);
+            throw new CommandFailure(
+                    "the argument is neither a token nor a readable file: " + Explanation.of(e)
+                            + ". A network's URL begins with https://",
+                    e);
         }
     }
 

@@ -2,6 +2,7 @@ package io.zitipekko.command.up;
 
 import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
 import io.zitipekko.actors.tunneler.network.Network;
+import io.zitipekko.actors.tunneler.port.Forward;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.autostart.Autostart;
@@ -9,6 +10,7 @@ import io.zitipekko.command.autostart.LoginPrompt;
 import io.zitipekko.command.joined.NetworksFile;
 import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.UpFolder;
+import io.zitipekko.command.tunnel.KeptForwards;
 import io.zitipekko.command.tunnel.StoredLimits;
 import io.zitipekko.local.Polling;
 import io.zitipekko.local.PrivateHome;
@@ -211,14 +213,33 @@ record UpHome(Path folder) {
     List<Network> noteNetworks(boolean older) {
         NetworksFile file = new NetworksFile(identities());
         List<Network> now = file.of(identityFiles(), older);
+        removePorts(file.readOrNone(), now);
         try {
-            file.write(now);
+            if (now.size() < 2 || !file.isDamaged()) {
+                file.write(now);
+            }
         } catch (IOException e) {
             if (now.size() > 1) {
                 Invocation.err().println("warning: the order of the networks is not recorded: " + Explanation.of(e));
             }
         }
         return now;
+    }
+
+    /** Somebody may have left a network by deleting its identity. */
+    private void removePorts(List<Network> before, List<Network> now) {
+        List<Network> gone = before.stream()
+                .filter(network -> now.stream().map(Network::name).noneMatch(network.name()::equals))
+                .toList();
+        KeptForwards kept = new KeptForwards(folder);
+        try {
+            for (Forward port : gone.isEmpty() ? List.<Forward>of() : kept.leadingTo(gone, before)) {
+                kept.remove(port);
+                Departure.printRemoved(port);
+            }
+        } catch (IOException | UncheckedIOException e) {
+            Invocation.err().println("warning: the local ports of a network that was left stay: " + Explanation.of(e));
+        }
     }
 
     List<UpIdentityFile> storedIdentities() {

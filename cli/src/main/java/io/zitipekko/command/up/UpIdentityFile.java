@@ -104,11 +104,21 @@ record UpIdentityFile(Path path) {
     }
 
     /** Stops using it. The key stays, in case the user was misled. */
-    void setAside() throws IOException {
+    void setAside(UpIdentityFile successor) throws IOException {
         String where = NetworksFile.in(path);
+        boolean otherKeys = isOfAnotherNetworkThan(Files.readString(successor.path));
+        String choice = NetworksFile.toName(path).map(" --network "::concat).orElse("");
         Path old = Path.of(path + ".old");
         Files.move(path, old, StandardCopyOption.REPLACE_EXISTING);
         Invocation.err().println("the former identity" + where + " no longer works, and is now in " + old);
+        if (otherKeys) {
+            Invocation.err()
+                    .println(
+                            "warning: the server at the address of that identity has other keys now, and takes over its names and local ports."
+                                    + " That is right if it was reinstalled. If it is another network, run 'down --forget"
+                                    + choice
+                                    + "' before a program uses them, and join it again");
+        }
     }
 
     /** Whether it is usable, and has no root CA in common with this identity. */
@@ -136,7 +146,7 @@ record UpIdentityFile(Path path) {
                     && (ofSameNetwork.contains(NetworksFile.key(other.path))
                             ? other.hasEnded()
                             : other.isReplacedAt(calls().controllers()))) {
-                other.setAside();
+                other.setAside(this);
             }
         }
     }

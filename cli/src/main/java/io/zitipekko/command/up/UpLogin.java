@@ -209,7 +209,7 @@ record UpLogin(UpHome home, Optional<NetworkUrl> network, CredentialOptions how,
         new StoredLimits(home.folder()).makePersonal(DeviceOwner.name());
         PkiFolder.write(file, identity, "rw-------");
         for (UpIdentityFile old : former) {
-            old.setAside();
+            old.setAside(fresh);
         }
         fresh.replaceOutdated(home);
         Invocation.err().println("enrolled");

@@ -74,7 +74,7 @@ record EnrollmentToken(SignedJWT jwt, URI issuer, String subject, String method,
      */
     void verify(X509Certificate leaf, Clock clock) {
         if (!isSignedBy(leaf.getPublicKey())) {
-            throw new ZitiException(TokenRefusals.notSigned(issuer.getAuthority(), leaf, clock.instant()));
+            throw new ZitiException(TokenRefusals.notSigned(jwt, issuer.getAuthority(), leaf, clock.instant()));
         }
         requireUnexpired(clock);
     }

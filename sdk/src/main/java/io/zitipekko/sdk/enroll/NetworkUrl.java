@@ -121,7 +121,7 @@ public record NetworkUrl(URI address, RootPins pins) {
     private String untrusted(IOException failure) {
         String finding = address
                 + " has no certificate that this machine trusts: use the network's public name, or its URL with " + PINS
-                + "PIN";
+                + "PIN, which an administrator can tell you";
         String detail = " (" + SystemRoots.explained(failure) + ")";
         try {
             Instant now = Instant.now();

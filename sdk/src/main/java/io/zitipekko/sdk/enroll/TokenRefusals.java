@@ -1,5 +1,6 @@
 package io.zitipekko.sdk.enroll;
 
+import com.nimbusds.jwt.SignedJWT;
 import io.zitipekko.sdk.Internal;
 import io.zitipekko.sdk.auth.Refusal;
 import io.zitipekko.transport.tls.ServerMismatch;
@@ -12,7 +13,10 @@ public final class TokenRefusals {
     private TokenRefusals() {}
 
     /** @param leaf what the server at that address has presented. Its key has not signed the token */
-    public static String notSigned(String address, X509Certificate leaf, Instant now) {
+    public static String notSigned(SignedJWT token, String address, X509Certificate leaf, Instant now) {
+        if (!isWhole(token)) {
+            return "the enrollment token is cut off, or other text follows it: copy the whole token, and nothing else";
+        }
         ServerMismatch mismatch = ServerMismatch.of(leaf, now);
         return "the enrollment token is not signed by the server at " + address + ". " + mismatch.advice(now)
                 + switch (mismatch) {
@@ -21,6 +25,17 @@ public final class TokenRefusals {
                     case DATES -> ". If the server was reinstalled, request a new token";
                     case OTHER_NETWORK -> ": request a new token";
                 };
+    }
+
+    /** The signature comes last, and its algorithm decides its length. The size of an RSA key is usually a multiple of 512 bits. */
+    private static boolean isWhole(SignedJWT token) {
+        int bytes = token.getSignature().decode().length;
+        return switch (token.getHeader().getAlgorithm().getName()) {
+            case "ES256" -> bytes == 64;
+            case "ES384" -> bytes == 96;
+            case "ES512" -> bytes == 132;
+            default -> bytes >= 256 && bytes % 64 == 0;
+        };
     }
 
     /** A controller has one code for all tokens that it does not know. */

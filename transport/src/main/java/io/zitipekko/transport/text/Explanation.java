@@ -163,7 +163,16 @@ public final class Explanation {
         if (t instanceof SSLException && message.contains("Unsupported or unrecognized SSL message")) {
             return "it does not speak TLS: is this the right port? A proxy or a captive portal may also have answered";
         }
-        return null;
+        return otherProtocol(t).orElse(null);
+    }
+
+    /** Present if the server has refused each protocol that this side offered. No engine tells the alert in another way. */
+    public static Optional<String> otherProtocol(Throwable t) {
+        return Optional.of(
+                        "it does not speak this protocol (no_application_protocol): check the port, because a router's may differ from a"
+                                + " controller's. A reverse proxy or load balancer must pass TLS through, and not end it")
+                .filter(any -> t instanceof SSLException
+                        && String.valueOf(t.getMessage()).endsWith("Received fatal alert: no_application_protocol"));
     }
 
     private static @Nullable String network(Throwable t) {

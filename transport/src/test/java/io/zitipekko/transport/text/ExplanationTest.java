@@ -122,4 +122,11 @@ class ExplanationTest {
         assertThat(Explanation.of(new CompletionException(new IllegalStateException())))
                 .doesNotContain("java");
     }
+
+    @Test
+    void aRefusedProtocolPointsToThePortAndToAProxy() {
+        assertThat(Explanation.of(new SSLHandshakeException(
+                        "(no_application_protocol) Received fatal alert: no_application_protocol")))
+                .contains("check the port", "reverse proxy");
+    }
 }

@@ -229,7 +229,7 @@ class TlsConnectionTest {
         assertThatThrownBy(() ->
                         await(exchange(dial(CLIENT, "bogus"), Source.empty()).first()))
                 .isInstanceOf(TlsException.class)
-                .hasMessageContaining("no_application_protocol");
+                .hasMessageContainingAll("no_application_protocol", "check the port", "reverse proxy");
         assertThat(peers).isEmpty();
     }
 

@@ -109,13 +109,17 @@ final class StatusReport {
         Optional<Intercept> intercept = service.intercept();
         List<String> ports = List.copyOf(listening.getOrDefault(name, List.of()));
         boolean unreachable = state.settings.intercepts() && intercept.isEmpty() && ports.isEmpty();
-        Optional<Name> lost = service.share().lostAddresses().stream().findFirst();
+        List<Name> lost = service.share().lostAddresses();
         Optional<String> problem = service.problem()
                 .or(() -> Optional.ofNullable(portProblems.get(name)))
-                .or(() -> Optional.of(lost.map(address ->
-                                        table.owners().whyNot(service.identity().key(), address))
-                                .orElse("it has no intercept.v1 config to specify its addresses"))
-                        .filter(any -> unreachable))
+                // An address that another network owns is no fault, unlike one that leads to none.
+                .or(() -> lost.stream()
+                        .filter(address ->
+                                unreachable && table.owners().of(address).isEmpty())
+                        .findFirst()
+                        .map(address -> table.owners().whyNot(service.identity().key(), address)))
+                .or(() -> Optional.of("it has no intercept.v1 config to specify its addresses")
+                        .filter(any -> unreachable && lost.isEmpty()))
                 .or(() -> Optional.ofNullable(machine.byService().get(name)))
                 .or(() -> Optional.ofNullable(hidden.get(name)))
                 .or(() -> reconnecting(service))

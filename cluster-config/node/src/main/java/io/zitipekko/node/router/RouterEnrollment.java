@@ -173,7 +173,7 @@ public final class RouterEnrollment {
             PinnedHttp http = new PinnedHttp(base, file.proxy());
             X509Certificate leaf = http.leaf();
             if (!isSignedBy(jwt, leaf)) {
-                throw new NodeException(TokenRefusals.notSigned(base, leaf, Instant.now()));
+                throw new NodeException(TokenRefusals.notSigned(jwt, base, leaf, Instant.now()));
             }
             return http;
         });

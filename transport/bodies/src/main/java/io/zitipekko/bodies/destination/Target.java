@@ -105,8 +105,10 @@ public record Target(List<String> protocols, String address, List<PortRange> por
                 || AddressRange.tryParse(text)
                         .filter(range -> range.address().equals(address))
                         .isEmpty()) {
-            throw new IllegalArgumentException(
-                    "'" + text + "' is not a subnet (expected: its first address, e.g. 10.0.0.0/24)");
+            throw new IllegalArgumentException("'" + text + "' is not a subnet (expected: its first address, e.g. "
+                    + AddressRange.tryParse(text.strip())
+                            .map(AddressRange::toString)
+                            .orElse("10.0.0.0/24") + ")");
         }
     }
 

@@ -444,7 +444,8 @@ final class TlsLogic extends TimerGraphStageLogic {
 
     private TlsException describe(Throwable failure) {
         String what = phase == Phase.OPEN ? "TLS connection failed: " : "TLS handshake failed: ";
-        return new TlsException(what + Cause.text(failure), failure);
+        return new TlsException(
+                what + Explanation.otherProtocol(failure).orElseGet(() -> Cause.text(failure)), failure);
     }
 
     /** Ends the plain side at once, then sends the peer an alert. */

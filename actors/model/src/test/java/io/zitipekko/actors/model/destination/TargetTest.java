@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.zitipekko.bodies.destination.Target;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -29,6 +30,13 @@ class TargetTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Target.checkAddress(text))
                 .withMessageContaining("is not a subnet");
+    }
+
+    @Test
+    void theRefusalOfASubnetNamesItsFirstAddress() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Target.checkAddress("10.70.0.5/24"))
+                .withMessageContaining("10.70.0.0/24");
     }
 
     @ParameterizedTest

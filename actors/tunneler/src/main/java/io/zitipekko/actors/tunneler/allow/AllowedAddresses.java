@@ -18,9 +18,7 @@ public record AllowedAddresses(Optional<Intercept> intercept, Optional<String> b
         if (limits.isOpen(Kind.NAME) && limits.isOpen(Kind.ROUTE)) {
             return new AllowedAddresses(Optional.of(all), Optional.empty());
         }
-        Optional<List<AllowRule>> rules = limits.rules(Kind.NAME);
-        Predicate<String> name =
-                wanted -> rules.isEmpty() || rules.get().stream().anyMatch(rule -> rule.covers(wanted));
+        Predicate<String> name = names(limits);
         Predicate<AddressRange> route = network -> limits.isOpen(Kind.ROUTE) || limits.namesRoute(network);
         List<String> names = all.names().stream().filter(name).toList();
         List<String> domains = all.domains().stream()
@@ -38,6 +36,12 @@ public record AllowedAddresses(Optional<Intercept> intercept, Optional<String> b
                         .map(value -> Kind.NAME.needed("a name", value))
                         .or(() -> first(all.networks(), route)
                                 .map(network -> Kind.ROUTE.needed("an address", network.toString()))));
+    }
+
+    /** Whether a host name, or a wildcard with its star, may be intercepted. */
+    public static Predicate<String> names(AllowList limits) {
+        Optional<List<AllowRule>> rules = limits.rules(Kind.NAME);
+        return wanted -> rules.isEmpty() || rules.get().stream().anyMatch(rule -> rule.covers(wanted));
     }
 
     private static <T> Optional<T> first(List<T> addresses, Predicate<T> allowed) {

@@ -141,6 +141,9 @@ public final class DialTable {
         dialed.addAll(urls);
         dialed.forEach(service -> service.names()
                 .forEach(offers.computeIfAbsent(service.identity().key(), key -> new ArrayList<>())::add));
+        if (intercepts) {
+            networks.remember(offers);
+        }
         Owners now = networks.claim(offers);
         return new DialTable(
                 List.copyOf(identities),
@@ -205,6 +208,12 @@ public final class DialTable {
                                 owners.networkOf(found.identity().key()).equals(network))));
     }
 
+    /** Its name for a message: with several networks, always {@code NAME@NETWORK}. */
+    public String qualified(DialedService service) {
+        return service.service().name()
+                + owners.toName(service.identity().key()).map("@"::concat).orElse("");
+    }
+
     /** The network to which this name of a service belongs, even if that does not offer it now. Empty unless there are several. */
     public Optional<String> ownerOf(String service) {
         return owners.qualifier(service).filter(any -> owners.areSeveral()).or(() -> owners.of(Name.service(service)));
@@ -230,11 +239,13 @@ public final class DialTable {
     /** Why this network's name leads nowhere, as the end of a sentence. */
     public String lacks(String network) {
         return "belongs to network " + network + ", which "
-                + (identitiesOf(network).stream()
-                                .allMatch(
-                                        identity -> identity.catalog().problem().isPresent())
-                        ? "is not connected"
-                        : "does not offer it to this machine");
+                + (isAway(network) ? "is not connected" : "does not offer it to this machine");
+    }
+
+    /** Whether it is unknown what this network offers. */
+    public boolean isAway(String network) {
+        return identitiesOf(network).stream()
+                .allMatch(identity -> identity.catalog().problem().isPresent());
     }
 
     /** What a service has lost to another network, and how users reach it. Empty if it has all its names. */

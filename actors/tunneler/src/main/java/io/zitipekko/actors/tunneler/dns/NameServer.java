@@ -176,7 +176,8 @@ public final class NameServer {
             return forApex(replies, bytes, name);
         }
         if (!wanted.covers(name)) {
-            return forward(replies, bytes);
+            // A hotel's DNS server may answer any name, and the program would then send its password there.
+            return wanted.withholds(name) ? now(replies.empty(Rcode.NXDOMAIN)) : forward(replies, bytes);
         }
         if (HostNames.of(question.getName()).isEmpty()) {
             // Such a name gets no address, but DNS-SD has records for it.

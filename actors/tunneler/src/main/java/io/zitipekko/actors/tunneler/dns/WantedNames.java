@@ -14,15 +14,18 @@ import java.util.stream.Collectors;
  * @param domains {@code example.com} for {@code *.example.com}, which covers any depth but not the domain itself
  * @param exempt names that keep their real addresses, such as those of controllers and routers
  * @param networks those whose hosts may know the names of their addresses
+ * @param withheld names, and wildcards with their star, that are never forwarded. They do not exist unless they lead to a service
  */
-public record WantedNames(Set<String> plain, Set<String> domains, Set<String> exempt, Set<AddressRange> networks) {
-    public static final WantedNames NONE = new WantedNames(Set.of(), Set.of(), Set.of(), Set.of());
+public record WantedNames(
+        Set<String> plain, Set<String> domains, Set<String> exempt, Set<AddressRange> networks, Set<String> withheld) {
+    public static final WantedNames NONE = new WantedNames(Set.of(), Set.of(), Set.of(), Set.of(), Set.of());
 
     public WantedNames {
         plain = Set.copyOf(plain);
         domains = Set.copyOf(domains);
         exempt = Set.copyOf(exempt);
         networks = Set.copyOf(networks);
+        withheld = Set.copyOf(withheld);
     }
 
     /** Takes addresses as configs have them. */
@@ -43,7 +46,22 @@ public record WantedNames(Set<String> plain, Set<String> domains, Set<String> ex
                 .flatMap(name -> HostNames.normalized(name).stream())
                 .collect(Collectors.toSet());
         plain.removeAll(real);
-        return new WantedNames(plain, domains, real, networks);
+        return new WantedNames(plain, domains, real, networks, Set.of());
+    }
+
+    /** @param servers further exempt names, without which no network could come back */
+    public WantedNames withholding(Collection<String> names, Collection<String> servers) {
+        Set<String> real = new HashSet<>(exempt);
+        servers.forEach(server -> HostNames.normalized(server).ifPresent(real::add));
+        return new WantedNames(plain, domains, real, networks, Set.copyOf(names));
+    }
+
+    boolean withholds(String name) {
+        boolean found = withheld.contains(name);
+        for (int dot = name.indexOf('.'); dot >= 0 && !found; dot = name.indexOf('.', dot + 1)) {
+            found = withheld.contains("*" + name.substring(dot));
+        }
+        return found && !exempt.contains(name);
     }
 
     /** A wider network is a default route, and no office. */
@@ -52,7 +70,7 @@ public record WantedNames(Set<String> plain, Set<String> domains, Set<String> ex
     }
 
     public boolean isEmpty() {
-        return plain.isEmpty() && domains.isEmpty();
+        return plain.isEmpty() && domains.isEmpty() && withheld.isEmpty();
     }
 
     /** Whether a wildcard covers the names in this domain. */

@@ -1,14 +1,17 @@
 package io.zitipekko.actors.tunneler.intercept;
 
 import io.zitipekko.actors.tunneler.Engine;
+import io.zitipekko.actors.tunneler.allow.AllowedAddresses;
 import io.zitipekko.actors.tunneler.dial.DialTable;
 import io.zitipekko.actors.tunneler.dns.AddressPool;
 import io.zitipekko.actors.tunneler.dns.NameServers;
 import io.zitipekko.actors.tunneler.dns.PoolRange;
 import io.zitipekko.actors.tunneler.dns.WantedNames;
 import io.zitipekko.actors.tunneler.intercept.MachineWatch.Applied;
+import io.zitipekko.actors.tunneler.network.Name;
 import io.zitipekko.actors.tunneler.tproxy.Wanted;
 import io.zitipekko.transport.address.AddressRange;
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.TransportAddress;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -170,13 +173,26 @@ final class ServiceFollower extends AbstractBehavior<ServiceFollower.Command> {
         boolean moved =
                 !pool.isEmpty() && !pool.get(0).equals(parts.pool().ipv4().network());
         if (now != table || moved || !hosts.equals(nodeAddresses.keySet())) {
-            follow(now, InterceptedClients.namesOf(now, hosts));
+            follow(now, withholding(now, InterceptedClients.namesOf(now, hosts)));
             follow(hosts);
         }
         if (awaited.isEmpty()) {
             apply(wanted(nodes));
         }
         return this;
+    }
+
+    /** The controllers come from the identity files, because the engine knows no node of a network that is away. */
+    private WantedNames withholding(DialTable services, WantedNames served) {
+        return served.withholding(
+                services.owners().withheld().stream()
+                        .map(Name::toString)
+                        .filter(AllowedAddresses.names(parts.engine().allowed()))
+                        .toList(),
+                services.networks().controllers().stream()
+                        .flatMap(address -> HostPort.tryParse(address).stream())
+                        .map(HostPort::host)
+                        .toList());
     }
 
     private void follow(DialTable services, WantedNames wanted) {

@@ -206,6 +206,7 @@ final class ServiceZones implements Zones {
         DialedService service = entry.service();
         // After a change of the configs, no earlier answer or connection counts.
         Object key = List.of(key(service), service.service().configs().hashCode());
-        return new Zone(key, service.name(), reach, () -> dial.apply(service));
+        String name = tables.get().qualified(service);
+        return new Zone(key, name, reach, () -> dial.apply(service));
     }
 }

@@ -56,6 +56,15 @@ public record Name(Kind kind, String text) {
         };
     }
 
+    boolean isOfDns() {
+        return kind == Kind.HOST || kind == Kind.WILDCARD;
+    }
+
+    /** Whether no public DNS server can know it. */
+    boolean isBelowZiti() {
+        return isOfDns() && toString().endsWith("." + Owners.DOMAIN);
+    }
+
     private static String parent(String domain) {
         int dot = domain.indexOf('.');
         return dot < 0 ? "" : domain.substring(dot + 1);

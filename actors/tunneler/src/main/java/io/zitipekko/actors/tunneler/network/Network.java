@@ -14,6 +14,7 @@ import java.util.List;
  * @param older whether it may have had names before any were recorded
  * @param names those that belong to it, the oldest first
  * @param aliased its host names that it also has under an {@linkplain Owners#alias alias}
+ * @param offered its host names and wildcards when it last listed its services
  */
 public record Network(
         String name,
@@ -23,7 +24,8 @@ public record Network(
         boolean listed,
         boolean older,
         List<String> names,
-        List<String> aliased) {
+        List<String> aliased,
+        List<String> offered) {
     /** The host and port of its first controller. */
     public String address() {
         return controllers.isEmpty() ? "" : controllers.get(0);
@@ -47,7 +49,7 @@ public record Network(
     }
 
     /** Two networks may have the same root CA, and any network can name another's address. So both must agree. */
-    boolean admits(Membership identity) {
+    public boolean admits(Membership identity) {
         return roots.equals(identity.roots()) && isAt(identity.controllers());
     }
 

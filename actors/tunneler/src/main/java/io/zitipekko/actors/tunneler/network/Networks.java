@@ -37,6 +37,7 @@ public final class Networks {
         Network network;
         boolean listed;
         final Set<String> aliased;
+        List<Name> offered;
 
         @Nullable
         Instant awaitedUntil;
@@ -45,6 +46,9 @@ public final class Networks {
             this.network = network;
             this.listed = network.listed();
             this.aliased = new LinkedHashSet<>(network.aliased());
+            this.offered = network.offered().stream()
+                    .flatMap(text -> Name.ofStored(text).stream())
+                    .toList();
         }
 
         String name() {
@@ -65,6 +69,9 @@ public final class Networks {
     private Runnable onOutdated = () -> {};
     private long changes;
 
+    /** The record that could not be read. */
+    private Optional<String> damaged = Optional.empty();
+
     public Networks(InstantSource clock) {
         this.clock = clock;
     }
@@ -83,6 +90,16 @@ public final class Networks {
         this.store = store;
     }
 
+    /** Any name may have had an owner. So of several networks, none gets one until {@link #awaitNone}. Call it before {@link #follow}. */
+    public synchronized void loseRecord(String file) {
+        damaged = Optional.of(file);
+    }
+
+    /** Whether the record is {@linkplain #loseRecord lost}. Nothing may replace it meanwhile. */
+    public synchronized boolean isUndecided() {
+        return damaged.isPresent();
+    }
+
     /** In the order in which the machine has joined them. */
     public synchronized List<Network> all() {
         Map<String, List<String>> names = owners.entrySet().stream()
@@ -98,7 +115,15 @@ public final class Networks {
                         each.listed,
                         each.network.older(),
                         names.getOrDefault(each.name(), List.of()),
-                        List.copyOf(each.aliased)))
+                        List.copyOf(each.aliased),
+                        each.offered.stream().map(Name::stored).toList()))
+                .toList();
+    }
+
+    /** The hosts and ports of all networks' controllers. */
+    public synchronized List<String> controllers() {
+        return joined.stream()
+                .flatMap(each -> each.network.controllers().stream())
                 .toList();
     }
 
@@ -150,6 +175,7 @@ public final class Networks {
         List.copyOf(joined).stream()
                 .filter(own -> !members.containsKey(own))
                 .forEach(left -> forget(left, members.keySet()));
+        damaged = damaged.filter(any -> joined.size() > 1);
         if (!before.equals(joined.stream().map(each -> each.network).toList())) {
             changed();
         }
@@ -167,7 +193,15 @@ public final class Networks {
                 .findFirst()
                 .orElseThrow();
         Joined added = new Joined(new Network(
-                name, List.of(), identity.roots(), identity.controllers(), false, older, List.of(), List.of()));
+                name,
+                List.of(),
+                identity.roots(),
+                identity.controllers(),
+                false,
+                older,
+                List.of(),
+                List.of(),
+                List.of()));
         joined.add(added);
         return added;
     }
@@ -190,7 +224,8 @@ public final class Networks {
                 network.listed(),
                 network.older(),
                 network.names(),
-                network.aliased());
+                network.aliased(),
+                network.offered());
     }
 
     /** A network that was reinstalled at the same address takes over the place, the name and the names of the former one. */
@@ -215,11 +250,30 @@ public final class Networks {
                 now.listed(),
                 false,
                 List.of(),
+                List.of(),
                 List.of());
         next.listed |= left.listed;
         next.aliased.addAll(left.aliased);
         joined.remove(next);
         joined.set(joined.indexOf(left), next);
+    }
+
+    /** Notes the host names and wildcards among these offers, to {@linkplain Owners#withheld withhold} them while their network is away. */
+    public synchronized void remember(Map<String, List<Name>> offers) {
+        for (Joined each : joined) {
+            List<String> listing = each.network.identities().stream()
+                    .filter(offers::containsKey)
+                    .toList();
+            List<Name> now = listing.stream()
+                    .flatMap(key -> offers.getOrDefault(key, List.of()).stream())
+                    .filter(Name::isOfDns)
+                    .distinct()
+                    .toList();
+            if (!listing.isEmpty() && !now.equals(each.offered)) {
+                each.offered = now;
+                store.run();
+            }
+        }
     }
 
     /**
@@ -272,9 +326,21 @@ public final class Networks {
                 || own.filter(its -> its.name().equals(owners.get(name))).isPresent();
     }
 
+    /** The alias of a host name that {@link #take} refuses, or has ever refused. */
+    public synchronized Optional<String> takeAlias(String identity, String host) {
+        return find(network -> network.identities().contains(identity)).flatMap(own -> {
+            if (giveAlias(own, Name.host(host))) {
+                store.run();
+            }
+            return Owners.aliasIn(own.name(), host)
+                    .filter(alias -> own.aliased.contains(host) && own.name().equals(owners.get(Name.host(alias))));
+        });
+    }
+
     private boolean give(Joined to, Name name) {
         boolean free = joined.size() < 2
-                || Owners.ownerIn(owners, name).orElse(to.name()).equals(to.name());
+                || (damaged.isEmpty()
+                        && Owners.ownerIn(owners, name).orElse(to.name()).equals(to.name()));
         return free && owners.putIfAbsent(name, to.name()) == null;
     }
 
@@ -342,7 +408,17 @@ public final class Networks {
                 joined.size() < 2 ? Map.of() : new HashMap<>(owners),
                 joined.stream().collect(Collectors.toMap(Joined::name, each -> new HashSet<>(each.aliased))),
                 awaited,
-                !awaited.isEmpty() && joined.stream().anyMatch(this::isInGrace));
+                !awaited.isEmpty() && joined.stream().anyMatch(this::isInGrace),
+                damaged,
+                withheld());
+    }
+
+    /** A name that may be public must work again once it is withdrawn, and with a single network also while that is away. */
+    private Set<Name> withheld() {
+        return Stream.concat(
+                        owners.keySet().stream().filter(Name::isBelowZiti),
+                        joined.stream().filter(any -> joined.size() > 1).flatMap(each -> each.offered.stream()))
+                .collect(Collectors.toSet());
     }
 
     /** Gives these names to a network, whoever has them or their wildcard. */
@@ -353,8 +429,9 @@ public final class Networks {
         }
     }
 
-    /** No network waits any longer for one that has never listed its services. */
+    /** No network waits any longer for one that has never listed its services, or for a lost record. */
     public synchronized void awaitNone() {
+        damaged = Optional.empty();
         joined.forEach(each -> each.listed = true);
         changed();
     }

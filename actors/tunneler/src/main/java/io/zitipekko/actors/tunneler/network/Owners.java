@@ -2,6 +2,7 @@ package io.zitipekko.actors.tunneler.network;
 
 import io.zitipekko.actors.tunneler.dns.HostNames;
 import io.zitipekko.transport.refusal.NetworkName;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,8 @@ import java.util.stream.Stream;
  * @param aliased the host names that have an alias, by their network
  * @param awaited the network for whose services another one waits before it gets new names, by the latter
  * @param isProvisional whether such a wait ends by itself
+ * @param damaged the record whose loss keeps all networks from getting names
+ * @param withheld the host names and wildcards that no other DNS server may be asked about, even if no service has them now
  */
 public record Owners(
         List<String> networks,
@@ -24,10 +27,24 @@ public record Owners(
         Map<Name, String> names,
         Map<String, Set<String>> aliased,
         Map<String, String> awaited,
-        boolean isProvisional) {
-    public static final Owners NONE = new Owners(List.of(), Map.of(), Map.of(), Map.of(), Map.of(), false);
+        boolean isProvisional,
+        Optional<String> damaged,
+        Set<Name> withheld) {
+    public static final Owners NONE =
+            new Owners(List.of(), Map.of(), Map.of(), Map.of(), Map.of(), false, Optional.empty(), Set.of());
+
+    /** The ways out of a damaged record. */
+    public static final String REPAIR =
+            "restore it and restart the tunneler, or run 'networks --move-to NETWORK', which gives that network all the names that it offers";
 
     static final String DOMAIN = "ziti";
+
+    /** As a record has them. */
+    public static Owners of(List<Network> stored) {
+        Networks networks = new Networks(InstantSource.system());
+        networks.restore(stored, () -> {});
+        return networks.claim(Map.of());
+    }
 
     public boolean areSeveral() {
         return networks.size() > 1;
@@ -78,8 +95,7 @@ public record Owners(
     /** The host names and wildcards that lie below a wildcard of another network, which must not answer for them. */
     public Stream<Name> enclosed() {
         return names.entrySet().stream()
-                .filter(own ->
-                        own.getKey().kind() == Name.Kind.HOST || own.getKey().kind() == Name.Kind.WILDCARD)
+                .filter(own -> own.getKey().isOfDns())
                 .filter(own -> own.getKey()
                         .andWider()
                         .map(names::get)
@@ -97,6 +113,8 @@ public record Owners(
     public String whyNot(String identity, Name name) {
         String shown = name.kind() == Name.Kind.SERVICE ? NetworkName.of(name.text()) : name.toString();
         return of(name).map(owner -> shown + " belongs to network " + owner)
+                .or(() -> damaged.map(
+                        file -> shown + " has no known network, because " + file + " is damaged: " + REPAIR))
                 .orElseGet(
                         () -> shown + " may belong to network " + awaited.getOrDefault(networkOf(identity), "unknown")
                                 + ", which has not listed its services yet");

@@ -1,6 +1,12 @@
 package io.zitipekko.actors.tunneler.port;
 
+import io.zitipekko.actors.tunneler.dns.HostNames;
+import io.zitipekko.actors.tunneler.network.Name;
+import io.zitipekko.actors.tunneler.network.Owners;
 import io.zitipekko.actors.tunneler.overlay.Protocol;
+import io.zitipekko.transport.address.AddressRange;
+import io.zitipekko.transport.address.HostPort;
+import io.zitipekko.transport.address.IpLiteral;
 import io.zitipekko.transport.address.TransportAddress;
 import java.util.Objects;
 import java.util.Optional;
@@ -34,6 +40,19 @@ public record Forward(String target, TransportAddress bind) {
                                 binding,
                                 Integer.parseInt(parts.group(2)))))
                 : Optional.empty();
+    }
+
+    /** The network that its target names, or that owns the target. Empty unless there are several. */
+    public Optional<String> network(Owners owners) {
+        String first = target.replaceFirst(":[0-9]{1,5}$", "");
+        String host = HostPort.unbracketed(first);
+        return owners.qualifier(first)
+                .or(() -> owners.of(Name.service(target)))
+                .or(() -> owners.of(Name.service(first)))
+                .or(() -> IpLiteral.parse(host)
+                        .map(ip -> Name.range(AddressRange.of(ip)))
+                        .or(() -> HostNames.normalized(host).map(Name::host))
+                        .flatMap(owners::of));
     }
 
     public Protocol protocol() {

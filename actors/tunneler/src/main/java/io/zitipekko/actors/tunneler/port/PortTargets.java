@@ -5,6 +5,7 @@ import io.zitipekko.actors.tunneler.config.Intercept;
 import io.zitipekko.actors.tunneler.dial.DialTable;
 import io.zitipekko.actors.tunneler.dial.DialedService;
 import io.zitipekko.actors.tunneler.dns.HostNames;
+import io.zitipekko.actors.tunneler.network.Name;
 import io.zitipekko.actors.tunneler.overlay.Protocol;
 import io.zitipekko.transport.address.AddressRange;
 import io.zitipekko.transport.address.AddressText;
@@ -107,6 +108,14 @@ final class PortTargets {
                 .or(() -> host(first).flatMap(host -> addressed().ownerOfHost(host)));
         if (owner.isPresent()) {
             return new Resolution.Missing(NetworkName.of(first) + " " + table.lacks(owner.get()));
+        }
+        if (table.owners().damaged().isPresent()) {
+            return new Resolution.Missing(table.owners().whyNot("", Name.service(first)));
+        }
+        if (first.lastIndexOf('@') > 0 && table.owners().areSeveral()) {
+            return new Resolution.Missing("this machine is in no network '"
+                    + NetworkName.of(first.substring(first.lastIndexOf('@') + 1)) + "' (expected: "
+                    + String.join(", ", table.owners().networks()) + "), and no service has that whole name");
         }
         return new Resolution.Missing((host(first)
                                 .filter(host -> host.contains(".") || host.contains(":"))

@@ -32,6 +32,9 @@ final class RoutingDomains {
         domains.addAll(names.domains());
         boolean singleLabels = names.plain().stream().anyMatch(name -> !name.contains("."));
         domains.removeIf(name -> !name.contains(".") && !names.domains().contains(name));
+        names.withheld().stream()
+                .filter(name -> name.contains("."))
+                .forEach(name -> domains.add(name.startsWith("*.") ? name.substring(2) : name));
         List<String> searched = search.stream()
                 .filter(names::hasNamesUnder)
                 .distinct()

@@ -49,8 +49,11 @@ public record SshMachine(
         Owners owners = table.owners();
         Predicate<String> own = name -> table.networks().take(identity, Name.host(name));
         Optional<String> alias = owners.alias(identity, address).filter(SshNames::isName);
-        List<String> left =
-                Stream.concat(names.stream().filter(own), alias.stream()).toList();
+        Stream<String> reached = names.stream()
+                .flatMap(name ->
+                        Stream.concat(Stream.of(name).filter(own), table.networks().takeAlias(identity, name).stream()))
+                .filter(SshNames::isName);
+        List<String> left = Stream.concat(reached, alias.stream()).distinct().toList();
         String called = owners.mayUse(identity, Name.service(service))
                         || (ask && owners.of(Name.service(service)).isEmpty())
                 ? service

@@ -332,4 +332,19 @@ class NameServerTest {
         assertThatThrownBy(() -> Upstream.parse("udp://dns.example")).hasMessageContaining("an IP address");
         assertThatThrownBy(() -> Upstream.parse("10.0.0.2:0")).hasMessageContaining("10.0.0.2:0");
     }
+
+    @Test
+    void aWithheldNameIsNotForwardedUnlessItIsThatOfAController() {
+        NameServer server = server(Forwarding.NONE);
+        pool.want(WantedNames.of(List.of("db.ziti"), List.of())
+                .withholding(List.of("db.ziti", "web.ziti", "*.corp"), List.of("ctrl.corp")));
+
+        assertThat(List.of("WEB.ziti.", "a.b.corp."))
+                .map(name -> ask(server, name, Type.A))
+                .containsOnly("NXDOMAIN []");
+        assertThat(List.of("ctrl.corp.", "corp.", "other.ziti."))
+                .map(name -> ask(server, name, Type.A))
+                .containsOnly("REFUSED []");
+        assertThat(ask(server, "db.ziti.", Type.A)).startsWith("NOERROR [100.");
+    }
 }

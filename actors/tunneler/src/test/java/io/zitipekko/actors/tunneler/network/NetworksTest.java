@@ -12,6 +12,7 @@ import io.zitipekko.actors.tunneler.overlay.Protocol;
 import io.zitipekko.actors.tunneler.overlay.Rank;
 import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
 import io.zitipekko.actors.tunneler.overlay.Service;
+import io.zitipekko.actors.tunneler.port.Forward;
 import io.zitipekko.transport.address.IpLiteral;
 import java.net.InetSocketAddress;
 import java.time.Instant;
@@ -314,5 +315,63 @@ final class NetworksTest {
         networks.claim(Map.of(OTHER.key(), List.of()));
 
         assertThat(networks.all()).map(network -> network.names().size()).containsExactly(2, Networks.MOST_WITHDRAWN);
+    }
+
+    @Test
+    void anAbsentNetworkWithholdsItsNamesButAWithdrawnOneMayBePublic() {
+        join(false, WORK);
+        offer(WORK, "db=db.ziti", "zone=*.corp.test", "portal=portal.vendor.test", "exit=0.0.0.0/0");
+        offer(WORK, "zone=*.corp.test", "exit=0.0.0.0/0");
+        restart(WORK);
+        assertThat(table.owners().withheld()).containsOnly(Name.host("db.ziti"));
+
+        restart(WORK, OTHER);
+        assertThat(table.owners().withheld()).containsOnly(Name.host("db.ziti"), Name.wildcard("corp.test"));
+    }
+
+    @Test
+    void withoutItsRecordNoNetworkGetsANameUntilTheUserDecides() {
+        networks.loseRecord(".networks");
+        join(true, WORK, OTHER);
+        offer(WORK, "db=db.ziti");
+        offer(OTHER, "db=db.ziti");
+        assertThat(List.of(at("db.ziti"), network(table.named("db@other")))).containsExactly("none", "other");
+        assertThat(table.owners().withheld()).contains(Name.host("db.ziti"));
+
+        networks.move(List.of(Name.host("db.ziti")), "other");
+        networks.awaitNone();
+        compare();
+        assertThat(at("db.ziti")).isEqualTo("other");
+    }
+
+    @Test
+    void aSingleNetworkNeedsNoRecord() {
+        networks.loseRecord(".networks");
+        join(true, WORK);
+
+        assertThat(networks.isUndecided()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "db:1,                  work",
+        "db:80:1,               work",
+        "db@other:1,            other",
+        "DB.ziti:80:1:udp,      work",
+        "10.1.2.3:80:1,         other",
+        "10.1.2.3@work:80:1,    work",
+        "[fd00::7]:80:1,        other",
+        "unknown:1,             none"
+    })
+    void aLocalPortBelongsToTheNetworkOfItsTarget(String port, String network) {
+        join(false, WORK, OTHER);
+        offer(WORK, "db=db.ziti");
+        offer(OTHER, "db=10.1.0.0/16", "six=fd00::/64");
+
+        assertThat(Forward.parse(port, "127.0.0.1")
+                        .orElseThrow()
+                        .network(Owners.of(networks.all()))
+                        .orElse("none"))
+                .isEqualTo(network);
     }
 }

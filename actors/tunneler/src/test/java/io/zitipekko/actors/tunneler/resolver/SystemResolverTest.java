@@ -313,4 +313,11 @@ class SystemResolverTest {
                 .startsWith("ziti-pekko.internal", "~apps.example", "~corp", "~db.eu.example", "~64.100.in-addr.arpa")
                 .endsWith("~127.100.in-addr.arpa");
     }
+
+    @Test
+    void systemdResolvedAsksUsAboutWithheldNamesToo() {
+        assertThat(RoutingDomains.of(
+                        WantedNames.NONE.withholding(List.of("db.ziti", "*.corp"), List.of()), POOL, List.of()))
+                .contains("~db.ziti", "~corp");
+    }
 }

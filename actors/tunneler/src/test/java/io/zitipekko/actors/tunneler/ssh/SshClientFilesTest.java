@@ -70,7 +70,7 @@ final class SshClientFilesTest {
         assertThat(new SshMachine("own", "deploy", false, "own.ziti", List.of("git.ziti", "own.ziti"), WEB.keys())
                         .within(table, "b"))
                 .map(SshMachine::names)
-                .contains(List.of("own.ziti"));
+                .contains(List.of("git.other.ziti", "own.ziti"));
     }
 
     @Test
