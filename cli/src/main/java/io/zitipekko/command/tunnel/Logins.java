@@ -18,13 +18,17 @@ import io.zitipekko.sdk.TunnelerView;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiOptions;
 import io.zitipekko.sdk.auth.ApiAnswers;
+import io.zitipekko.sdk.auth.ApiException;
 import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.transport.refusal.PlainText;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.thread.Background;
+import io.zitipekko.transport.thread.Timers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +47,7 @@ import org.slf4j.LoggerFactory;
 /** Logs in the identities of files, and gives them to the engine. Each waits for its own controllers. Thread-safe. */
 final class Logins {
     private static final Logger LOG = LoggerFactory.getLogger(Logins.class);
+    private static final Duration RETRY = Duration.ofMinutes(1);
     /** There is one terminal. */
     private static final Object PROMPT = new Object();
 
@@ -149,6 +154,28 @@ final class Logins {
             engine.add(key, SdkOverlay.following(system, ziti));
         } else if (failure != null) {
             engine.add(key, Overlay.unavailable(explained(failure, Path.of(key))));
+            if (isUnexplained(failure)) {
+                Timers.of(system).once(RETRY, () -> retry(key, login));
+            }
+        }
+    }
+
+    /**
+     * Whether a server has refused the certificate of {@code up} without a reason, as it does behind a proxy that ends TLS with the server's own
+     * key. Only a login shows when that is over. A password is not tried again, because that could lock its user out.
+     */
+    private boolean isUnexplained(Throwable failure) {
+        return home.isPresent()
+                && proof.user.isEmpty()
+                && !proof.hasToken()
+                && ApiAnswers.loginRefusal(failure).isEmpty()
+                && Cause.of(failure).getCause() instanceof ApiException;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // The file may have been removed or replaced meanwhile.
+    private synchronized void retry(String key, CompletableFuture<ZitiContext> failed) {
+        if (failed == logins.get(key)) {
+            var unused = add(Path.of(key));
         }
     }
 
@@ -161,7 +188,8 @@ final class Logins {
 
     /** Whether {@code up} goes on asking, and logs in once the reason is gone. */
     boolean willRetry(Throwable failure) {
-        return home.isPresent() && ApiAnswers.loginRefusal(failure).isPresent();
+        return isUnexplained(failure)
+                || (home.isPresent() && ApiAnswers.loginRefusal(failure).isPresent());
     }
 
     /** Logs in again, if a controller has refused the first login of this file and told why. */

@@ -10,6 +10,7 @@ import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.Selection;
 import io.zitipekko.api.management.entity.EntityResource;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -69,6 +70,16 @@ record Section<E extends Entity>(String key, String noun, EntityResource<E> reso
     boolean hasAttribute(Entities entities, String attribute) {
         return type().keys().stream()
                 .anyMatch(each -> each.name().equals("roleAttributes") && entities.count(type(), each, attribute) > 0);
+    }
+
+    /** The role attributes of all entities, each with its {@code #}. */
+    List<String> roles(Entities entities) {
+        return type().keys().stream()
+                .filter(each -> each.name().equals("roleAttributes"))
+                .flatMap(each -> entities.all(type()).stream().flatMap(entity -> each.of().apply(entity).stream()))
+                .distinct()
+                .map("#"::concat)
+                .toList();
     }
 
     /** Transit routers and fabric-only services share their names with the edge's, but are not in a file. */

@@ -18,6 +18,7 @@ import io.zitipekko.actors.model.type.people.Suggestions;
 import io.zitipekko.actors.model.type.ssh.SshService;
 import io.zitipekko.bodies.destination.PortRange;
 import io.zitipekko.transport.text.Reason;
+import io.zitipekko.transport.text.SimilarNames;
 import io.zitipekko.transport.tls.TlsPorts;
 import java.util.Collection;
 import java.util.HashMap;
@@ -142,7 +143,8 @@ final class Warnings {
                 findings.warning(
                         entry.placeOf(key),
                         "'" + role + "' selects nothing: no " + selected.noun() + " has the role attribute '"
-                                + role.substring(1) + "' yet");
+                                + role.substring(1) + "' yet"
+                                + findings.didYouMean(() -> SimilarNames.of(role, selected.roles(entities))));
             }
         }
     }

@@ -380,4 +380,12 @@ class PeopleInReportsTest {
         assertThat(plan.data().at("/tests/passed").asInt()).isOne();
         assertThat(plan.text()).hasSizeLessThan(10_000);
     }
+
+    @Test
+    void aMisspelledRoleGetsASuggestion() {
+        String file = payroll("#staf")
+                .replace("{'expose'", "{'identities': {'kiosk': {'roleAttributes': ['staff']}}, 'expose'");
+
+        assertThat(send("plan", file).text()).contains("selects nothing", "Did you mean '#staff'?");
+    }
 }
