@@ -58,8 +58,7 @@ class NewControllerKeyIT {
         replaceKey();
         LocalNetwork.awaitUntil("the token is signed anew", () -> !token(alice).equals(handedOut));
 
-        assertThatThrownBy(() -> Enrollment.withOneTimeToken(handedOut))
-                .hasMessageContaining("the controller's key has changed since");
+        assertThatThrownBy(() -> Enrollment.withOneTimeToken(handedOut)).hasMessageContaining("has new keys");
         assertThat(Enrollment.withOneTimeToken(token(alice)).cert()).isNotEmpty();
         assertThat(network.management().get("network-jwts").toString()).isNotEqualTo(ofNetwork);
 
