@@ -81,6 +81,8 @@ done
 [ "$(tries 9100)" = 0 ] || fail "the printer was checked despite --no-health-check"
 traces | diff before - || fail "a server has noticed the checks"
 expect server 'ziti-pekko status || true' '^ok +services +5 of 5'
+expect gateway "$nobody ziti-pekko status || true" '^postgres .* ok$'
+expect gateway "$nobody ziti-pekko status || true" '^printer .* unchecked$'
 ! grep outage events.log || fail "an outage was announced"
 
 say "one whole connection leaves a trace in each log and counter"
@@ -93,16 +95,26 @@ say "a server stops, one is cut off, and one is outside the host's limits"
 expect server 'ziti-pekko expose other --on gateway --to 192.168.50.3:80' "warning: 'gateway' will not host it: .*--allow-target 192.168.50.3:80"
 on office "kill -INT \$(head -n 1 /var/lib/postgres/postmaster.pid); nft add rule ip checks input tcp dport ${ports[mariadb]} drop"
 began=$SECONDS
+earlier=$(tries "${ports[mariadb]}")
+admin "expose never --on gateway --to $office:9101" >/dev/null
 told() { grep '^{' events.log | jq -r '"\(.event_type) \(.name) \(.reason)"' | grep -E "$1"; } # PATTERN
 for message in "postgres .*$office:5432: connection refused" "mariadb .*$office:3307: timed out" "other .*'gateway' .*--allow-target 192.168.50.3:80"; do
   patience=$((180 - (SECONDS - began))) await "the message about $message" told "^down $message"
   echo "within $((SECONDS - began)) s: $(<await.out)"
 done
 expect server 'ziti-pekko status || true' "postgres.*health check fails: tcp:$office:5432: connection refused"
+count=$(($(tries "${ports[mariadb]}") - earlier))
+echo "the server that is cut off got $count SYNs in $((SECONDS - began)) s"
+((count <= (SECONDS - began) / 30 + 1)) || fail "a failing check sends more SYNs than a passing one"
+
+say "a check that is turned off announces no recovery"
+told '^down never '
+admin 'expose never --no-health-check' >/dev/null
+await "the end of that outage" told '^removed never '
 
 say "they come back"
 postgres
 on office 'nft flush chain ip checks input'
-for name in postgres mariadb; do await "the return of $name" told "^up $name "; done
-[ "$(told . | wc -l)" = 5 ] || fail "there were further messages: $(told .)"
+for name in postgres mariadb; do patience=90 await "the return of $name" told "^up $name "; done
+[ "$(told . | wc -l)" = 7 ] || fail "there were further messages: $(told .)"
 say "the checks have left no trace, and each outage was announced"

@@ -114,7 +114,8 @@ told() { [ "$(jq -sc 'map([.event_type, .name] + .services | join(" ")) | sort' 
 patience=200 await "the outages" told '["down spare one two","down stopped"]'
 up spare
 serve stopped '^listening' on gateway "exec python3 $work/bin/machines.py tcp:127.0.0.1:7000"
-await "their end" told '["down spare one two","down stopped","up spare one two","up stopped"]'
+# A check that has failed for long may be in its pause of five minutes.
+patience=450 await "their end" told '["down spare one two","down stopped","up spare one two","up stopped"]'
 
 say "a scheduled backup restores onto a new server"
 expect server 'ziti-pekko status || true' '^ok +backups +the latest is from .*, encrypted'

@@ -53,7 +53,7 @@ export const sentence = (problem) =>
 export function working({ problem, workedAt, open }, whole) {
   if (problem) return state('bad', sentence(`it ${problem}`));
   if (workedAt) return lines(state('good', 'Accepts connections'), whole ? el('span', {}, 'Last at ', time(workedAt)) : '');
-  return open > 0 ? state('good', 'In use') : lines(state('idle', 'Hosted, not tried lately'), whole ? 'This controller has seen no recent connection to it.' : '');
+  return open > 0 ? state('good', 'In use') : lines(state('idle', 'Hosted, not used lately'), whole ? 'This controller has seen no recent connection to it.' : '');
 }
 
 /** @type {(text: string) => HTMLElement} */

@@ -52,6 +52,7 @@ final class ConnectRace {
 
     private final List<Watch> losers = new ArrayList<>();
     private boolean resolved;
+    private volatile Duration eachAttempt;
     /** Null unless the race only finds out whether the server listens. */
     private volatile @Nullable CompletableFuture<Done> knock;
 
@@ -61,6 +62,7 @@ final class ConnectRace {
         this.host = host;
         this.port = port;
         this.timeout = timeout;
+        this.eachAttempt = timeout;
         this.local = local;
     }
 
@@ -81,8 +83,9 @@ final class ConnectRace {
         return winner;
     }
 
-    /** Like {@link #run}, but each attempt is {@link HalfOpen}, and none is kept. */
-    CompletionStage<Done> knock(CompletionStage<List<InetAddress>> addresses) {
+    /** Like {@link #run}, but each attempt is {@link HalfOpen} and has its own limit, and none is kept. */
+    CompletionStage<Done> knock(CompletionStage<List<InetAddress>> addresses, Duration eachAttempt) {
+        this.eachAttempt = eachAttempt;
         CompletableFuture<Done> answered = new CompletableFuture<>();
         knock = answered;
         var unused = run(addresses).whenComplete((never, failure) -> answered.completeExceptionally(failure));
@@ -141,6 +144,10 @@ final class ConnectRace {
             enter(watch);
             watch.tell(ready -> finish(address, channel, watch));
             finish(address, channel, watch);
+            if (eachAttempt.compareTo(timeout) < 0) {
+                system.scheduler()
+                        .scheduleOnce(eachAttempt, () -> giveUp(address, channel, watch), system.dispatcher());
+            }
         } catch (IOException | UnsupportedAddressTypeException e) {
             failed(address, e);
         }
@@ -206,9 +213,21 @@ final class ConnectRace {
         }
     }
 
+    /** On a busy machine, the response may have arrived unseen. */
+    private void giveUp(InetAddress address, SocketChannel channel, Watch watch) {
+        if (channel.isOpen()) {
+            finish(address, channel, watch);
+        }
+        if (channel.isOpen()) {
+            failed(address, new TimeoutException("timed out after " + seconds(eachAttempt)));
+            watch.close();
+        }
+    }
+
+    /** The first reason counts, because closing the channel can cause another. */
     private void failed(InetAddress address, Throwable reason) {
         synchronized (this) {
-            tried.put(address, Optional.of(reason));
+            tried.merge(address, Optional.of(reason), (first, next) -> first.or(() -> next));
         }
         tryNext(Integer.MAX_VALUE);
     }
@@ -282,7 +301,11 @@ final class ConnectRace {
     }
 
     private String seconds() {
-        long millis = timeout.toMillis();
+        return seconds(timeout);
+    }
+
+    private static String seconds(Duration time) {
+        long millis = time.toMillis();
         return millis % 1000 == 0 ? millis / 1000 + " s" : millis + " ms";
     }
 

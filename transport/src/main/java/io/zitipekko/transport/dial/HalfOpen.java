@@ -7,6 +7,7 @@ import java.net.ServerSocket;
 import java.net.SocketTimeoutException;
 import java.net.StandardSocketOptions;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
 import jdk.net.ExtendedSocketOptions;
 
 /**
@@ -15,6 +16,9 @@ import jdk.net.ExtendedSocketOptions;
  * so for 200 ms, within which the socket must be closed.
  */
 public final class HalfOpen {
+    /** The kernel repeats a SYN after one second. */
+    static final Duration BEFORE_RETRANSMISSION = Duration.ofMillis(800);
+
     private static final int TRIES = 3;
     private static final int WAIT_MILLIS = 20;
     private static final int CONNECT_MILLIS = 5_000;

@@ -135,7 +135,13 @@ public final class TcpDialer implements Extension {
      * @return fails with a {@link DialException}
      */
     public CompletionStage<Done> knock(String host, int port, Duration timeout) {
-        return new ConnectRace(system, host, port, timeout, LocalEnd.ANY).knock(addresses(host));
+        return new ConnectRace(system, host, port, timeout, LocalEnd.ANY).knock(addresses(host), timeout);
+    }
+
+    /** Like {@link #knock}, but sends each address a single SYN, because firewalls count the retransmitted ones too. */
+    public CompletionStage<Done> knockOnce(String host, int port, Duration timeout) {
+        return new ConnectRace(system, host, port, timeout, LocalEnd.ANY)
+                .knock(addresses(host), HalfOpen.BEFORE_RETRANSMISSION);
     }
 
     /** @param local a resolved address is used as it is; an unresolved one names an interface */

@@ -167,6 +167,17 @@ class TcpDialerTest {
     }
 
     @Test
+    void aSingleKnockGivesUpBeforeTheKernelRepeatsItsSyn() throws Exception {
+        int port = fullListener("127.0.0.3");
+
+        assertThatThrownBy(TcpDialer.get(system)
+                        .knockOnce("127.0.0.3", port, PATIENCE)
+                        .toCompletableFuture()::join)
+                .cause()
+                .hasMessageEndingWith("timed out after 800 ms");
+    }
+
+    @Test
     void aKnockFailsWithTheReasonOfADial() throws Exception {
         int port = fullListener("127.0.0.3");
         TcpDialer dialer = TcpDialer.get(system);

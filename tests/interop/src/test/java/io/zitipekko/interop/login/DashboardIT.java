@@ -280,7 +280,7 @@ final class DashboardIT {
                                 + "{problem: '', open: 0}, {problem: 'has a host, but its last 2 dials failed: timeout'}"
                                 + "].map(status => working(status).textContent).join('|'))")
                         .asText())
-                .isEqualTo("Hosted, not tried lately|It has a host, but its last 2 dials failed: timeout");
+                .isEqualTo("Hosted, not used lately|It has a host, but its last 2 dials failed: timeout");
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.OutageId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.type.Configs;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Outages;
@@ -25,8 +26,11 @@ import java.util.stream.Stream;
 
 /** One look at what is down. A failed dial stays a server's last result until somebody dials again, so it tries such servers itself. */
 record Lookout(ModelView view, FabricDirectory fabric, DialResults dials, Instant now) {
+    /** A firewall that limits new connections must get a quiet minute, or the trials would keep its block. */
+    private static final Duration BETWEEN_TRIALS = Duration.ofSeconds(61);
+
     /** Where no trial is possible, only users who keep failing show that a server is still down. */
-    private static final Duration FRESH = Duration.ofMinutes(1);
+    private static final Duration FRESH = Duration.ofSeconds(90);
 
     /** The services whose servers are to be tried. */
     Stream<Service> suspects() {
@@ -39,6 +43,7 @@ record Lookout(ModelView view, FabricDirectory fabric, DialResults dials, Instan
                                                 service.id().value()))
                                 .filter(Outage::failing)
                                 .isPresent())
+                .filter(service -> !hasFailedSince(service, now.minus(BETWEEN_TRIALS)))
                 // Hosts whose own checks fail will say when that ends.
                 .filter(service -> Troubles.isOffered(ServerHealth.servers(view, fabric, service)));
     }
@@ -46,9 +51,13 @@ record Lookout(ModelView view, FabricDirectory fabric, DialResults dials, Instan
     private boolean hasFailedSince(Service service, Instant since) {
         List<List<Terminator>> servers = ServerHealth.servers(view, fabric, service);
         return !servers.isEmpty()
-                && servers.stream().allMatch(server -> dials.last(server)
-                        .filter(last -> last.failures() > 0 && last.failed().isAfter(since))
-                        .isPresent())
+                // Dials avoid a host whose check fails.
+                && servers.stream()
+                        .allMatch(server -> ServerHealth.hasFailed(server)
+                                || dials.last(server)
+                                        .filter(last -> last.failures() > 0
+                                                && last.failed().isAfter(since))
+                                        .isPresent())
                 && !ServiceTargets.isChosenByClients(view, service);
     }
 
@@ -63,36 +72,65 @@ record Lookout(ModelView view, FabricDirectory fabric, DialResults dials, Instan
                 .map(trouble -> Outages.id(trouble.kind(), trouble.id()))
                 .collect(Collectors.toSet());
         return new Condition(troubles, view.all(Outages.TYPE).stream().collect(Collectors.toMap(Outage::id, outage -> {
-            Optional<Boolean> up =
+            Optional<Condition.State> state =
                     switch (outage.kind()) {
                         case CONTROLLER ->
-                            Optional.of(!troubled.contains(outage.id()))
+                            Optional.of(upIf(!troubled.contains(outage.id())))
                                     .filter(any -> members.contains(outage.subject()));
                         case ROUTER ->
                             view.get(EdgeRouters.TYPE, new RouterId(outage.subject()))
                                     .filter(router -> !router.disabled())
-                                    .map(router -> !troubled.contains(outage.id()));
+                                    .map(router -> upIf(!troubled.contains(outage.id())));
                         case HOST ->
                             view.get(Identities.TYPE, new IdentityId(outage.subject()))
                                     .filter(grouping::isInService)
-                                    .map(host -> grouping.isPresent(host.id()));
+                                    .map(host -> upIf(grouping.isPresent(host.id())));
                         case SERVICE ->
                             view.get(Services.TYPE, new ServiceId(outage.subject()))
-                                    .map(service -> isBack(service, outage));
+                                    .map(service -> state(service, outage));
                     };
-            return up.map(is -> is ? Condition.State.UP : Condition.State.DOWN).orElse(Condition.State.REMOVED);
+            return state.orElse(Condition.State.REMOVED);
         })));
     }
 
-    private boolean isBack(Service service, Outage outage) {
+    private static Condition.State upIf(boolean up) {
+        return up ? Condition.State.UP : Condition.State.DOWN;
+    }
+
+    /** A host that does not check its target looks like one whose check passes. */
+    Condition.State state(Service service, Outage outage) {
         List<List<Terminator>> servers = ServerHealth.servers(view, fabric, service);
-        return Troubles.isOffered(servers)
-                && (outage.failing()
-                        ? servers.stream().anyMatch(server -> dials.last(server)
-                                .filter(last -> last.failures() == 0
-                                        && last.succeeded()
-                                                .isAfter(outage.meta().createdAt()))
-                                .isPresent())
-                        : !hasFailedSince(service, Instant.MIN));
+        Instant began = outage.meta().createdAt();
+        boolean connects = servers.stream().anyMatch(server -> dials.last(server)
+                .filter(last -> last.failures() == 0 && last.succeeded().isAfter(began))
+                .isPresent());
+        if (!Troubles.isOffered(servers) || outage.failing() || connects) {
+            return upIf(Troubles.isOffered(servers) && connects);
+        }
+        if (hasLostItsCheck(service, began)) {
+            return Condition.State.REMOVED;
+        }
+        // A terminator from before the outage was failing then, so it has a check.
+        boolean recovered = servers.stream().noneMatch(ServerHealth::hasFailed)
+                || servers.stream()
+                        .anyMatch(server -> !ServerHealth.hasFailed(server)
+                                && server.get(0).meta().createdAt().isBefore(began));
+        return upIf(recovered && !hasFailedSince(service, Instant.MIN));
+    }
+
+    private boolean hasLostItsCheck(Service service, Instant since) {
+        boolean changed = service.meta().updatedAt().isAfter(since)
+                || service.configs().stream()
+                        .flatMap(id -> view.get(Configs.TYPE, id).stream())
+                        .anyMatch(config -> config.meta().updatedAt().isAfter(since));
+        return changed
+                && ServiceTargets.hostConfig(view, service, Optional.empty())
+                        .filter(config -> config.path("portChecks").isEmpty()
+                                && config.path("httpChecks").isEmpty())
+                        .filter(config -> config.has("portChecks")
+                                || config.has("proxy")
+                                || config.path("protocol").asText().equals("udp")
+                                || ServiceTargets.isChosenByClients(view, service))
+                        .isPresent();
     }
 }

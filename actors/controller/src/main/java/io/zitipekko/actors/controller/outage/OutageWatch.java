@@ -47,8 +47,8 @@ public final class OutageWatch extends AbstractBehavior<OutageWatch.Command> {
     /** Longer than the restart of a machine. */
     static final int LOOKS_UNTIL_DOWN = 13;
 
-    /** Up to 45 s have passed before a health check fails twice, and the message is due within three minutes. */
-    static final int LOOKS_UNTIL_SERVICE_DOWN = 12;
+    /** 30 to 70 s have passed before a health check fails twice, and the message is due within three minutes. */
+    static final int LOOKS_UNTIL_SERVICE_DOWN = 9;
 
     static final int LOOKS_UNTIL_UP = 3;
 
@@ -131,7 +131,9 @@ public final class OutageWatch extends AbstractBehavior<OutageWatch.Command> {
             Streak before = down.getOrDefault(id, new Streak(0, now));
             if (view.get(Outages.TYPE, id).isEmpty()) {
                 stillDown.put(id, new Streak(before.looks() + 1, before.since()));
-                int needed = trouble.kind() == Outage.Kind.SERVICE ? LOOKS_UNTIL_SERVICE_DOWN : LOOKS_UNTIL_DOWN;
+                int needed = trouble.kind() == Outage.Kind.SERVICE && !trouble.failing()
+                        ? LOOKS_UNTIL_SERVICE_DOWN
+                        : LOOKS_UNTIL_DOWN;
                 if (before.looks() + 1 >= needed && (leads || trouble.failing())) {
                     opened.add(outage(id, trouble, before.since()));
                 }

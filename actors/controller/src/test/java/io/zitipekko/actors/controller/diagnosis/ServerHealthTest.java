@@ -4,11 +4,14 @@ import static io.zitipekko.actors.model.Samples.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
+import io.zitipekko.actors.controller.fabric.circuit.TrialDials;
 import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.controller.status.TerminatorStatus;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.Config;
+import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.Outage;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Precedence;
 import io.zitipekko.actors.model.entity.Semantic;
@@ -19,6 +22,7 @@ import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.actors.model.type.ConfigTypes;
+import io.zitipekko.actors.model.type.Outages;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import io.zitipekko.transport.channel.message.VersionInfo;
@@ -48,6 +52,8 @@ final class ServerHealthTest {
     private @Nullable Precedence precedence = Precedence.FAILED;
     private String answer = CHECK;
     private String revision = "ziti-pekko";
+    private List<TerminatorStatus> further = List.of();
+    private final DialResults dials = new DialResults(() -> now);
 
     private final FabricDirectory fabric =
             fake(FabricDirectory.class, (proxy, method, args) -> switch (method.getName()) {
@@ -61,7 +67,7 @@ final class ServerHealthTest {
                 default -> throw new UnsupportedOperationException(method.getName());
             });
     /** A router is asked directly, so nothing looks up an identity's connections. */
-    private final ServerHealth health = new ServerHealth(fabric, null, new DialResults(() -> now), () -> now);
+    private final ServerHealth health = new ServerHealth(fabric, null, dials, () -> now);
 
     @BeforeEach
     void aRouterThatMayHostEverything() {
@@ -140,15 +146,86 @@ final class ServerHealthTest {
         assertThat(health.problem(model.view(), checked)).hasValue("has a host, but its health check fails");
     }
 
+    @Test
+    void turningACheckOffEndsItsOutageWithoutARecovery() {
+        Service service = withConfig("");
+        precedence = Precedence.DEFAULT;
+        assertThat(outageOf(service)).isEqualTo(Condition.State.UP);
+
+        assertThat(outageOf(withConfig(", \"portChecks\": []"))).isEqualTo(Condition.State.REMOVED);
+    }
+
+    @Test
+    void aFurtherHostEndsAnOutageOnlyOnceAConnectionSucceeds() {
+        Service service = withConfig("");
+        further = List.of(terminator(service.id(), "old", Precedence.DEFAULT));
+        assertThat(outageOf(service)).isEqualTo(Condition.State.DOWN);
+
+        dials.tried(further.get(0).terminator(), Optional.empty());
+
+        assertThat(outageOf(service)).isEqualTo(Condition.State.UP);
+    }
+
+    @Test
+    void aServerWhoseDialHasFailedIsLeftAloneForAMinute() {
+        further = List.of(terminator(db.id(), "old", Precedence.DEFAULT));
+        dials.tried(further.get(0).terminator(), Optional.of(new TrialDials.Failure(ROUTER, "timed out")));
+
+        assertThat(new Lookout(model.view(), fabric, dials, now.plusSeconds(60)).suspects())
+                .isEmpty();
+        assertThat(new Lookout(model.view(), fabric, dials, now.plusSeconds(70)).suspects())
+                .containsExactly(db);
+    }
+
+    private Service withConfig(String more) {
+        String name = "s" + more.length();
+        Config config = Samples.config(
+                name,
+                model.view()
+                        .find(ConfigTypes.TYPE, ConfigTypes.BY_NAME, "host.v1")
+                        .orElseThrow()
+                        .id()
+                        .value(),
+                "{\"protocol\": \"tcp\", \"address\": \"db\", \"port\": 5432" + more + "}");
+        Service service = Samples.service(name, name, List.of(config.id()));
+        commit(put(config), put(service));
+        return service;
+    }
+
+    /** The outage is older than the config and the terminators. */
+    private Condition.State outageOf(Service service) {
+        String subject = service.id().value();
+        Outage outage = new Outage(
+                Outages.id(Outage.Kind.SERVICE, subject),
+                Entity.Meta.created(Samples.THEN.minusSeconds(600), Map.of()),
+                Outage.Kind.SERVICE,
+                subject,
+                service.name(),
+                CHECK,
+                List.of(),
+                0,
+                false);
+        if (model.view().get(Outages.TYPE, outage.id()).isEmpty()) {
+            commit(new Change.Put<>(Outages.TYPE, outage, null));
+        }
+        return new Lookout(model.view(), fabric, dials, now).state(service, outage);
+    }
+
     private Availability ask() {
         health.ask(model.view(), false).toCompletableFuture().join();
         return health.availability(model.view(), db);
     }
 
     private List<TerminatorStatus> terminators(ServiceId service) {
-        return Stream.ofNullable(precedence)
-                .map(rank -> new Terminator(
-                        new TerminatorId("of-" + service.value()),
+        return Stream.concat(
+                        Stream.ofNullable(precedence).map(rank -> terminator(service, "r1", rank)), further.stream())
+                .toList();
+    }
+
+    private TerminatorStatus terminator(ServiceId service, String host, Precedence rank) {
+        return new TerminatorStatus(
+                new Terminator(
+                        new TerminatorId(host + "-" + service.value()),
                         db.meta(),
                         service,
                         ROUTER,
@@ -159,9 +236,9 @@ final class ServerHealthTest {
                         0,
                         rank,
                         Map.of(),
-                        new IdentityId("r1")))
-                .map(terminator -> new TerminatorStatus(terminator, 0, true))
-                .toList();
+                        new IdentityId(host)),
+                0,
+                true);
     }
 
     private RouterStatus router() {

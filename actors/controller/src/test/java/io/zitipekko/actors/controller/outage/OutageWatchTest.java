@@ -43,11 +43,11 @@ class OutageWatchTest {
 
     @Test
     void aServerThatIsCutOffIsAnnouncedWithinThreeMinutes() {
-        // The check's interval, and two timeouts with a pause between them.
-        Duration untilNoticed = Duration.ofSeconds(30 + 5 + 5 + 5);
+        // The check's interval, twice, and two lookups that time out.
+        Duration untilNoticed = Duration.ofSeconds(30 + 5 + 30 + 5);
 
         look(new Trouble(Outage.Kind.SERVICE, "db", "db", "its health check fails", List.of(), true, false), (int)
-                Duration.ofSeconds(170).minus(untilNoticed).dividedBy(OutageWatch.LOOK_EVERY));
+                Duration.ofSeconds(160).minus(untilNoticed).dividedBy(OutageWatch.LOOK_EVERY));
 
         assertThat(announced).containsExactly("down");
     }

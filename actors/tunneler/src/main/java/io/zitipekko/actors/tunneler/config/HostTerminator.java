@@ -41,7 +41,7 @@ public record HostTerminator(
         List<AddressPattern> allowedSources,
         int maxRouters,
         boolean lenient) {
-    static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    public static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     static final int MAX_ROUTERS = 3;
 
     public HostTerminator {

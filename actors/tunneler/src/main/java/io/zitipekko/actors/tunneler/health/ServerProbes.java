@@ -2,9 +2,11 @@ package io.zitipekko.actors.tunneler.health;
 
 import io.zitipekko.actors.tunneler.allow.AllowedTargets;
 import io.zitipekko.actors.tunneler.config.HealthCheck;
+import io.zitipekko.actors.tunneler.config.HostTerminator;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.dial.DialException;
 import io.zitipekko.transport.dial.HalfOpen;
+import io.zitipekko.transport.dial.TcpDialer;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.SystemRoots;
@@ -39,6 +41,11 @@ public final class ServerProbes {
     private static final int LARGEST_ANSWER = 256 << 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerProbes.class);
+
+    /** This system cannot run an automatic check. */
+    static final class Unsupported extends Exception {
+        private static final long serialVersionUID = 1;
+    }
 
     /** See {@link HalfOpen#works}. */
     interface SelfTest {
@@ -102,7 +109,7 @@ public final class ServerProbes {
         }
     }
 
-    /** The reason why the server has failed; empty if it is healthy. Never fails. */
+    /** The reason why the server has failed; empty if it is healthy. Fails only with {@link Unsupported}. */
     public CompletionStage<Optional<String>> look(HealthCheck check) {
         HealthCheck.Probe probe = check.probe();
         if (!(probe instanceof HealthCheck.Port port)) {
@@ -110,10 +117,9 @@ public final class ServerProbes {
         }
         return check.automatic()
                 ? isUnnoticed()
-                        .thenCompose(quiet -> quiet
-                                ? look(port, check.timeout())
-                                : CompletableFuture.completedStage(Optional.empty()))
-                : look(port, check.timeout());
+                        .thenCompose(
+                                quiet -> quiet ? look(port, check) : CompletableFuture.failedStage(new Unsupported()))
+                : look(port, check);
     }
 
     /** Whole connections would fill a server's log, and make MySQL and sshd block this machine. */
@@ -137,10 +143,14 @@ public final class ServerProbes {
         return false;
     }
 
-    private CompletionStage<Optional<String>> look(HealthCheck.Port port, Duration timeout) {
+    private CompletionStage<Optional<String>> look(HealthCheck.Port port, HealthCheck check) {
         TransportAddress server = port.address();
-        return targets.dialer(server.port())
-                .knock(server.host(), server.port(), timeout)
+        TcpDialer dialer = targets.dialer(server.port());
+        // Whoever has raised the timeout of dials has a target that is slow to respond.
+        boolean once = check.automatic() && check.timeout().compareTo(HostTerminator.CONNECT_TIMEOUT) <= 0;
+        return (once
+                        ? dialer.knockOnce(server.host(), server.port(), check.timeout())
+                        : dialer.knock(server.host(), server.port(), check.timeout()))
                 .handle((done, failure) -> {
                     if (failure == null) {
                         return Optional.empty();

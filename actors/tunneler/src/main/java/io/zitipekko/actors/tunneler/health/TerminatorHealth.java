@@ -3,10 +3,13 @@ package io.zitipekko.actors.tunneler.health;
 import io.zitipekko.actors.tunneler.config.HealthCheck;
 import io.zitipekko.actors.tunneler.health.Verdicts.Row;
 import io.zitipekko.actors.tunneler.overlay.Rank;
+import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.refusal.NetworkName;
+import io.zitipekko.transport.text.Cause;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,15 +33,16 @@ import org.slf4j.LoggerFactory;
 public final class TerminatorHealth extends AbstractBehavior<TerminatorHealth.Command> {
     private static final Logger LOG = LoggerFactory.getLogger(TerminatorHealth.class);
 
-    private static final Duration UNTIL_SECOND_OPINION = Duration.ofSeconds(5);
-    private static final Duration WHILE_FAILING = Duration.ofSeconds(10);
-
     /** The messages of this actor. */
     public sealed interface Command {}
 
     private record Look(int check) implements Command {}
 
     private record Looked(int check, Optional<String> failure) implements Command {}
+
+    private enum Signal implements Command {
+        UNSUPPORTED
+    }
 
     /** Hears of the results. Must not block. */
     public interface Listener {
@@ -47,6 +51,9 @@ public final class TerminatorHealth extends AbstractBehavior<TerminatorHealth.Co
 
         /** A check fails for this new reason, or all pass again. */
         void onHealth(Optional<String> failure);
+
+        /** Whether the last result of each check is a pass. Before the first results, it is not. */
+        void onPassing(boolean passing);
 
         /** The controllers must hear of this result. */
         void onEvent(boolean passed);
@@ -61,8 +68,16 @@ public final class TerminatorHealth extends AbstractBehavior<TerminatorHealth.Co
 
     private final Verdicts verdicts;
     private final Function<HealthCheck, CompletionStage<Optional<String>>> probes;
+    private final Function<TransportAddress, Optional<Instant>> reached;
     private final Clock clock;
     private final Listener listener;
+    /** A terminator has one automatic check at most. */
+    private final Pace pace = new Pace();
+
+    /** Earlier connections say nothing new. */
+    private Instant knownUntil;
+
+    private boolean passing;
 
     private TerminatorHealth(
             ActorContext<Command> context,
@@ -71,6 +86,7 @@ public final class TerminatorHealth extends AbstractBehavior<TerminatorHealth.Co
             List<HealthCheck> checks,
             Rank configured,
             Function<HealthCheck, CompletionStage<Optional<String>>> probes,
+            Function<TransportAddress, Optional<Instant>> reached,
             Clock clock,
             Listener listener) {
         super(context);
@@ -79,11 +95,14 @@ public final class TerminatorHealth extends AbstractBehavior<TerminatorHealth.Co
         this.checks = checks;
         this.verdicts = new Verdicts(configured);
         this.probes = probes;
+        this.reached = reached;
         this.clock = clock;
+        this.knownUntil = clock.instant();
         this.listener = listener;
         // After a restart of this actor, the results of before no longer count.
         listener.onRank(configured);
         listener.onHealth(Optional.empty());
+        listener.onPassing(false);
         for (int i = 0; i < checks.size(); i++) {
             rows.add(new Row());
             if (checks.get(i).automatic()) {
@@ -98,16 +117,20 @@ public final class TerminatorHealth extends AbstractBehavior<TerminatorHealth.Co
         }
     }
 
-    /** @param configured the rank without the checks */
+    /**
+     * @param configured the rank without the checks
+     * @param reached when a user's connection to a server has last succeeded
+     */
     public static Behavior<Command> create(
             String service,
             List<HealthCheck> checks,
             Rank configured,
             Function<HealthCheck, CompletionStage<Optional<String>>> probes,
+            Function<TransportAddress, Optional<Instant>> reached,
             Clock clock,
             Listener listener) {
-        return Behaviors.setup(context -> Behaviors.withTimers(
-                timers -> new TerminatorHealth(context, timers, service, checks, configured, probes, clock, listener)));
+        return Behaviors.setup(context -> Behaviors.withTimers(timers ->
+                new TerminatorHealth(context, timers, service, checks, configured, probes, reached, clock, listener)));
     }
 
     @Override
@@ -115,22 +138,66 @@ public final class TerminatorHealth extends AbstractBehavior<TerminatorHealth.Co
         return newReceiveBuilder()
                 .onMessage(Look.class, this::onLook)
                 .onMessage(Looked.class, this::onLooked)
+                .onMessageEquals(Signal.UNSUPPORTED, () -> this)
                 .build();
     }
 
     private Behavior<Command> onLook(Look look) {
-        getContext()
-                .pipeToSelf(
-                        probes.apply(checks.get(look.check())),
-                        (failure, broken) -> new Looked(
-                                look.check(), broken == null ? failure : Optional.of(String.valueOf(broken))));
+        HealthCheck check = checks.get(look.check());
+        if (check.automatic() && check.probe() instanceof HealthCheck.Port port) {
+            Instant now = clock.instant();
+            Optional<Instant> connected =
+                    reached.apply(port.address()).filter(time -> time.isAfter(knownUntil) && !time.isAfter(now));
+            knownUntil = now;
+            if (connected.isPresent()) {
+                pace.reached();
+                judge(new Looked(look.check(), Optional.empty()));
+                // The connection stands in for a check, so the interval has begun with it.
+                Duration rest = Duration.between(now, connected.get().plus(check.interval()));
+                return next(look.check(), rest.isNegative() ? Duration.ZERO : rest);
+            }
+            if (pace.skips()) {
+                return next(look.check(), check.interval());
+            }
+        }
+        getContext().pipeToSelf(probes.apply(check), (failure, broken) -> {
+            if (broken == null) {
+                return new Looked(look.check(), failure);
+            }
+            return Cause.of(broken) instanceof ServerProbes.Unsupported
+                    ? Signal.UNSUPPORTED
+                    : new Looked(look.check(), Optional.of(String.valueOf(broken)));
+        });
         return this;
     }
 
     private Behavior<Command> onLooked(Looked looked) {
         HealthCheck check = checks.get(looked.check());
+        judge(looked);
+        if (check.automatic() && pace.checked(rows.get(looked.check()).failures())) {
+            LogLine.warn(LOG)
+                    .serviceName(service)
+                    .log(
+                            "service {}: checking it only every 5 minutes for a day, because a firewall seems to limit new"
+                                    + " connections: exempt this host there, or use 'expose --no-health-check'",
+                            NetworkName.of(service));
+        }
+        return next(looked.check(), check.interval());
+    }
+
+    private Behavior<Command> next(int check, Duration pause) {
+        timers.startSingleTimer(check, new Look(check), pause);
+        return this;
+    }
+
+    private void judge(Looked looked) {
+        HealthCheck check = checks.get(looked.check());
         Row row = rows.get(looked.check());
         boolean passed = looked.failure().isEmpty();
+        if (check.automatic() && row.isEmpty()) {
+            // The first result needs no second one. Else a host that restarts would seem to end its target's outage.
+            row.add(passed, clock.instant());
+        }
         row.add(passed, clock.instant());
         Optional<String> failure = looked.failure()
                 .filter(any -> !check.automatic() || row.failures() >= HealthCheck.FAILURES_UNTIL_UNHEALTHY);
@@ -155,15 +222,9 @@ public final class TerminatorHealth extends AbstractBehavior<TerminatorHealth.Co
         if (event) {
             listener.onEvent(passed);
         }
-        timers.startSingleTimer(looked.check(), new Look(looked.check()), pause(check, row));
-        return this;
-    }
-
-    /** An automatic check is rare, so it hurries to confirm a failure, and to notice its end. */
-    private static Duration pause(HealthCheck check, Row row) {
-        if (!check.automatic() || row.failures() == 0) {
-            return check.interval();
+        if (passing != rows.stream().allMatch(Row::passes)) {
+            passing = !passing;
+            listener.onPassing(passing);
         }
-        return row.failures() < HealthCheck.FAILURES_UNTIL_UNHEALTHY ? UNTIL_SECOND_OPINION : WHILE_FAILING;
     }
 }

@@ -23,6 +23,14 @@ final class Verdicts {
             length++;
         }
 
+        boolean isEmpty() {
+            return length == 0;
+        }
+
+        boolean passes() {
+            return passing;
+        }
+
         /** 0 after a check that has passed, and before the first one. */
         int failures() {
             return passing ? 0 : length;

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -38,6 +39,9 @@ public final class HostedTerminators {
     }
 
     final Map<Place, Hosted> all = new ConcurrentHashMap<>();
+    /** Those that have health checks, and pass them. */
+    final Set<Place> passing = ConcurrentHashMap.newKeySet();
+
     volatile List<Unhosted> unhosted = List.of();
 
     /**
@@ -49,7 +53,7 @@ public final class HostedTerminators {
         Stream<TunnelStatus.Hosted> hosted = all.entrySet().stream()
                 .filter(entry -> entry.getKey().identity().equals(identity))
                 .sorted(Comparator.comparingInt(entry -> entry.getKey().index()))
-                .map(entry -> status(entry.getValue(), dials, connected));
+                .map(entry -> status(entry.getValue(), passing.contains(entry.getKey()), dials, connected));
         Stream<TunnelStatus.Hosted> others = unhosted.stream()
                 .filter(service -> service.identity().equals(identity))
                 .map(service -> new TunnelStatus.Hosted(service.service(), "", "", 0, "", service.reason(), "", false));
@@ -58,7 +62,7 @@ public final class HostedTerminators {
                 .toList();
     }
 
-    private static TunnelStatus.Hosted status(Hosted hosted, LastDials dials, boolean connected) {
+    private static TunnelStatus.Hosted status(Hosted hosted, boolean passes, LastDials dials, boolean connected) {
         Binding binding = hosted.now().binding();
         String service = binding.service().name();
         Optional<String> problem = hosted.terminator()
@@ -75,7 +79,10 @@ public final class HostedTerminators {
                 connected
                         && problem.isEmpty()
                         && hosted.failedCheck().isEmpty()
-                        && dials.confirm(hosted.now().key()));
+                        && (dials.confirm(hosted.now().key())
+                                || passes
+                                        && !dials.isCertificateInDoubt(
+                                                hosted.now().key())));
     }
 
     /** Why this identity has no terminator for the service of this name, or lacks one of several. */

@@ -130,6 +130,9 @@ public final class ServerDialer {
             if (failure == null) {
                 counts.hosted(key);
                 watch.opened();
+                if (!terminator.config().target().isChosenByClients()) {
+                    counts.incoming().connected(server.address());
+                }
             } else {
                 DialException unreachable = DialException.in(failure);
                 String reason = Explanation.of(unreachable == null ? failure : unreachable);

@@ -75,6 +75,8 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
 
     private record Health(Place place, Object round, Optional<String> failure) implements Command {}
 
+    private record Passing(Place place, Object round, boolean passing) implements Command {}
+
     private record Checked(Place place, Object round, boolean passed) implements Command {}
 
     /**
@@ -131,6 +133,7 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
                         () -> compare(parts.identities().get()))
                 .onMessage(Ranked.class, this::onRanked)
                 .onMessage(Health.class, this::onHealth)
+                .onMessage(Passing.class, this::onPassing)
                 .onMessage(Checked.class, this::onChecked)
                 .build();
     }
@@ -235,6 +238,7 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
 
     private void stopChecks(Place place) {
         Checks running = checks.remove(place);
+        parts.table().passing.remove(place);
         if (running != null) {
             getContext().stop(running.actor());
         }
@@ -260,6 +264,11 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
             }
 
             @Override
+            public void onPassing(boolean passing) {
+                self.tell(new Passing(place, round, passing));
+            }
+
+            @Override
             public void onEvent(boolean passed) {
                 self.tell(new Checked(place, round, passed));
             }
@@ -269,6 +278,7 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
                 terminator.config().checks(),
                 terminator.binding().rank(),
                 parts.probes(),
+                parts.dials()::reached,
                 parts.clock(),
                 listener);
         checks.put(
@@ -291,6 +301,17 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
                 parts.dials().forget(known.now().key());
             }
             rank(health.place(), known, known.rank(), health.failure());
+        });
+        return this;
+    }
+
+    private Behavior<Command> onPassing(Passing result) {
+        checked(result.place(), result.round()).ifPresent(known -> {
+            if (result.passing()) {
+                parts.table().passing.add(result.place());
+            } else {
+                parts.table().passing.remove(result.place());
+            }
         });
         return this;
     }

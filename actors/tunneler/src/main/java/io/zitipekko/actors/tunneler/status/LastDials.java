@@ -2,6 +2,7 @@ package io.zitipekko.actors.tunneler.status;
 
 import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
 import io.zitipekko.actors.tunneler.overlay.Service;
+import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.text.RefusalCode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -38,6 +39,8 @@ public final class LastDials {
 
     private final InstantSource clock;
     private final Map<String, Last> byService = new ConcurrentHashMap<>();
+
+    private final Map<TransportAddress, Instant> reached = new ConcurrentHashMap<>();
 
     private final ServerCertificates certificates;
     private volatile List<String> identityKeys = List.of();
@@ -129,6 +132,16 @@ public final class LastDials {
         byService.merge(service, success(), (last, now) -> last.ofRequest() && isRecent(last) ? last : now);
     }
 
+    /** Call it only for a server that a config names, because clients can choose any number of others. */
+    public void connected(TransportAddress server) {
+        reached.put(server, clock.instant());
+    }
+
+    /** When a connection to this server has last succeeded. */
+    public Optional<Instant> reached(TransportAddress server) {
+        return Optional.ofNullable(reached.get(server));
+    }
+
     /** The server was down and is back, so its former dials say nothing about the present. */
     public void forget(String service) {
         byService.remove(service);
@@ -152,6 +165,10 @@ public final class LastDials {
     /** Whether the last dial was recent and succeeded, and no certificate is in doubt. */
     public boolean confirm(String service) {
         return recent(service).filter(last -> last.failures() == 0).isPresent() && !certificates.isInDoubt(service);
+    }
+
+    public boolean isCertificateInDoubt(String service) {
+        return certificates.isInDoubt(service);
     }
 
     public Optional<String> problem(String service) {
@@ -178,6 +195,7 @@ public final class LastDials {
         // A failure may be that of an identity which is gone.
         boolean replaced = !keys.containsAll(identityKeys);
         identityKeys = keys;
+        reached.values().removeIf(time -> time.plus(RECENT).isBefore(clock.instant()));
         byService.values().removeIf(last -> !isRecent(last) || (replaced && last.failures() > 0));
     }
 }

@@ -86,7 +86,7 @@ public record TunnelStatus(
      *
      * @param problem why no client can reach it, or why the last connection to its server failed
      * @param failedCheck the reason of a health check that fails
-     * @param confirmed as for a dialed service
+     * @param confirmed as for a dialed service, or by health checks that pass
      */
     public record Hosted(
             String service,

@@ -102,7 +102,10 @@ final class ServerProbesTest {
                 new TransportAddress("tcp", "127.0.0.2", server.getAddress().getPort()), PATIENT);
         HealthCheck configured = new HealthCheck(automatic.probe(), DAY, PATIENT, List.of());
 
-        assertThat(loud.look(automatic).toCompletableFuture().join()).isEmpty();
+        assertThat(loud.look(automatic))
+                .failsWithin(PATIENT)
+                .withThrowableThat()
+                .withCauseInstanceOf(ServerProbes.Unsupported.class);
         assertThat(loud.look(configured).toCompletableFuture().join()).isPresent();
         assertThat(quiet.look(automatic).toCompletableFuture().join()).isPresent();
     }

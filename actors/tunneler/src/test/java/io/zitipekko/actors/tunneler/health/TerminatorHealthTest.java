@@ -6,21 +6,33 @@ import io.zitipekko.actors.tunneler.config.HealthCheck;
 import io.zitipekko.actors.tunneler.overlay.Precedence;
 import io.zitipekko.actors.tunneler.overlay.Rank;
 import io.zitipekko.transport.address.TransportAddress;
-import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.testkit.typed.Effect;
 import org.apache.pekko.actor.testkit.typed.javadsl.BehaviorTestKit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The automatic check of a terminator that is configured as required. */
 final class TerminatorHealthTest implements TerminatorHealth.Listener {
     private final List<String> heard = new ArrayList<>();
     private Optional<String> failure = Optional.empty();
+    private Supplier<CompletionStage<Optional<String>>> target = () -> CompletableFuture.completedFuture(failure);
+    private final List<Instant> syns = new ArrayList<>();
+    private Instant now = Instant.EPOCH;
+    private Optional<Instant> connected = Optional.empty();
+    private boolean passing;
     private BehaviorTestKit<TerminatorHealth.Command> actor;
 
     @BeforeEach
@@ -29,24 +41,89 @@ final class TerminatorHealthTest implements TerminatorHealth.Listener {
                 "db",
                 List.of(HealthCheck.automatic(TransportAddress.parse("tcp:db:5432"), Duration.ofSeconds(5))),
                 new Rank(0, Precedence.REQUIRED),
-                check -> CompletableFuture.completedFuture(failure),
-                Clock.systemUTC(),
+                check -> {
+                    syns.add(now);
+                    return target.get();
+                },
+                server -> connected,
+                ((InstantSource) () -> now).withZone(ZoneOffset.UTC),
                 this));
+    }
+
+    private void startHealthy() {
         assertThat(look("")).isLessThan(3);
         heard.clear();
     }
 
     @Test
+    void aHostThatStartsDuringAnOutageReportsItWithItsFirstCheck() {
+        look("refused");
+
+        assertThat(heard).endsWith("refused", "FAILED");
+    }
+
+    @Test
+    void onlyACheckThatHasRunCountsAsPassing() {
+        assertThat(passing).isFalse();
+        look("");
+        assertThat(passing).isTrue();
+        look("refused");
+        assertThat(passing).isFalse();
+
+        target = () -> CompletableFuture.failedStage(new ServerProbes.Unsupported());
+        look("");
+        assertThat(passing).isFalse();
+        assertThat(heard).doesNotContain("FAILED");
+    }
+
+    @Test
+    void aConnectionStandsInForACheck() {
+        look("refused");
+        connected = Optional.of(now.plusSeconds(10));
+
+        look("refused");
+
+        assertThat(syns).hasSize(1);
+        assertThat(heard).endsWith("healthy", "REQUIRED");
+        assertThat(look("")).isEqualTo(10);
+        assertThat(syns).hasSize(2);
+    }
+
+    /** As iptables' {@code recent --update}, which also counts what it drops. Users have just tripped it. */
+    @ParameterizedTest
+    @CsvSource({"6, 30, 1", "4, 60, 2", "3, 300, 20", "4, 300, 20", "10, 300, 25"})
+    void aFirewallsBlockEndsForGood(int hits, int seconds, int minutes) {
+        startHealthy();
+        syns.addAll(Collections.nCopies(hits, now));
+        target = () -> CompletableFuture.completedStage(Optional.of("timed out")
+                .filter(any -> syns.stream()
+                                .filter(syn -> syn.plusSeconds(seconds).isAfter(now))
+                                .count()
+                        >= hits));
+        Instant began = now;
+        while (now.isBefore(began.plusSeconds(60L * minutes))) {
+            look("");
+        }
+
+        while (now.isBefore(began.plus(Duration.ofHours(12)))) {
+            look("");
+            assertThat(passing).as("after %s", Duration.between(began, now)).isTrue();
+        }
+    }
+
+    @Test
     void aSingleFailureChangesNothing() {
+        startHealthy();
         assertThat(List.of(look("refused"), look(""), look("refused"), look("")))
-                .containsExactly(30L, 5L, 30L, 5L);
+                .containsExactly(30L, 30L, 30L, 30L);
         assertThat(heard).isEmpty();
     }
 
     @Test
     void twoFailuresMarkTheTerminatorWithTheLatestReasonUntilACheckPasses() {
+        startHealthy();
         assertThat(List.of(look("refused"), look("refused"), look("timed out"), look(""), look("")))
-                .containsExactly(30L, 5L, 10L, 10L, 30L);
+                .containsExactly(30L, 30L, 30L, 30L, 30L);
         assertThat(heard).containsExactly("refused", "FAILED", "timed out", "healthy", "REQUIRED");
     }
 
@@ -58,6 +135,7 @@ final class TerminatorHealthTest implements TerminatorHealth.Listener {
                 .map(effect -> (Effect.TimerScheduled<?>) effect)
                 .findFirst()
                 .orElseThrow();
+        now = now.plusMillis(timer.delay().toMillis());
         actor.run((TerminatorHealth.Command) timer.msg());
         while (actor.selfInbox().hasMessages()) {
             actor.runOne();
@@ -73,6 +151,11 @@ final class TerminatorHealthTest implements TerminatorHealth.Listener {
     @Override
     public void onHealth(Optional<String> reason) {
         heard.add(reason.orElse("healthy"));
+    }
+
+    @Override
+    public void onPassing(boolean passes) {
+        passing = passes;
     }
 
     @Override

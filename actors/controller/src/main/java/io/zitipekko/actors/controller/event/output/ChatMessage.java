@@ -121,7 +121,10 @@ record ChatMessage(String title, String subject, List<String> lines, Optional<Li
                 "Services",
                 event.path("services").valueStream().map(JsonNode::asText).collect(Collectors.joining(", "))
                         + (more > 0 ? " and " + more + " more" : ""));
-        line(lines, "Since", event.path("since").asText());
+        line(
+                lines,
+                down ? "Since" : "Was down since",
+                event.path("since").asText().replaceFirst("\\.\\d+", ""));
         return lines;
     }
 

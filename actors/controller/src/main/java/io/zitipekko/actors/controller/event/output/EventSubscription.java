@@ -12,6 +12,7 @@ import io.zitipekko.actors.controller.event.fabric.UsageEvent;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.registry.EntityTypes;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -143,6 +144,17 @@ public record EventSubscription(
                         .sorted()
                         .findFirst()
                 : Optional.empty();
+    }
+
+    /** The names in {@code include} that match no events. */
+    public List<String> unknownKinds() {
+        Set<String> known = kinds();
+        return include.stream().filter(name -> !known.contains(name)).sorted().toList();
+    }
+
+    /** What {@code include} may name. Empty if the type has no kinds. */
+    public Set<String> kinds() {
+        return namespace().equals("entityChange") ? ENTITIES : EventKinds.of(namespace());
     }
 
     /** The kinds of entities that {@code include} may name. */

@@ -59,6 +59,17 @@ final class SlackMessageTest {
     }
 
     @Test
+    void aRecoverySaysWhenTheOutageBegan() {
+        ObjectNode event = JsonNodeFactory.instance
+                .objectNode()
+                .put("namespace", "outage")
+                .put("event_type", "up")
+                .put("since", "2027-01-04T20:36:48.123456789Z");
+
+        assertThat(texts(slack(event), "plain_text").get(0)).endsWith("Was down since: 2027-01-04T20:36:48Z");
+    }
+
+    @Test
     void aRequestSaysWhoWantsWhatAndHowToApproveIt() {
         JsonNode message = slack(request("alice").put("reason", "incident 412"));
 
