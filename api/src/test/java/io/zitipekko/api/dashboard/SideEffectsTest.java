@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.SampleProviders;
+import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.entity.AuthPolicy;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.PolicyType;
@@ -15,6 +17,7 @@ import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.RequestPolicyId;
 import io.zitipekko.actors.model.id.ServicePolicyId;
+import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.RequestPolicies;
 import io.zitipekko.actors.model.type.ServicePolicies;
@@ -105,6 +108,27 @@ final class SideEffectsTest {
                 .containsExactly("'alice' stops being an administrator.");
         assertThat(isShownAsAdministrator()).isFalse();
         assertThat(changeAlice(person -> person.withRevokedAt(null))).containsExactlyElementsOf(PROMOTED);
+    }
+
+    @Test
+    void theListOfAdministratorsSaysWhosePasswordIsTurnedOff() {
+        network.add(Identities.TYPE, Samples.identity("root").withAdmin(true));
+        network.commit(List.of(Samples.put(Samples.password("p", "root", "root"))));
+        assertThat(new Settings(network.model.view(), NOW).administrators())
+                .filteredOn(each -> each.name().equals("root"))
+                .extracting(Settings.Administrator::login)
+                .containsExactly("password");
+
+        AuthPolicy usual = network.model
+                .view()
+                .get(AuthPolicies.TYPE, AuthPolicies.DEFAULT)
+                .orElseThrow();
+        network.commit(List.of(new Change.Put<>(AuthPolicies.TYPE, usual.withUpdbAllowed(false), usual)));
+
+        assertThat(new Settings(network.model.view(), NOW).administrators())
+                .filteredOn(each -> each.name().equals("root"))
+                .extracting(Settings.Administrator::login)
+                .containsExactly("refused");
     }
 
     @Test

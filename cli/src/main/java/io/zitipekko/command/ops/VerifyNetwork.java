@@ -49,7 +49,7 @@ final class VerifyNetwork implements Callable<Integer> {
     @Nullable
     Path router;
 
-    @Option(names = "--verbose", description = "Also print the warnings about the config files.")
+    @Option(names = "--verbose", description = "Also print the notes about the config files that are no mistakes.")
     boolean verbose;
 
     /** @param listening the port that the node itself opens for this address */
@@ -62,18 +62,26 @@ final class VerifyNetwork implements Callable<Integer> {
         }
         List<Check> checks = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
+        List<String> mistakes = new ArrayList<>();
         if (controller != null) {
             ControllerConfig config = ControllerConfigReader.read(controller);
             warnings.addAll(config.warnings());
+            mistakes.addAll(config.mistakes());
             addChecks(config, checks);
         }
         if (router != null) {
-            addChecks(RouterConfigReader.readForRun(router, warnings), checks);
+            RouterSettings settings = RouterConfigReader.readForRun(router, warnings);
+            mistakes.addAll(settings.mistakes());
+            addChecks(settings, checks);
         }
+        warnings.removeAll(mistakes);
         int failed = 0;
         try (Progress progress = Progress.of("connecting")) {
+            mistakes.forEach(mistake -> progress.println("WARN  " + mistake));
             if (verbose) {
                 warnings.forEach(warning -> progress.println("note: " + warning));
+            } else if (!warnings.isEmpty()) {
+                progress.println("note: --verbose shows further notes about the config files");
             }
             for (Check check : checks) {
                 progress.step("connecting to " + check.address().hostAndPort());
@@ -87,7 +95,9 @@ final class VerifyNetwork implements Callable<Integer> {
                                 : " (the node listens on port " + check.listening() + ", so this needs forwarding)"));
             }
         }
-        Invocation.out().println(checks.size() + " addresses, " + failed + " unreachable");
+        Invocation.out()
+                .println(checks.size() + " addresses, " + failed + " unreachable"
+                        + (mistakes.isEmpty() ? "" : "; mistakes in the config files: " + mistakes.size()));
         return failed == 0 ? 0 : 1;
     }
 

@@ -1,7 +1,7 @@
 package io.zitipekko.config;
 
+import io.zitipekko.transport.text.Lookalikes;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  */
 final class OddSpaces {
     private static final String ODD = "[\\p{Z}\\p{Cf}&&[^ ]]";
-    /** In the indentation, in a key, or right after its colon. Values and comments may have any character. */
+    /** In the indentation, in a key, or right after its colon. {@link PlainYaml} looks at the values. */
     private static final Pattern IN_STRUCTURE = Pattern.compile("^[ -]*+[\\w.]*+ *+(?:: *+)?+(" + ODD + ")");
 
     private OddSpaces() {}
@@ -23,17 +23,11 @@ final class OddSpaces {
         for (int i = 0; i < lines.size(); i++) {
             Matcher odd = IN_STRUCTURE.matcher(lines.get(i));
             if (odd.find()) {
-                return Optional.of(
-                        "line " + (i + 1) + " has " + name(odd.group(1).codePointAt(0))
-                                + ", which YAML does not read as a space: remove it, or type a plain space");
+                return Optional.of("line " + (i + 1) + " has "
+                        + Lookalikes.name(odd.group(1).codePointAt(0))
+                        + ", which YAML does not read as a space: remove it, or type a plain space");
             }
         }
         return Optional.empty();
-    }
-
-    static String name(int character) {
-        String name = Character.getName(character);
-        return String.format(Locale.ROOT, "the character U+%04X", character)
-                + (name == null ? "" : " (" + name.toLowerCase(Locale.ROOT) + ")");
     }
 }

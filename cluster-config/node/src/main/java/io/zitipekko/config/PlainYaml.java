@@ -1,11 +1,13 @@
 package io.zitipekko.config;
 
 import io.zitipekko.config.section.Mistake;
+import io.zitipekko.transport.text.Lookalikes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.DumperOptions;
@@ -44,6 +46,7 @@ public final class PlainYaml {
     public PlainYaml() {
         LoaderOptions options = new LoaderOptions();
         options.setAllowDuplicateKeys(true);
+        options.setWarnOnDuplicateKeys(false);
         options.setMaxAliasesForCollections(MAX_ALIASES);
         DumperOptions unused = new DumperOptions();
         yaml = new Yaml(new Inspecting(options), new Representer(unused), unused, options, new Texts());
@@ -80,7 +83,11 @@ public final class PlainYaml {
         if (!visited.add(node)) {
             return;
         }
-        if (node instanceof SequenceNode list) {
+        if (node instanceof ScalarNode value) {
+            doubt(value)
+                    .ifPresent(doubt -> mistakes.add(new Mistake(
+                            path, "line " + (value.getStartMark().getLine() + 1) + ": " + path + " " + doubt)));
+        } else if (node instanceof SequenceNode list) {
             for (int i = 0; i < list.getValue().size(); i++) {
                 inspect(path + "[" + i + "]", list.getValue().get(i), visited);
             }
@@ -107,6 +114,21 @@ public final class PlainYaml {
                 }
             }
         }
+    }
+
+    /** Quotes say that a value is meant as it looks. */
+    private static Optional<String> doubt(ScalarNode value) {
+        if (!value.isPlain()) {
+            return Lookalikes.invisibleIn(value.getValue())
+                    .map(odd -> "has " + odd + ": remove it, or type a plain space");
+        }
+        if (value.getEndMark().getLine() > value.getStartMark().getLine()) {
+            return Optional.of(
+                    "continues on the next line: check that line's indentation and the space after its colon,"
+                            + " or put the value in quotes");
+        }
+        return Lookalikes.in(value.getValue())
+                .map(odd -> "has " + odd + ", which counts as a letter: retype it, or put the value in plain quotes");
     }
 
     private boolean endsAtTightComment(Node value) {

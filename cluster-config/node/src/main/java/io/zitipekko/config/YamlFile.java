@@ -3,6 +3,7 @@ package io.zitipekko.config;
 import io.zitipekko.config.section.Mistake;
 import io.zitipekko.config.section.Section;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.text.Lookalikes;
 import io.zitipekko.transport.text.SavedText;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -116,7 +117,7 @@ final class YamlFile {
                             .filter(c -> c == '\n')
                             .count();
             return new ConfigException(
-                    file + ": invalid YAML: line " + line + " has " + OddSpaces.name(unreadable.getCodePoint())
+                    file + ": invalid YAML: line " + line + " has " + Lookalikes.name(unreadable.getCodePoint())
                             + ", which is not allowed even in a comment: remove it",
                     e);
         }

@@ -2,7 +2,9 @@ package io.zitipekko.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.zitipekko.config.section.AllowSection;
 import io.zitipekko.config.section.BackupSettings;
+import io.zitipekko.config.section.Section;
 import io.zitipekko.local.ServerHome;
 import io.zitipekko.transport.address.AddressRange;
 import io.zitipekko.transport.address.TransportAddress;
@@ -63,6 +65,15 @@ final class ConfigMistakesTest {
             history: {enabled: 1}                      ; write true or false
             downloads:|  directory: ${NOBODY_SET_IT}/x ; $NOBODY_SET_IT, which is not set
             downloads:|  directory: /srv/files #2      ; ends at the #
+            downloads: {directory: “/srv/files”}       ; U+201C
+            downloads: {directory: /srv/my–files}      ; U+2013
+            downloads: {directory: '/srv/files\u00a0'} ; U+00A0
+            downloads: {directory: '/srv/a, /srv/b'}   ; several paths
+            downloads:|  directory: /srv/a|    b       ; continues on the next line
+            events: {a: {subscriptions: [{type: outage, include: [dwon]}], handler: {type: stdout, format: json}}} ; 'dwon' (expected:
+            events: {a: {subscriptions: [{type: device, include: [expirng]}], handler: {type: stdout, format: json}}} ; 'expirng' (expected:
+            events: {a: {subscriptions: [{type: authentication, include: [failed]}], handler: {type: stdout, format: json}}} ; 'failed' (expected:
+            events: {a: {subscriptions: [{type: fabric.circuits, include: [creatd]}], handler: {type: stdout, format: json}}} ; 'creatd' (expected:
             downloads: {directory: ~/files}            ; write the full path
             downloads: {directory: 's3://b/files'}     ; mount that place
             events: {a: {subscriptions: [{type: grant}], handler: {type: file, format: json, path: ~/log}}} ; write the full path
@@ -85,6 +96,9 @@ final class ConfigMistakesTest {
                 "history:",
                 "profile: {}",
                 "history: {enabled: n}",
+                "backup: {directory: '/mnt/2026–27'}",
+                "backup: {directory: /mnt/Ann’s NAS – new}",
+                "events: {a: {subscriptions: [{type: outage, include: [down, up]}], handler: {type: stdout, format: json}}}",
                 "backup:|  directory: /mnt/a:b # the NAS|  encryptTo: []",
                 "backup: {directory: './nas:backup', encryptTo: KEY}"
             })
@@ -103,6 +117,9 @@ final class ConfigMistakesTest {
                 "backup: {directory: '//nas/backup'}",
                 "backup: {directory: ~/backups}",
                 "backup: {directory: ''}",
+                "backup:|  directory: “/mnt/b”",
+                "backup:|  directory: /mnt/a, /mnt/b",
+                "backup:|  directory: /mnt/b|    encryptTo:KEY",
                 "backup:|  directory: ${NOBODY_SET_IT}/ziti",
                 "backup:|  directory: /mnt/b|  encryptTo:",
                 "backup:|  directory: /mnt/b|encryptTo: KEY",
@@ -117,6 +134,19 @@ final class ConfigMistakesTest {
 
         assertThat(backups.mistake()).get().asString().doesNotContain("secret");
         assertThat(backups.directory()).isEqualTo(home.folder().resolve("backups"));
+    }
+
+    @Test
+    void anEmptyAllowListSaysThatItAllowsNothing() throws IOException {
+        Section root = YamlFile.load(
+                Files.writeString(folder.resolve("allow.yml"), "allow: {targets: , names: []}"), name -> null);
+
+        AllowSection.read(root);
+
+        assertThat(root.warnings())
+                .singleElement()
+                .asString()
+                .startsWith("allow.targets is empty, so it allows nothing");
     }
 
     @Test

@@ -22,13 +22,16 @@ final class NetworkFile {
     static final String TESTS = "tests";
 
     private final Findings findings;
+    private final boolean merges;
     private final Map<String, Map<String, Entry>> entries = new HashMap<>();
     private final Map<String, Set<String>> broken = new HashMap<>();
     private final Map<String, JsonNode> exposed = new LinkedHashMap<>();
     private JsonNode tests = Json.array();
     private @Nullable String name;
 
-    NetworkFile(JsonNode file, Sections sections, Findings findings) {
+    /** @param merges whether an empty key of a service clears its stored value */
+    NetworkFile(JsonNode file, boolean merges, Sections sections, Findings findings) {
+        this.merges = merges;
         this.findings = findings;
         if (!file.isObject()) {
             findings.problem(Place.FILE, "not a network file (expected: sections such as identities and expose)");
@@ -47,6 +50,7 @@ final class NetworkFile {
                 findings.problem(at, "expected the services by name, e.g. 'db: {on: db1, to: 5432, allow: alice}'");
             }
             value.properties().forEach(service -> exposed.put(service.getKey(), service.getValue()));
+            Slips.warn(value, Shape.FILE.member(key), at, merges, findings);
         } else if (key.equals(TESTS)) {
             tests = Objects.requireNonNullElse(Shape.FILE.member(key).checked(value, at, findings), tests);
         } else if (key.equals("name")) {
@@ -78,6 +82,7 @@ final class NetworkFile {
     }
 
     private void readEntity(Section<?> section, String entity, JsonNode value, Place at, boolean listed) {
+        Slips.warn(value, section.shape(), at, listed, findings);
         int before = findings.count();
         JsonNode fields = section.shape().checked(value.isNull() ? Json.object() : value, at, findings);
         if (fields != null && !fields.path("name").asText(entity).equals(entity)) {

@@ -95,7 +95,7 @@ final class Planner {
         this.reading = reading;
         this.request = request;
         this.findings = new Findings(request.createOnly());
-        this.file = new NetworkFile(request.file(), sections, findings);
+        this.file = new NetworkFile(request.file(), request.merge(), sections, findings);
         this.draft = new Draft(reading.view());
         this.references = new References(sections, draft::entities, findings, file::isBroken);
         this.deletions = new Deletions(draft, references, findings, time);

@@ -303,6 +303,16 @@ class NetworkApiTest {
     }
 
     @Test
+    void aValueThatIsProbablyMisreadGetsAWarning() {
+        String file = "{'identities': {'eva': {'roleAttributes': ['“staff”', 'staff - ops'], 'authPolicy': null}},"
+                + " 'expose': {'lab': {'on': 'db1', 'to': '8000', 'posture': null}}}";
+
+        assertThat(apply(file, "").path("warnings").toString())
+                .contains("U+201C", "'staff - ops' is one entry", "'authPolicy' is empty", "'posture' is empty");
+        apply("{}", ", 'unexpose': ['lab']");
+    }
+
+    @Test
     void httpsUnderTheDefaultNameGetsAWarning() {
         String file = "{'expose': {'k8s': {'on': 'db1', 'to': %s}}}";
 

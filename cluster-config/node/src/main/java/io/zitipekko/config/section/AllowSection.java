@@ -18,8 +18,10 @@ public final class AllowSection {
     private static AllowList limits(Section allow) {
         AllowList limits = AllowList.OPEN;
         for (AllowList.Kind kind : AllowList.Kind.values()) {
-            // Here an empty key has a meaning.
             allow.tolerate(kind.plural());
+            if (allow.keys().contains(kind.plural()) && !allow.has(kind.plural())) {
+                allow.note(kind.plural(), "is empty, so it allows nothing: give it a value, or write []");
+            }
             List<String> values = allow.has(kind.plural()) ? allow.texts(kind.plural()) : List.of();
             try {
                 limits = allow.keys().contains(kind.plural()) ? limits.with(kind, values) : limits;

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /**
  * Reads the section {@code events} of a controller's file (protocol/07 section 8). Each entry selects events and their
@@ -76,17 +77,16 @@ public final class EventsSection {
                     wanted.bool("propagateAlways").orElse(false),
                     interval(wanted));
             wanted.tolerate("includeParentEvents");
-            // Earlier releases started with such a file.
-            subscription
-                    .unknownEntity()
-                    .ifPresent(kind ->
-                            warnings.add(wanted.wrong("include", kind, String.join(", ", EventSubscription.entities()))
-                                            .getMessage()
-                                    + "; it matches no events"));
             if (subscription.isPublished()) {
                 subscriptions.add(subscription);
+                noteUnknownKinds(wanted, subscription);
             } else {
-                warnings.add(wanted.at("type") + ": events of type '" + subscription.type() + "' are not supported");
+                wanted.note(
+                        wanted.wrong(
+                                "type",
+                                subscription.type(),
+                                String.join(", ", new TreeSet<>(EventSubscription.published()))),
+                        "events of type '" + subscription.type() + "' are not supported");
             }
         }
         Optional<EventOutputSettings.Target> found = target(handler(entry));
@@ -97,6 +97,18 @@ public final class EventsSection {
                     + " events, because anybody can send requests and would fill the disk (expected: 1 or more)");
         }
         return found.map(target -> new EventOutputSettings(name, subscriptions, target));
+    }
+
+    /** Earlier releases started with such a file. */
+    private static void noteUnknownKinds(Section wanted, EventSubscription subscription) {
+        for (String kind : subscription.unknownKinds()) {
+            if (subscription.kinds().isEmpty()) {
+                wanted.note("include", "has no effect for this type: remove it");
+            } else {
+                wanted.note(
+                        wanted.wrong("include", kind, String.join(", ", subscription.kinds())), "it matches no events");
+            }
+        }
     }
 
     /** The message leaves out a wrong value, which may hold a webhook's secrets. */

@@ -12,6 +12,8 @@ final class LocalPath {
 
     private static final Pattern OF_WINDOWS = Pattern.compile("[A-Za-z]:[/\\\\]|\\\\\\\\|//[^/]");
 
+    private static final Pattern SEVERAL = Pattern.compile("[,;] *[/~]| /");
+
     private LocalPath() {}
 
     /** The rest of a sentence about the path; empty for a plain one. */
@@ -23,6 +25,8 @@ final class LocalPath {
                 || !OperatingSystem.isWindows() && OF_WINDOWS.matcher(path).lookingAt()) {
             return Optional.of("is not a path on this machine: mount that place, and write the path of its folder");
         }
-        return Optional.empty();
+        return SEVERAL.matcher(path).find()
+                ? Optional.of("looks like several paths, but is read as one: keep one of them")
+                : Optional.empty();
     }
 }

@@ -106,6 +106,11 @@ public final class Section {
         mistakes.add(new Mistake(at(key), at(key) + " " + text));
     }
 
+    /** For a wrong value that must not stop a node, because an earlier release started with it. */
+    public void note(ConfigException wrong, String consequence) {
+        mistakes.add(new Mistake(List.of(), wrong.getMessage() + "; " + consequence));
+    }
+
     /** The text of a key that names a file or a folder. It stays as typed, because an earlier start may have put data there. */
     public Optional<String> path(String key) {
         Optional<String> text = text(key);
@@ -266,6 +271,9 @@ public final class Section {
         if (v instanceof List<?> list) {
             if (list.stream().anyMatch(entry -> entry instanceof Map || entry instanceof List)) {
                 note(key, "has an entry that is not plain text: put it in quotes, and check its indentation");
+            }
+            if (list.contains("")) {
+                note(key, "has an empty entry: give it a value, or remove it");
             }
             return list.stream().map(String::valueOf).toList();
         }

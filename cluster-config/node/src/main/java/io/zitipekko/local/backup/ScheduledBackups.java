@@ -14,6 +14,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -86,12 +88,13 @@ public final class ScheduledBackups {
         } catch (IOException | RuntimeException | LinkageError e) {
             failure = Optional.of(Explanation.of(e));
             if (!waits) {
+                Duration pause = Collections.min(List.of(RETRY_AFTER, settings.every()));
                 LOG.warn(
                         "cannot make a backup in {}, retrying in {} minutes: {}",
                         settings.directory(),
-                        RETRY_AFTER.toMinutes(),
+                        pause.toMinutes(),
                         failure.get());
-                notBefore = now.plus(RETRY_AFTER);
+                notBefore = now.plus(pause);
             }
         }
         looked = clock.instant();

@@ -8,6 +8,7 @@ import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.AuthPolicy;
 import io.zitipekko.actors.model.type.AuthPolicies;
+import io.zitipekko.actors.model.type.HistoryLosses;
 import io.zitipekko.bodies.BackupsBody;
 import io.zitipekko.provider.FakeProvider;
 import io.zitipekko.provider.SelfHosted;
@@ -191,6 +192,14 @@ final class SettingsPageIT extends AdministratorsBrowser {
         checks("Folder /mnt/<b>nas</b>", "Encrypted Yes", "Next", "the disk is full", "on the same disk");
         open("overview", "A config file has a mistake", "History has no effect: did you mean history?");
         checks();
+
+        Model model = network.controller().context().model();
+        Change restore = HistoryLosses.ofRestore("ctrl1", now.minusSeconds(3600), model.view(), now)
+                .orElseThrow();
+        model.propose(new Proposal(List.of(restore), Proposal.Author.CONTROLLER))
+                .toCompletableFuture()
+                .join();
+        checks("The network was restored from a backup", "revoke again");
     }
 
     @Test

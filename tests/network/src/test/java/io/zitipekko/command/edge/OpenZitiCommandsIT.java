@@ -215,6 +215,9 @@ class OpenZitiCommandsIT {
         assertThat(run("ops verify network -c " + controller + " -r "
                         + network.home().routerFile(0)))
                 .contains(" 0 unreachable");
+        Path slip = Files.writeString(folder.resolve("slip.yml"), Files.readString(controller) + "\n---\nbackup: {}\n");
+        assertThat(run("ops verify network -c " + slip))
+                .contains("WARN  ", "remove the line '---'", "mistakes in the config files: 1");
         assertThat(cli.failure("ops", "verify", "network", "-c", moved.toString())
                         .out())
                 .contains("ERROR controller: ctrl.options.advertiseAddress", " 1 unreachable");
