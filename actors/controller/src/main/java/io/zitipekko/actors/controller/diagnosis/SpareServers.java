@@ -38,6 +38,8 @@ record SpareServers(ModelView view, FabricDirectory fabric, TrialDials trials, D
     CompletableFuture<Void> retry(Stream<Service> services) {
         return tryAll(services.filter(this::canBeTried)
                 .flatMap(service -> ServerHealth.servers(view, fabric, service).stream()
+                        // Its own check will say when it is back.
+                        .filter(server -> !ServerHealth.hasFailed(server))
                         .map(server -> new Spare(service, server))));
     }
 
