@@ -79,6 +79,7 @@ on hotel 'echo 1 >/proc/sys/net/ipv4/ip_forward; echo 1 >/proc/sys/net/ipv6/conf
 for address in 192.168.50.{10,11,53}/24 'fd50::10/64 nodad'; do on office "ip address add $address dev eth0"; done
 on gateway 'ip address add fd50::1/64 dev to-office nodad'
 resolver() { printf 'nameserver %s\n%s\n' "$2" "${3:-}" >"$1/etc/resolv.conf"; } # MACHINE SERVER [LINE]
+echo "127.0.1.1 gateway.$zone" >>gateway/etc/hosts
 resolver gateway 192.168.50.53
 resolver office 192.168.50.53 "search $zone home.example"
 resolver laptop 10.0.2.1 "search $zone home.example"
@@ -168,12 +169,11 @@ await "the second name" prints laptop "$work/names/glibc wiki.hosting.example | 
 reaches wiki.hosting.example
 
 say "a record does not open the host's own servers"
-on gateway "ip address add 169.254.7.7/32 dev lo; echo 127.0.1.1 gateway.$zone >>/etc/hosts"
+on gateway 'ip address add 169.254.7.7/32 dev lo'
 start own on gateway 'exec python3 -m http.server 8000'
 await "the host's own name" reaches gateway.$zone
 for name in {own,blocked,link}.$zone; do ! reaches "$name" || fail "$name leads to the host's own server"; done
-on laptop "ziti-pekko explain corp --address own.$zone:8000 || true" | tee /dev/stderr | grep 'loopback.*--allow-local-target' >/dev/null ||
-  fail "explain does not name the cause"
+expect laptop "ziti-pekko explain corp --address own.$zone:8000 || true" 'target .*loopback.*--allow-local-target'
 
 say "while the host is away, its last answers stand, and no name is invented"
 check laptop "$work/names/glibc www.$zone" "app1.$zone app1.$zone"

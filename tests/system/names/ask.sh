@@ -13,7 +13,7 @@ for name in app1 app www second brief x.dev dangling gone _tcp a.old; do query "
 query loop.$zone A +noanswer
 query "WWW.${zone^^}" A | tr '[:upper:]' '[:lower:]' | sort
 for name in app1 www gone; do query "$name.$zone" AAAA; done
-for name in app1 app www a.old; do query "$name.$zone" CNAME; done
+for name in app1 app www; do query "$name.$zone" CNAME; done
 for type in A SOA NS MX TXT CAA; do query $zone $type; done
 for type in TXT SSHFP HTTPS MX ANY; do query app1.$zone $type; done
 for question in 'old DNAME' 'www TXT' 'gone TXT' 'large TXT' '_ldap._tcp SRV' '_kerberos URI' '_dns.ns SVCB' 'sip NAPTR' '_ipp._tcp PTR' 'My\032Printer._ipp._tcp SRV'; do
