@@ -136,8 +136,8 @@ admin 'expose office --on gateway --to 192.168.50.0/24 --allow laptop'
 admin 'expose wiki --on gateway --to wiki.hosting.example:8000 --name wiki.hosting.example --allow laptop'
 for name in app.$zone 192.168.50.10 wiki.hosting.example; do await "$name" reaches "$name"; done
 
-compare() {
-  for name in office laptop; do on $name "$work/names/ask.sh" >$name.answers; done
+compare() { # [PATTERN-OF-ANSWERS-TO-SKIP]
+  for name in office laptop; do on $name "$work/names/ask.sh" | grep -vE "${1:-^$}" >$name.answers; done
   diff office.answers laptop.answers | cut -c -200 || fail "the laptop gets other answers than the office"
   for name in app.$zone www.$zone second.$zone cloud.$zone wiki.hosting.example 192.168.50.10; do
     ticket office "$name" | grep HTTP/ >office.ticket || fail "the office gets no ticket for $name"
@@ -159,8 +159,19 @@ check laptop "dig +short HTTPS app1.$zone" '1 . alpn="h2"'
 
 say "lookups are no destinations"
 expect server 'ziti-pekko history --service corp' 'to udp:resolver:0'
-expect server 'ziti-pekko unused --service corp -o proposal.yml' 'Add each alias'
+expect server 'ziti-pekko unused --service corp -o proposal.yml' '^corp-dns '
 ! grep resolver server/proposal.yml || fail "the proposal has a service for lookups"
+
+say "a zone's proposal keeps its aliases and SRV records"
+admin 'apply proposal.yml' >/dev/null
+await "the end of an unused port" on laptop "! dig +tcp +time=2 +tries=1 @app1.$zone $zone"
+await "an alias" reaches www.$zone
+compare "^(HTTPS|ANY) app1"
+check laptop "dig +short TXT secret.$zone" ''
+mapfile -t proposed < <(sed -n 's/^  \([^ ]*\):$/\1/p' server/proposal.yml | grep -vx corp)
+admin 'expose corp --add --allow laptop' >/dev/null
+for name in "${proposed[@]}"; do admin "unexpose $name" >/dev/null; done
+await "the whole zone" on laptop "dig +tcp +time=2 +tries=1 @app1.$zone $zone"
 
 say "a single name is an alias once its service has the canonical name too"
 check laptop "$work/names/glibc wiki.hosting.example" 'wiki.hosting.example vm.hosting.example'

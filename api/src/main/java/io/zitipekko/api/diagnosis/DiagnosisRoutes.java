@@ -37,6 +37,7 @@ import io.zitipekko.bodies.PublicUrlBody;
 import io.zitipekko.bodies.ReasonBody;
 import io.zitipekko.bodies.RequestableService;
 import io.zitipekko.bodies.StatusBody;
+import io.zitipekko.bodies.destination.DialedAddress;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.text.DayDuration;
@@ -222,7 +223,7 @@ public final class DiagnosisRoutes {
 
     private static TransportAddress address(String text) {
         try {
-            return TransportAddress.parse(text.matches("(tcp|udp):.+:.+") ? text : "tcp:" + text);
+            return DialedAddress.typed(text);
         } catch (IllegalArgumentException e) {
             throw ApiErrors.couldNotValidate("address", "expected [udp:]HOST:PORT", text);
         }

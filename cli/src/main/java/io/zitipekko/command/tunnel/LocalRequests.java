@@ -17,6 +17,7 @@ import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
 import io.zitipekko.actors.tunneler.port.ForwardState;
 import io.zitipekko.actors.tunneler.status.LastDials;
 import io.zitipekko.actors.tunneler.status.MachineProblems;
+import io.zitipekko.bodies.destination.DialedAddress;
 import io.zitipekko.bodies.destination.Target;
 import io.zitipekko.bodies.json.Bodies;
 import io.zitipekko.command.CommandFailure;
@@ -491,7 +492,12 @@ final class LocalRequests {
                         .explain(
                                 dials.usesTls(service.name()),
                                 refusal -> refusal.ifPresentOrElse(
-                                        reason -> dials.failed(service.name(), reason),
+                                        reason -> {
+                                            // An address that somebody has only tried says nothing about programs.
+                                            if (address.isEmpty()) {
+                                                dials.failed(service.name(), reason);
+                                            }
+                                        },
                                         () -> dials.succeeded(service.name())))
                         .after(way.json());
         url.ifPresent(known -> all.unchecked(
@@ -619,7 +625,7 @@ final class LocalRequests {
     }
 
     private static Client client(String address, InetAddress from) {
-        TransportAddress to = TransportAddress.parse(address.matches("(tcp|udp):.+:.+") ? address : "tcp:" + address);
+        TransportAddress to = DialedAddress.typed(address);
         InetSocketAddress source = new InetSocketAddress(from, 0);
         return IpLiteral.parse(to.host()).isPresent()
                 ? new Client(Protocol.of(to.type()), source, new InetSocketAddress(to.host(), to.port()))

@@ -21,6 +21,9 @@ public record LimitQuestion(String identity, boolean hosts, String service, Stri
     /** The answer to {@link #ofTargets} where the owner has named none. */
     public static final String ANY_TARGET = "any target";
 
+    /** The answer to {@link #ofPorts} where nothing is lacking. It tells such a host from an older one, which gives no value. */
+    public static final String ALL_PORTS = "all ports";
+
     public LimitQuestion(String identity, boolean hosts, String service, String appData) {
         this(identity, hosts, service, appData, true);
     }

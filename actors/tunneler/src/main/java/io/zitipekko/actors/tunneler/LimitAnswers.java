@@ -74,7 +74,9 @@ record LimitAnswers(ActorSystem<?> system, EngineState state, AllowedTargets tar
                 .findFirst();
         return dialed.map(server -> targets.dialer(server.port())
                         .addresses(server.host())
-                        .thenApply(addresses -> state.specialPorts.lacking(service, server, addresses))
+                        .thenApply(addresses -> state.specialPorts
+                                .lacking(service, server, addresses)
+                                .or(() -> Optional.of(LimitQuestion.ALL_PORTS)))
                         // The trial connection reports a server without an address.
                         .exceptionally(unknown -> Optional.empty()))
                 .orElseGet(() -> CompletableFuture.completedStage(state.specialPorts.lacking(service)));

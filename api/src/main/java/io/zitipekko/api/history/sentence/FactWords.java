@@ -17,6 +17,8 @@ final class FactWords {
     static Clause of(Parties parties, Fact fact) {
         if (fact instanceof Fact.Connected connected) {
             return new Clause(parties.caller(), connected(parties, connected.unixUser()));
+        } else if (fact instanceof Fact.Trial) {
+            return new Clause(parties.caller(), connected(parties, "").with(", {}", "as a trial"));
         } else if (fact instanceof Fact.FurtherDestinations) {
             return new Clause(
                     parties.caller(),

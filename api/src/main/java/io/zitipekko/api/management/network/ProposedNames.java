@@ -53,13 +53,19 @@ final class ProposedNames {
 
     /** In the same order. No two are equal, and no service has one of them, in any letter case. */
     List<String> of(List<Wanted> all) {
-        Map<String, Long> counts = all.stream()
-                .map(this::shortest)
-                .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
-        return all.stream()
-                .map(wanted -> free(
-                        Stream.of(shortest(wanted)).filter(name -> counts.getOrDefault(name, 0L) == 1), full(wanted)))
+        List<String> shortest = all.stream().map(this::shortest).toList();
+        Map<String, Long> counts =
+                shortest.stream().collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
+        return IntStream.range(0, all.size())
+                .mapToObj(i -> free(
+                        Stream.of(shortest.get(i)).filter(name -> counts.getOrDefault(name, 0L) == 1),
+                        full(all.get(i))))
                 .toList();
+    }
+
+    /** For the service of {@link ZoneLookups}. */
+    String ofLookups() {
+        return free(Stream.empty(), wide + "-dns");
     }
 
     private String shortest(Wanted wanted) {
@@ -67,9 +73,19 @@ final class ProposedNames {
         Optional<String> machine = IpLiteral.matches(host)
                 ? Optional.ofNullable(machines.get(host))
                 : Optional.of(host.split("\\.", 2)[0]);
-        return machine.map(name -> name + "-" + wanted.purpose().orElse(port(wanted)))
+        return machine.map(name -> saysPurpose(name, wanted)
+                        ? name
+                        : name + "-" + wanted.purpose().orElse(port(wanted)))
+                .filter(name -> !machine.get().equals(name) || !taken.contains(name.toLowerCase(Locale.ROOT)))
                 .or(() -> wanted.purpose().map(purpose -> wide + "-" + purpose))
                 .orElse(full(wanted));
+    }
+
+    /** As {@code nfs}, {@code ftp2} and {@code old-ftp} do. */
+    private static boolean saysPurpose(String machine, Wanted wanted) {
+        return wanted.purpose()
+                .filter(purpose -> machine.matches("(?i)(.*[-_])?" + purpose + "\\d*([-_].*)?"))
+                .isPresent();
     }
 
     private String full(Wanted wanted) {

@@ -114,8 +114,22 @@ record RecordedUseCheck(ModelView before, ModelView after) {
                 && was.typed(service, destination).stream()
                         .anyMatch(typed ->
                                 !RoaringBitmap.intersects(will.services(typed, destination), kept.apply(user)));
-        List<String> changing = ChangingPorts.of(recorded.destinations().used()).values().stream()
-                .flatMap(machine -> pinned(machine, loses))
+        Stream<String> lostZones = Ways.intercepts(before, service).stream()
+                .filter(zone -> ZoneLookups.isZone(zone)
+                        && was.answering(zone.addresses()).contains(number))
+                .filter(zone -> {
+                    RoaringBitmap answering = will.answering(zone.addresses());
+                    return recorded.destinations().used().stream()
+                            .flatMap(used -> used.users().keySet().stream())
+                            .anyMatch(user ->
+                                    counts.test(user) && !RoaringBitmap.intersects(answering, kept.apply(user)));
+                })
+                .map(zone -> zone.address() + ": its aliases and SRV records no longer resolve for some of its users."
+                        + " A service for udp:" + zone.address() + ":1 keeps them");
+        List<String> changing = Stream.concat(
+                        lostZones,
+                        ChangingPorts.of(recorded.destinations().used()).values().stream()
+                                .flatMap(machine -> pinned(machine, loses)))
                 .limit(MOST_LISTED)
                 .toList();
         List<String> gaps =

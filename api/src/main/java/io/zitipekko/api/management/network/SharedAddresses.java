@@ -5,6 +5,8 @@ import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.type.Configs;
 import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.bodies.destination.PortRange;
+import io.zitipekko.bodies.destination.Target;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -56,10 +58,14 @@ final class SharedAddresses {
                 List<Claim> all = claims.get(key(protocol.asText(), address.asText()));
                 if (all != null) {
                     config.path("portRanges")
-                            .forEach(ports -> all.add(new Claim(
-                                    service,
+                            .valueStream()
+                            .map(ports -> new PortRange(
                                     ports.path("low").asInt(),
-                                    ports.path("high").asInt())));
+                                    ports.path("high").asInt()))
+                            // Nobody connects there, so nobody reaches the wrong service.
+                            .filter(ports -> !ZoneLookups.isOne(
+                                    new Target(List.of(protocol.asText()), address.asText(), List.of(ports))))
+                            .forEach(ports -> all.add(new Claim(service, ports.low(), ports.high())));
                 }
             }
         }

@@ -70,6 +70,10 @@ final class SubnetProposal {
                         "service",
                         "was made or changed by other commands than 'expose', so no proposal can replace it",
                         wide.name()));
+        if (ZoneLookups.isOne(target())) {
+            throw ApiErrors.couldNotValidate(
+                    "service", "keeps only the lookups of a zone, so it has nothing to narrow", wide.name());
+        }
     }
 
     /** @throws ApiError if the history cannot be read, because the file would then take all access away */
@@ -112,11 +116,11 @@ final class SubnetProposal {
                     + " busiest destinations have a service. The plan lists the others as refused.");
             needed = needed.subList(0, MOST_SERVICES);
         }
-        List<String> names = proposedNames()
-                .of(needed.stream()
-                        .map(each -> new ProposedNames.Wanted(
-                                each.first(), each.narrow().purpose()))
-                        .toList());
+        ProposedNames proposed = proposedNames();
+        List<String> names = proposed.of(needed.stream()
+                .map(each ->
+                        new ProposedNames.Wanted(each.first(), each.narrow().purpose()))
+                .toList());
 
         List<ProposalBody.Service> services = new ArrayList<>();
         for (Needed each : needed) {
@@ -139,12 +143,37 @@ final class SubnetProposal {
         }
         ChangingPorts.of(reachable).values().forEach(this::noteScattered);
         noteRestricted(services);
-        if (shortForm.path("to").asText().contains("*.")) {
-            notes.add(
-                    "The history has the canonical name of an alias. Add each alias that people type to its service's 'name',"
-                            + " or it stops working.");
-        }
+        lookups()
+                .filter(any -> list("allow").findAny().isPresent())
+                .ifPresent(lookups -> services.add(keep(lookups, proposed.ofLookups(), exposed, rest)));
         return new ProposalBody(recorded.period(), recorded.gaps(users.values().stream()), notes, services, file);
+    }
+
+    /** Lookups leave no names in the history, so all who had them keep them. */
+    private ProposalBody.Service keep(ZoneLookups lookups, String name, ObjectNode exposed, ObjectNode rest) {
+        List<String> allow = list("allow").toList();
+        ObjectNode service = exposed.putObject(name).put("to", lookups.target().toString());
+        if (!lookups.except().isEmpty()) {
+            service.set("except", Shapes.texts(lookups.except()));
+        }
+        service.set("allow", Shapes.texts(allow));
+        service.setAll(rest.deepCopy().remove(OWN_KEYS));
+        notes.add("'" + name
+                + "' keeps the zone's aliases and its SRV records, by which Kerberos and LDAP find their servers."
+                + " It opens only UDP port 1, which no common server uses.");
+        return new ProposalBody.Service(name, lookups.target().toString(), 0, allow);
+    }
+
+    private Optional<ZoneLookups> lookups() {
+        return ZoneLookups.of(target(), excepted());
+    }
+
+    private Target target() {
+        return Target.parse(shortForm.path("to").asText());
+    }
+
+    private List<Target> excepted() {
+        return list("except").map(Target::parsePattern).toList();
     }
 
     private ProposedNames proposedNames() {
@@ -160,8 +189,8 @@ final class SubnetProposal {
 
     private NarrowTargets narrowTargets() {
         return new NarrowTargets(
-                Target.parse(shortForm.path("to").asText()),
-                list("except").map(Target::parsePattern).toList(),
+                target(),
+                excepted(),
                 view.all(Services.TYPE).stream()
                         .flatMap(service -> ServiceTargets.of(view, service, Optional.empty()).stream())
                         .filter(host -> !host.address().isEmpty() && host.port() > 0)

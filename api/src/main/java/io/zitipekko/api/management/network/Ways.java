@@ -106,6 +106,17 @@ final class Ways {
         return services;
     }
 
+    /** The numbers of the services whose hosts answer for every name of this wildcard. */
+    RoaringBitmap answering(Addresses zone) {
+        RoaringBitmap services = new RoaringBitmap();
+        zone.enclosing().stream()
+                .flatMap(addresses -> byAddresses.getOrDefault(addresses, List.of()).stream())
+                .filter(way ->
+                        way.hosts().stream().anyMatch(host -> host.address().isEmpty()))
+                .forEach(way -> services.add(number(way.service())));
+        return services;
+    }
+
     int number(Service service) {
         return access.numbers().of(service.name());
     }

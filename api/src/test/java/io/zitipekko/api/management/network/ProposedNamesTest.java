@@ -15,6 +15,7 @@ final class ProposedNamesTest {
                     "nas", List.of("10.0.0.2"),
                     "wiki", List.of("10.0.0.3"),
                     "crm", List.of("10.0.0.3"),
+                    "smtp", List.of("10.0.0.5"),
                     "db", List.of("127.0.0.1"),
                     "Office-VNC", List.of("10.0.0.4"),
                     "office-vnc-10-0-0-4", List.of()));
@@ -31,6 +32,12 @@ final class ProposedNamesTest {
     void aMachinesNameComesFirstWhereItIsKnown() {
         assertThat(of("10.0.0.2 22", "10.0.0.2 8765", "build.corp.example 443", "10.0.0.3 631", "127.0.0.1 3306"))
                 .containsExactly("nas-ssh", "nas-8765", "build-https", "office-printer", "office-mysql");
+    }
+
+    @Test
+    void noNameSaysItsProtocolTwice() {
+        assertThat(of("nfs.corp.example 2049", "ftp2.corp.example 21", "nfs.corp.example 111", "10.0.0.5 25"))
+                .containsExactly("nfs", "ftp2", "nfs-rpc", "office-smtp");
     }
 
     @Test

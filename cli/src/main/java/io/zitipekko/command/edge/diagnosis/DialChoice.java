@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.bodies.ExplanationBody;
+import io.zitipekko.bodies.destination.DialedAddress;
 import io.zitipekko.bodies.json.Bodies;
 import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.run.Foreground;
@@ -80,6 +81,9 @@ final class DialChoice {
     private DialOptions options(ExplanationBody planned) {
         ObjectNode appData = JsonNodeFactory.instance.objectNode();
         planned.appData().forEach(appData::put);
+        if (!appData.isEmpty()) {
+            appData.put(DialedAddress.TRIAL, "true");
+        }
         String host = planned.instance().filter(chosen -> !chosen.isEmpty()).orElse(instance);
         DialOptions options =
                 DialOptions.DEFAULTS.withAppData(ByteString.fromString(appData.isEmpty() ? "" : appData.toString()));

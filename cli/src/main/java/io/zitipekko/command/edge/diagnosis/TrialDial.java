@@ -95,7 +95,8 @@ public final class TrialDial {
         outcome.accept(refusal);
         if (!steps.hasFailed() || last.step().equals("target")) {
             // The controller keeps the host's reason from users, but their own dial gets it.
-            steps.failed("dial", NetworkText.of(refusal.get()), "");
+            String hint = last.details().getOrDefault("ifRefused", "");
+            steps.failed("dial", NetworkText.of(refusal.get()) + (hint.isEmpty() ? "" : "; " + hint), "");
         }
         return steps;
     }

@@ -13,6 +13,7 @@ import io.zitipekko.sdk.dial.DialOptions;
 import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.address.HostPort;
+import io.zitipekko.transport.address.IpLiteral;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -294,6 +295,77 @@ final class SubnetIT {
                 .contains("FTP sends its data through further ports");
     }
 
+    @Test
+    @Order(11)
+    void explainAsksForAnAddressDespiteAnException() {
+        run("expose cut --on router1 --to 127.0.7.0/24 --except 127.0.7.12:445 --allow group:staff");
+
+        await().atMost(PATIENCE).pollInSameThread().untilAsserted(() -> assertThat(
+                        cli.attempt("explain", "person:bob", "cut").out())
+                .contains("name one with --address")
+                .doesNotContain("FAILED"));
+        assertThat(cli.attempt("explain", "-i", FILES.get("bob"), "cut").out())
+                .contains("name one with --address")
+                .doesNotContain("FAILED");
+    }
+
+    @Test
+    @Order(12)
+    void aTrialTakesItsPortsProtocolAndIsNoUse() throws IOException {
+        run("expose annex --on router1 --to 127.0.8.0/24 --allow group:staff");
+        String used = machine("127.0.8.2", 0);
+        String tried = machine("127.0.8.3", 0);
+        var unused = connect("ann", "annex", used);
+
+        for (String address : List.of(used, tried)) {
+            run("explain -i " + FILES.get("bob") + " annex --address " + address);
+        }
+        assertThat(cli.attempt("explain", "person:ann", "annex", "--address", "127.0.8.4:69")
+                        .out())
+                .contains("UDP does not show")
+                .doesNotContain("FAILED", "TFTP");
+        assertThat(cli.attempt("explain", "-i", FILES.get("ann"), "annex", "--address", "127.0.8.4:9")
+                        .out())
+                .contains("FAILED", "--address udp:127.0.8.4:9");
+
+        assertThat(run("history --destination " + tried)).contains("a trial");
+        assertThat(run("unused --service annex -o " + folder.resolve("annex.yml")))
+                .containsPattern(used + " +1 +group:eng\n")
+                .doesNotContain(tried);
+    }
+
+    @Test
+    @Order(13)
+    void aZonesProposalKeepsItsLookups() throws IOException {
+        run("expose corp --on router1 --to *.localhost --except secret.localhost --except nas.localhost:445"
+                + " --allow group:staff");
+        var unused = connect("ann", "corp", wiki.replace("127.0.0.1", "localhost"));
+        Path file = folder.resolve("corp.yml");
+
+        assertThat(run("unused --service corp -o " + file))
+                .containsPattern("corp-dns +udp:\\*.localhost:1 .*group:staff");
+
+        String text = Files.readString(file);
+        String without = text.substring(0, text.indexOf("  corp-dns:"));
+        assertThat(text.substring(without.length()))
+                .contains("secret.localhost")
+                .doesNotContain("nas.localhost");
+        var planned = cli.attempt("plan", file.toString());
+        assertThat(planned.out()).contains("None is refused");
+        assertThat(planned.err()).doesNotContain("corp-dns");
+        assertThat(run("plan " + Files.writeString(folder.resolve("no-dns.yml"), without)))
+                .contains("*.localhost: its aliases and SRV records no longer resolve")
+                .doesNotContain("None is refused");
+        run("apply " + file);
+        assertThat(cli.refusal(
+                        "unused",
+                        "--service",
+                        "corp-dns",
+                        "-o",
+                        folder.resolve("again.yml").toString()))
+                .contains("keeps only the lookups");
+    }
+
     private static String serviceOf(String destination) {
         return "office-" + destination.replaceAll("[.:]", "-");
     }
@@ -308,8 +380,9 @@ final class SubnetIT {
     /** @return the end of a connection that has had an answer */
     private static CompletableFuture<Done> dial(String person, String service, String destination) {
         HostPort address = HostPort.parse(destination);
-        ByteString appData = ByteString.fromString("{\"dst_protocol\":\"tcp\",\"dst_ip\":\"%s\",\"dst_port\":\"%s\"}"
-                .formatted(address.host(), address.port()));
+        ByteString appData = ByteString.fromString("{\"dst_protocol\":\"tcp\",\"%s\":\"%s\",\"dst_port\":\"%s\"}"
+                .formatted(
+                        IpLiteral.matches(address.host()) ? "dst_ip" : "dst_hostname", address.host(), address.port()));
         CompletableFuture<ByteString> answer = new CompletableFuture<>();
         CompletableFuture<Done> end = Source.single(ByteString.fromString("GET / HTTP/1.1\r\nHost: any\r\n\r\n"))
                 .concat(Source.never())

@@ -2,6 +2,7 @@ package io.zitipekko.bodies.destination;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.transport.address.IpLiteral;
+import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.RouteErrorCode;
 import io.zitipekko.transport.control.RouteException;
 import io.zitipekko.transport.text.RefusalCode;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The address that a client has dialed, as its app data has it (protocol/04 section 6.1). */
 public record DialedAddress(Map<String, String> values) {
@@ -18,7 +20,35 @@ public record DialedAddress(Map<String, String> values) {
     public static final String IP = "dst_ip";
     public static final String PORT = "dst_port";
 
+    /** Marks the dials of {@code explain} and {@code ping}. It is the client's word, so it must neither allow nor hide anything. */
+    public static final String TRIAL = "ziti_pekko_trial";
+
     private static final ObjectMapper JSON = new ObjectMapper();
+    /** Those of TFTP, NTP, NetBIOS, SNMP, IKE, SQL Server Browser and RADIUS, whose servers do not listen for TCP. */
+    private static final Pattern UDP_ONLY = Pattern.compile(".+:(69|123|137|138|161|162|500|4500|1434|1812|1813)");
+
+    /**
+     * Reads the address of a trial, as people type it. Without {@code tcp:} or {@code udp:}, its port decides.
+     *
+     * @throws IllegalArgumentException if it is no address with a port
+     */
+    public static TransportAddress typed(String text) {
+        return TransportAddress.parse(
+                text.matches("(tcp|udp):.+:.+") ? text : (UDP_ONLY.matcher(text).matches() ? "udp:" : "tcp:") + text);
+    }
+
+    /** False also if the bytes are no JSON. */
+    public static boolean isTrial(byte[] appData) {
+        try {
+            return read(appData).isTrial();
+        } catch (RouteException noJson) {
+            return false;
+        }
+    }
+
+    public boolean isTrial() {
+        return values.containsKey(TRIAL);
+    }
 
     /** @throws RouteException when the bytes are no JSON object */
     public static DialedAddress read(byte[] appData) {

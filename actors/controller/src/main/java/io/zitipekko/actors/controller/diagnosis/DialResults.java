@@ -8,6 +8,7 @@ import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitFailure;
 import io.zitipekko.actors.model.entity.Precedence;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.bodies.destination.DialedAddress;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.text.RefusalCode;
 import io.zitipekko.transport.text.RefusalText;
@@ -80,6 +81,8 @@ final class DialResults {
         if (event.eventType().equals("created")) {
             succeeded(terminator);
         } else if (cause != null
+                // The controller's own trial follows, and knows whether the failure counts.
+                && !DialedAddress.isTrial(event.appData().toArray())
                 && !(event.triedAgain() && NOT_OF_THE_SERVER.contains(cause))
                 && OF_THE_CLIENT.stream().noneMatch(code -> code.isIn(event.failureText()))) {
             failed(terminator, words(cause), event.circuitId());

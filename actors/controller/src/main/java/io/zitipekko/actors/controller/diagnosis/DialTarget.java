@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.bodies.destination.DialedAddress;
 import io.zitipekko.transport.address.AddressPattern;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.PeerData;
@@ -88,6 +89,7 @@ record DialTarget(Map<String, String> appData, boolean undecided, boolean datagr
     PeerData peerData() {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         appData.forEach(json::put);
+        json.put(DialedAddress.TRIAL, "true");
         return appData.isEmpty() ? PeerData.EMPTY : PeerData.EMPTY.with(EdgeHeader.APP_DATA, json.toString());
     }
 }

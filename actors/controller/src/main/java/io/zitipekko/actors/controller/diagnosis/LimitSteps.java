@@ -95,8 +95,8 @@ record LimitSteps(
         if (last.kind() != Step.Kind.TARGET || last.result() == Step.Result.FAILED || tunneler.isEmpty()) {
             return CompletableFuture.completedStage(null);
         }
+        DialTarget target = DialTarget.of(view, question.identity(), service, tunneler, question.address());
         if (answeringHost(view, terminator).isEmpty()) {
-            DialTarget target = DialTarget.of(view, question.identity(), service, tunneler, question.address());
             steps.set(steps.size() - 1, atForeignHost(last, target));
             return CompletableFuture.completedStage(null);
         }
@@ -104,19 +104,22 @@ record LimitSteps(
                         tunneler.get().id().value(), service.id().value(), appData())
                 .name();
         return ask(fabric, List.of(terminator.routerId()), name)
-                .thenAccept(reason -> steps.set(steps.size() - 1, withPorts(last, reason)));
+                .thenAccept(answer -> steps.set(steps.size() - 1, withPorts(last, target, answer)));
     }
 
     /** Other tunnelers use no low source port, and do not follow a TFTP server. */
     static Step atForeignHost(Step last, DialTarget target) {
+        return unconfirmed(last, target, "the host's tunneler cannot carry that", "Host the service with ziti-pekko.");
+    }
+
+    private static Step unconfirmed(Step last, DialTarget target, String why, String advice) {
         String port = target.appData().getOrDefault(DialedAddress.PORT, "");
         if (target.undecided() || !(port.equals(NFS_PORT) || (port.equals(TFTP_PORT) && target.datagrams()))) {
             return last;
         }
         boolean nfs = port.equals(NFS_PORT);
-        String reason = (nfs ? RefusalCode.LOW_SOURCE_PORT : RefusalCode.TFTP_PORT).phrase()
-                + ", and the host's tunneler cannot carry that";
-        return doubted(last, reason, reason).fix("Host the service with ziti-pekko." + (nfs ? INSECURE : ""));
+        String reason = (nfs ? RefusalCode.LOW_SOURCE_PORT : RefusalCode.TFTP_PORT).phrase() + ", and " + why;
+        return doubted(last, reason, reason).fix(advice + (nfs ? INSECURE : ""));
     }
 
     private static Step doubted(Step last, String reason, String own) {
@@ -126,7 +129,8 @@ record LimitSteps(
                 .with(last.details());
     }
 
-    private static Step withPorts(Step last, String reason) {
+    /** @param reason the host's answer */
+    static Step withPorts(Step last, DialTarget target, String reason) {
         String own;
         String advice;
         if (RefusalCode.LOW_SOURCE_PORT.isIn(reason)) {
@@ -139,7 +143,13 @@ record LimitSteps(
             own = RefusalCode.TFTP_PORT.phrase() + ": the host's owner must extend the list of " + TARGET;
             advice = advice("the host's", TARGET);
         } else {
-            return last;
+            return reason.equals(LimitQuestion.ALL_PORTS)
+                    ? last
+                    : unconfirmed(
+                            last,
+                            target,
+                            "the host has not confirmed that it carries that: it runs an older release, uses a proxy, or did not answer",
+                            "Upgrade the host, or ask again if it is current.");
         }
         return doubted(last, reason, own).fix(advice);
     }

@@ -26,6 +26,8 @@ import io.zitipekko.actors.model.policy.Vouching;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.ssh.SshService;
+import io.zitipekko.bodies.destination.Destination;
+import io.zitipekko.bodies.destination.DialedAddress;
 import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.refusal.PlainText;
@@ -73,7 +75,9 @@ record RouteSteps(
      */
     CompletionStage<Found> from(List<RouterId> ingresses, boolean mayDial) {
         Identity identity = question.identity();
-        PeerData data = target(Optional.empty()).peerData();
+        DialTarget wanted = target(Optional.empty());
+        // A service with exceptions refuses half an address, which no real client sends.
+        PeerData data = wanted.undecided() ? PeerData.EMPTY : wanted.peerData();
         List<RouterId> cutOff = new ArrayList<>();
         CircuitDial dial = null;
         TerminatorSelection.Chosen best = null;
@@ -195,7 +199,8 @@ record RouteSteps(
     }
 
     private CompletionStage<Step> trial(CircuitDial dial, TerminatorSelection.Chosen chosen) {
-        if (target(Optional.ofNullable(chosen.terminator().hostId())).undecided()) {
+        if (target(Optional.empty()).undecided()
+                || target(Optional.ofNullable(chosen.terminator().hostId())).undecided()) {
             return CompletableFuture.completedStage(
                     TARGET.unknown("the client chooses the server's address or port: name one with --address HOST:PORT")
                             .open()
@@ -278,17 +283,41 @@ record RouteSteps(
                 .own("the host accepted a trial connection, but reports a problem with its server");
     }
 
+    private Step withUdpHint(Step failed) {
+        return udpHint()
+                .map(hint -> failed.and("; " + hint).own(failed.ownText() + "; " + hint))
+                .orElse(failed);
+    }
+
+    /** A server that refuses TCP may listen only for UDP. Empty unless the service carries that too. */
+    private Optional<String> udpHint() {
+        return question.typed()
+                .filter(typed -> typed.protocol().equals("tcp"))
+                .map(typed -> new Destination("udp", typed.host(), typed.port()))
+                .filter(udp -> ServiceTargets.of(view, service, Optional.empty()).stream()
+                        .flatMap(host -> host.destination(DialedAddress.of(udp)).stream())
+                        .anyMatch(server -> server.protocol().equals("udp")))
+                .map(udp -> "that was TCP: for a UDP server, use --address " + PlainText.of(udp.toString()));
+    }
+
     private CompletionStage<Step> connect(CircuitDial dial, TerminatorSelection.Chosen chosen, Duration hold) {
         Terminator terminator = chosen.terminator();
         String host = "host " + Names.host(view, terminator);
         boolean datagrams = terminator.address().startsWith("udp:")
                 || target(Optional.ofNullable(terminator.hostId())).datagrams();
         return trials.attempt(dial, chosen, hold).thenApply(result -> {
-            dials.tried(terminator, result);
+            // Where clients choose the server, one that is missing says nothing about the service.
+            if (result.isEmpty() || !ServiceTargets.isChosenByClients(view, service)) {
+                dials.tried(terminator, result);
+            }
             if (result.isEmpty() && VerifiedServices.requires(view, service)) {
                 // The identity itself has dialed with a proof before it asks.
                 return question.ownSession().isPresent() && !datagrams
-                        ? TARGET.ok("the host offers verification").open()
+                        ? TARGET.ok("the host offers verification")
+                                .open()
+                                .with(udpHint()
+                                        .map(hint -> Map.of(Step.IF_REFUSED, hint))
+                                        .orElse(Map.of()))
                         : TARGET.unknown(host + " answered, but tries its server only for a verified client")
                                 .fix(
                                         "Dial as the identity:",
@@ -315,7 +344,7 @@ record RouteSteps(
             return result.get().router().equals(terminator.routerId())
                     ? LimitSteps.ofHost(TARGET, host, PlainText.of(reason))
                             .orElseGet(
-                                    () -> TARGET.failed(host + " failed: " + PlainText.of(reason))
+                                    () -> withUdpHint(TARGET.failed(host + " failed: " + PlainText.of(reason)))
                                             .fix(
                                                     "Start the server behind this host, or correct the address that the host connects to."))
                     : TARGET.failed("router "

@@ -33,6 +33,9 @@ public record Step(
     /** The detail that tells for how long at most the identity may ask. Such a step is written for the identity itself. */
     static final String MAY_ASK = "mayAskFor";
 
+    /** The detail with a hint for the identity itself, in case its own dial has failed. */
+    static final String IF_REFUSED = "ifRefused";
+
     /** In the order of the way. Each has the texts that the identity itself gets unless a step has its own. */
     public enum Kind {
         /** Only if an administrator asks about a person or a group. */
@@ -150,7 +153,7 @@ public record Step(
             return this;
         }
         Map<String, String> kept = new HashMap<>(details);
-        kept.keySet().retainAll(Set.of(NEEDS));
+        kept.keySet().retainAll(Set.of(NEEDS, IF_REFUSED));
         return new Step(kind, result, ownText, ownText, kept, "", List.of(), Optional.empty());
     }
 }

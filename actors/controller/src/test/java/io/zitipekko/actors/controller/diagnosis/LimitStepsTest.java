@@ -21,4 +21,19 @@ final class LimitStepsTest {
         assertThat(step.result()).isEqualTo(result);
         assertThat(step.redacted().text()).contains(words);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2049, false, '', UNKNOWN, older release",
+        "69, true, its last dial failed, UNKNOWN, older release",
+        "2049, false, all ports, OK, accepted",
+        "445, false, '', OK, accepted"
+    })
+    void ourOwnHostMustConfirmNfsAndTftp(String port, boolean udp, String answer, Step.Result result, String words) {
+        Step step = LimitSteps.withPorts(
+                Step.Kind.TARGET.ok("accepted"), new DialTarget(Map.of("dst_port", port), false, udp), answer);
+
+        assertThat(step.result()).isEqualTo(result);
+        assertThat(step.redacted().text()).contains(words);
+    }
 }

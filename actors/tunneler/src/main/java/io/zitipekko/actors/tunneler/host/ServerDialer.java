@@ -136,7 +136,9 @@ public final class ServerDialer {
             } else {
                 DialException unreachable = DialException.in(failure);
                 String reason = Explanation.of(unreachable == null ? failure : unreachable);
-                counts.incoming().failed(key, reason);
+                if (!client.dialed().isTrial() || !terminator.config().target().isChosenByClients()) {
+                    counts.incoming().failed(key, reason);
+                }
                 counts.refused(service.name(), "", reason);
             }
         });

@@ -13,6 +13,7 @@ import io.zitipekko.actors.tunneler.network.Name;
 import io.zitipekko.actors.tunneler.overlay.Circuit;
 import io.zitipekko.bodies.destination.Addresses;
 import io.zitipekko.bodies.destination.HostTarget;
+import io.zitipekko.bodies.destination.PortRange;
 import io.zitipekko.transport.address.AddressRange;
 import io.zitipekko.transport.address.AddressText;
 import java.net.InetAddress;
@@ -25,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.util.ByteString;
 
@@ -105,7 +107,14 @@ final class ServiceZones implements Zones {
     public Optional<Zone> of(String name) {
         Index now = index();
         List<Entry> covering = now.covering(name);
-        Optional<Entry> asked = covering.stream()
+        // The host of a narrow service may tell less, as of a server's other names, by which Kerberos chooses its
+        // ticket.
+        Stream<Entry> ofZone = covering.stream()
+                .filter(entry -> !entry.intercept().domains().isEmpty())
+                .limit(1)
+                .filter(entry -> entry.intercept().ports().equals(List.of(PortRange.OF_LOOKUPS))
+                        && !excepts(now.hostsOf(entry), name));
+        Optional<Entry> asked = Stream.concat(ofZone, covering.stream())
                 .filter(entry -> dials(now.hostsOf(entry), name))
                 .findFirst();
         if (asked.isEmpty()) {

@@ -168,12 +168,12 @@ final class SpecialPortsTest {
             int port = mountd.getLocalPort();
             assertThat(lacking(host, Protocol.TCP, 2049)).endsWith("--allow-low-port 127.0.0.1");
             dial(Protocol.TCP, 123, port);
-            assertThat(lacking(host, Protocol.TCP, port)).isEmpty();
+            assertThat(lacking(host, Protocol.TCP, port)).isEqualTo(LimitQuestion.ALL_PORTS);
 
             dial(Protocol.TCP, 800, port);
 
             assertThat(lacking(host, Protocol.TCP, port)).endsWith("--allow-low-port 127.0.0.1");
-            assertThat(lacking(host, Protocol.TCP, 445)).isEmpty();
+            assertThat(lacking(host, Protocol.TCP, 445)).isEqualTo(LimitQuestion.ALL_PORTS);
             assertThat(result(host.blocked("gateway", new LimitQuestion("id", true, "office", "", false))))
                     .as("the question behind an outage")
                     .isEmpty();

@@ -15,6 +15,9 @@ public sealed interface Fact {
     /** The connections of a device that has reached too many destinations in a minute. */
     record FurtherDestinations() implements Fact {}
 
+    /** A connection that, by its client's word, only tries a destination. */
+    record Trial() implements Fact {}
+
     record NotConnected(Attempt attempt, String reason, @JsonSetter(nulls = Nulls.AS_EMPTY) String code)
             implements Fact {}
 

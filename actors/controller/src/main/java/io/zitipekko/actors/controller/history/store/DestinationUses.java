@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/** Reads the sums of {@link Destinations} for one service. Its cost does not depend on the number of records. */
+/** Reads the sums of {@link Destinations} for one service. Trials are no use. Its cost depends on their number, but not on that of other records. */
 final class DestinationUses {
     /** About the bytes of one answer, so that it fits in a message. */
     private static final int MAX_BYTES = 4 << 20;
@@ -32,6 +32,8 @@ final class DestinationUses {
     private final long now;
     private final Map<Long, Integer> users = new LinkedHashMap<>();
     private final Map<Destination, Set<Long>> open = new HashMap<>();
+    /** By user. The sums include them, because an earlier release keeps those up too. */
+    private final Map<Destination, Map<Long, Long>> trials = new HashMap<>();
 
     private DestinationUses(Sql sql, RecordedDestinations.Query query, Instant now) {
         this.sql = sql;
@@ -53,6 +55,14 @@ final class DestinationUses {
                         + Span.IS_OPEN + ") CROSS JOIN destinations USING (position) WHERE " + OF_SERVICE,
                 row -> open.computeIfAbsent(Destinations.read(row, 1), first -> new HashSet<>())
                         .add(row.getLong(4)),
+                query.service());
+        sql.rows(
+                "SELECT address, port, udp, ifnull(person, device), count FROM (SELECT position FROM facts INDEXED BY trials WHERE "
+                        + Destinations.IS_TRIAL
+                        + ") CROSS JOIN records USING (position) CROSS JOIN destinations USING (position) WHERE "
+                        + OF_SERVICE,
+                row -> trials.computeIfAbsent(Destinations.read(row, 1), first -> new HashMap<>())
+                        .merge(row.getLong(4), row.getLong(5), Long::sum),
                 query.service());
         int most = Math.min(query.most(), RecordedDestinations.MOST);
         List<Destination> busiest = sql.rows(
@@ -83,6 +93,7 @@ final class DestinationUses {
 
     private RecordedDestinations.OfDestination of(Destination destination) throws SQLException {
         Set<Long> connected = open.getOrDefault(destination, Set.of());
+        Map<Long, Long> tried = trials.getOrDefault(destination, Map.of());
         // The history does not note the end of a connection of less than a minute.
         long since = HistoryRecord.positionOf(query.since().minusSeconds(60));
         List<Pair> pairs = sql
@@ -91,14 +102,14 @@ final class DestinationUses {
                                 + " AND address = ? AND port = ? AND udp = ?",
                         row -> new Pair(
                                 row.getLong(1),
-                                row.getLong(2),
+                                row.getLong(2) - tried.getOrDefault(row.getLong(1), 0L),
                                 connected.contains(row.getLong(1)) ? now : row.getLong(3)),
                         query.service(),
                         Destinations.address(destination),
                         destination.port(),
                         Destinations.udp(destination.protocol()))
                 .stream()
-                .filter(pair -> pair.last() >= since)
+                .filter(pair -> pair.count() > 0 && pair.last() >= since)
                 .toList();
         return new RecordedDestinations.OfDestination(
                 destination,

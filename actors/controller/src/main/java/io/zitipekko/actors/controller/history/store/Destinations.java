@@ -1,5 +1,7 @@
 package io.zitipekko.actors.controller.history.store;
 
+import io.zitipekko.actors.controller.history.fact.Fact;
+import io.zitipekko.actors.controller.history.fact.StoredFact;
 import io.zitipekko.bodies.destination.Addresses;
 import io.zitipekko.bodies.destination.Destination;
 import io.zitipekko.bodies.destination.Target;
@@ -19,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * notice it, and its triggers clean up after that.
  */
 final class Destinations {
+    /** Selects the facts of trials. SQLite uses their index only for this very text. */
+    static final String IS_TRIAL = "json = '" + StoredFact.of(new Fact.Trial()).json() + "'";
+
     private static final String TABLES =
             """
             -- An IP address is a BLOB that begins with its length, so that a subnet is a range. A name is TEXT.
@@ -56,7 +61,7 @@ final class Destinations {
     private Destinations() {}
 
     static void create(Sql sql) throws SQLException {
-        sql.script(TABLES);
+        sql.script(TABLES + "CREATE INDEX IF NOT EXISTS trials ON facts(position) WHERE " + IS_TRIAL);
     }
 
     static void add(Sql sql, long position, @Nullable Destination destination) throws SQLException {

@@ -71,6 +71,7 @@ import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.actors.model.type.people.RevokedAccounts;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.ssh.SshService;
+import io.zitipekko.bodies.destination.DialedAddress;
 import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.address.IpLiteral;
 import io.zitipekko.transport.identity.Fingerprint;
@@ -281,6 +282,8 @@ final class Records {
             told(record, fact, joined(login, failure(cause, circuit.failureText())));
         } else if (ssh.isPresent()) {
             told(record, new Fact.Connected(ssh.get().user()), login);
+        } else if (DialedAddress.isTrial(circuit.appData().toArray())) {
+            told(record, new Fact.Trial(), "a trial, says the client");
         }
         // The host of a resumed connection dials nothing, whatever the app data says.
         if (!circuit.eventType().equals("deleted") && !circuit.tags().containsKey(CircuitStatus.RESUMES)) {
