@@ -1,13 +1,13 @@
 # Joins an existing network, and hosts the cluster's services in it. The chart then runs only the tunneler: no controller, and no router.
-join:
+join: {}
   # The network's URL, such as https://net.example.com. A token of another network is then refused. A private CA needs #ca=PIN, or tunneler.authorities.
-  url: ""
+  # url: ""
   # What 'invite' printed. Pass it with --set-file. Several replicas need an enrollment key ('invite --uses').
-  token: ""
+  # token: ""
   # Instead of the token: name of a Secret whose key 'token' holds it.
-  tokenSecret: ""
+  # tokenSecret: ""
   # Instead of a token: a rule of 'ci add --preset kubernetes' for the service account NAME-tunneler. The pods then need no volume.
-  rule: ""
+  # rule: ""
 
 image:
   repository: @image@

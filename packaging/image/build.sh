@@ -8,7 +8,7 @@ licenses='Apache-2.0 AND GPL-2.0-only WITH Classpath-exception-2.0 AND GPL-3.0-o
 . "$packaging/image/notices.sh"
 
 make_image() {
-  local files=$work/image layout=$work/layout program=/usr/lib/$name package=$out/$name-$version-$platform.image.tar layer script
+  local files=$work/image layout=$work/layout program=/usr/lib/$name package=$out/$name-$version-$platform.image.tar layer script home
   mkdir -p "$files"/{system,program/usr/lib,data/tmp,"data/var/lib/$name"} "$layout/blobs/sha256"
   make_system "$files/system"
   cp -a "$tree/runtime" "$files/system$program/"
@@ -18,9 +18,9 @@ make_image() {
     filled "$packaging/image/$script.sh" >"$files/program$program/bin/$script"
     chmod 755 "$files/program$program/bin/$script"
   done
-  # The handbook's path of the server's home leads to the one of compose.server.yaml.
+  # The handbook's paths of the server's home and of its former home lead to those of compose.server.yaml.
   mkdir -p "$files/program/var/lib"
-  ln -s "$name/$name-server" "$files/program/var/lib/$name-server"
+  for home in "$name-server"{,.old}; do ln -s "$name/$home" "$files/program/var/lib/$home"; done
   chmod 1777 "$files/data/tmp"
   # Some clusters run each container as another user, of group 0.
   chmod 775 "$files/data/var/lib/$name"

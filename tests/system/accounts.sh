@@ -101,7 +101,7 @@ say "a restore keeps the accounts, and ends the links"
 enter server 'ziti-pekko controller backup /var/lib/ziti-pekko-server backup.zip'
 mapfile -t processes < <(pgrep -f 'java .* server --address')
 end_processes "${processes[@]}"
-enter server 'mv /var/lib/ziti-pekko-server /var/lib/ziti-pekko-server.old'
+enter server 'mv -T /var/lib/ziti-pekko-server /var/lib/ziti-pekko-server.old'
 enter server 'ziti-pekko controller restore backup.zip /var/lib/ziti-pekko-server'
 enter server 'ziti-pekko server --home /var/lib/ziti-pekko-server'
 browse dave https://net.example.com/ 'Log out'

@@ -2,9 +2,9 @@
 {{- if contains .Chart.Name .Release.Name }}{{ .Release.Name | trunc 40 | trimSuffix "-" }}{{ else }}{{ printf "%s-%s" .Release.Name .Chart.Name | trunc 40 | trimSuffix "-" }}{{ end }}
 {{- end }}
 
-{{- /* Whether the release joins an existing network. Values that 'helm upgrade --reuse-values' took from an earlier chart lack the section. */}}
+{{- /* Whether the release joins an existing network. An empty value counts, because a failed 'invite >token' must not create a network. */}}
 {{- define "joins" -}}
-{{- if .Values.join | default dict | values | compact }}yes{{ end }}
+{{- if .Values.join }}yes{{ end }}
 {{- end }}
 
 {{- define "secret" -}}

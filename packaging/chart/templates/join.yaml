@@ -11,7 +11,7 @@
 {{- fail "set only one of join.token, join.tokenSecret, join.rule and tunneler.tokenSecret. With --reuse-values, set the former one to ''" }}
 {{- end }}
 {{- if and (not $ways) (not (lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "data-%s-tunneler-0" $name))) }}
-{{- fail "join.url needs a token: run 'invite k8s >token' on the server, and add --set-file join.token=token" }}
+{{- fail "'join' needs a token, but join.token is missing or empty: run 'invite k8s >token' on the server, and add --set-file join.token=token" }}
 {{- end }}
 {{- if and $join.rule (not $join.url) }}
 {{- fail "join.rule needs join.url: the network's URL, as 'ci add' prints it" }}

@@ -70,6 +70,9 @@ spec:
               if ! {{ .Chart.Name }} up "$@" --enroll-only; then
                 # A token that has expired must not stop a replica that needs none.
                 [ -n "$former" ]
+                # A wrong option fails without the token too.
+                while [ "$1" != --home ]; do shift; done
+                {{ .Chart.Name }} up "$@" --enroll-only >/dev/null 2>&1
                 echo "warning: the token was not used, so this replica keeps its identity"
               elif [ "$former" != "$(ls {{ $home }}/identities/*.json)" ]; then
                 # The former identity may be revoked, and the pod would then never be ready.

@@ -112,6 +112,10 @@ has 'audience: "https://ziti.example.com#ca=PIN"'
 has 'serviceAccountName: net-ziti-pekko-tunneler'
 has_times 0 volumeClaimTemplates
 refuses 'needs a token' --set join.url=https://net.example.com
+: >"$work/empty"
+refuses 'missing or empty' --set-file join.token="$work/empty"
+for key in url tokenSecret rule; do refuses 'missing or empty' --set join.$key=; done
+with --set join.token=,join.tokenSecret=key
 refuses 'needs join.url' --set join.rule=pods
 refuses 'only one of' --set join.token=$token,join.tokenSecret=key
 refuses 'use --set-file' --set join.token=token.txt

@@ -84,6 +84,7 @@ if grep -E "$(sed 's/.*\.//' token)|sudo" seen; then fail "a pod shows the token
 say "Helm: the limit holds, and the server's commands reach the pods"
 ziti expose api --on '#k8s' --to kubernetes.default.svc.cluster.local:443 --allow group:engineering
 await "explain names the limit" says 'needs --allow-target kubernetes' ziti explain person:erin api
+grep -F tunneler.allowTargets "$work/said"
 ziti unexpose api
 ziti expose web --on '#k8s' --to web.shop.svc.cluster.local:80 --allow group:engineering --web
 await "explain reaches the target" says '^ok +target' ziti explain person:erin web
@@ -98,6 +99,9 @@ ziti invite --revoke revoked
 helm upgrade k8s "$chart" --reuse-values --set-file join.token=revoked.token --set tunneler.replicas=1 --set-json 'tunneler.allowTargets=[]' --wait
 says 'keeps its identity' kubectl logs $pod -c enroll
 says '^limits +targets open' in_pod status
+helm upgrade k8s "$chart" --reuse-values --set 'tunneler.allowTargets={http://web.shop:80/}'
+await "a wrong limit stops the enrollment" says '--allow-target: ' kubectl logs $pod -c enroll
+await "the enrollment has failed" says 'Init:(Error|CrashLoopBackOff)' kubectl get pod $pod
 helm uninstall k8s --wait
 helm install k8s "$chart" -f values.yaml --set-file join.token=token --wait
 [ "$(identities)" = "$before" ] || fail "a pod has enrolled again"
@@ -134,6 +138,18 @@ kubectl get --raw /openid/v1/jwks | compose exec -T server ziti-pekko ci add pod
 helm install k8s "$chart" -f values.yaml --set join.rule=pods --wait
 await "the laptop reaches the shop" reaches_shop
 
+say "Compose: files move in and out, and the root key goes offline"
+ziti export >network.yaml
+compose exec -T server sh -c 'umask 077; cat >network.yaml' <network.yaml
+ziti apply network.yaml --dry-run
+compose exec -T server ziti-pekko apply /dev/stdin --dry-run <network.yaml
+keys=ziti-pekko-server/pki/root-ca
+compose exec -T server tar c -C $keys keys >root-key.tar </dev/null
+compose exec -T server rm -r $keys/keys </dev/null
+compose exec -T server tar x -C $keys <root-key.tar
+compose exec -T server cat $keys/keys/root-ca.key </dev/null | grep -c 'BEGIN .*PRIVATE KEY'
+compose exec -T server rm -r $keys/keys </dev/null
+
 say "Compose: daily backups go to a folder outside"
 printf 'backup:\n  directory: /backups\n' | compose exec -T server sh -c 'cat >>ziti-pekko-server/controller.yml'
 compose restart
@@ -144,10 +160,14 @@ ziti controller backup /var/lib/ziti-pekko-server /backups/backup.zip --with-his
 age-keygen -o backup.key
 ziti controller backup /var/lib/ziti-pekko-server /backups/backup.age --encrypt-to "$(age-keygen -y backup.key)"
 ziti unexpose shop
+says 'docker compose stop' ziti server --no-service
 compose stop
-compose run --rm -T --entrypoint mv server ziti-pekko-server ziti-pekko-server.old </dev/null
-compose run --rm -T server controller restore /backups/backup.zip ziti-pekko-server </dev/null
-says shop compose run --rm -T server controller compare /backups/backup.zip ziti-pekko-server.old </dev/null
+move_home() { compose run --rm -T --entrypoint mv server -T ziti-pekko-server ziti-pekko-server.old </dev/null; }
+move_home
+says 'docker compose up --wait' compose run --rm -T server controller restore /backups/backup.zip ziti-pekko-server </dev/null
+says shop compose run --rm -T server controller compare /backups/backup.zip /var/lib/ziti-pekko-server.old </dev/null
+if grep warning: "$work/said"; then fail "compare doubts the former home"; fi
+says 'not empty|exists' move_home
 compose down --volumes
 compose run --rm -T server controller restore /backups/backup.age ziti-pekko-server --decrypt-with /dev/stdin <backup.key
 compose up --wait

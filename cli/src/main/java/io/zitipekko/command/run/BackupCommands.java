@@ -8,6 +8,7 @@ import io.zitipekko.command.Launcher;
 import io.zitipekko.command.Progress;
 import io.zitipekko.command.systemd.HandedOver;
 import io.zitipekko.command.systemd.ServerUnit;
+import io.zitipekko.command.systemd.Unit;
 import io.zitipekko.config.ConfigException;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
@@ -195,7 +196,11 @@ final class BackupCommands {
                                             home.folder())
                                     : command("controller run", file)));
             if (home.exists() && OperatingSystem.isLinux() && ServerUnit.home().isEmpty()) {
-                Invocation.out().println("add --service to run it under systemd");
+                Invocation.out()
+                        .println(
+                                Unit.isSystemdRunning()
+                                        ? "add --service to run it under systemd"
+                                        : "if a container runs it, start that instead: docker compose up --wait");
             }
         }
 

@@ -11,10 +11,10 @@ import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.node.age.PrivateKeys;
+import io.zitipekko.node.controller.BackupComparison;
 import io.zitipekko.node.controller.ControllerImport;
 import io.zitipekko.node.controller.ControllerInit;
 import io.zitipekko.node.controller.ControllerNode;
-import io.zitipekko.node.controller.NetworkRestore;
 import io.zitipekko.node.controller.PasswordReset;
 import io.zitipekko.node.controller.StoreComparison;
 import io.zitipekko.node.openziti.ModelImport;
@@ -22,7 +22,6 @@ import io.zitipekko.transport.text.ProgramName;
 import java.io.Console;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -120,18 +119,16 @@ public final class ControllerCommand {
         @Override
         public void run() {
             PrivateKeys keys = decryption.keys();
-            List<StoreComparison.Difference> differences = Progress.during(
-                    "comparing",
-                    () -> NetworkRestore.withData(
-                            backup,
-                            keys,
-                            older -> NetworkRestore.withData(
-                                    folder, keys, newer -> StoreComparison.between(older, newer))));
+            BackupComparison comparison = Progress.during("comparing", () -> BackupComparison.of(backup, folder, keys));
             Table table = new Table("SINCE THEN", "KIND", "ID", "NAME", "FIELDS");
-            differences.forEach(
-                    one -> table.add(one.change(), one.kind(), one.id(), one.name(), String.join(", ", one.fields())));
+            comparison
+                    .differences()
+                    .forEach(one ->
+                            table.add(one.change(), one.kind(), one.id(), one.name(), String.join(", ", one.fields())));
             table.print(Invocation.out());
             Invocation.err().println("Not compared: " + StoreComparison.NOT_COMPARED + ".");
+            comparison.doubts().forEach(doubt -> Invocation.err()
+                    .println("warning: this list may miss revocations. " + doubt));
         }
     }
 

@@ -9,6 +9,7 @@ import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.config.section.PublicSection;
 import io.zitipekko.local.ServerHome;
 import io.zitipekko.transport.address.HostPort;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -138,7 +139,16 @@ final class PublicNameOptions {
     private static void requireReadable(String option, Path file) {
         if (!Files.isReadable(file) || Files.isDirectory(file)) {
             throw new CommandFailure(option + " " + file + " cannot be read (expected: a PEM file that the user "
-                    + System.getProperty("user.name") + " may read)");
+                    + System.getProperty("user.name") + userId() + " may read)");
+        }
+    }
+
+    /** Outside a container, its user has another name or none. */
+    private static String userId() {
+        try {
+            return ", with the id " + Files.getAttribute(Path.of("/proc/self"), "unix:uid") + ",";
+        } catch (IOException | UnsupportedOperationException notLinux) {
+            return "";
         }
     }
 

@@ -140,10 +140,11 @@ public final class ServerCommand implements Callable<Integer> {
             throw new CommandFailure("--cluster-port needs --join: a first server opens that port with 'server grow'");
         }
         ServerHome files = new ServerHome(home);
-        if (service != null) {
+        if (Boolean.TRUE.equals(service)) {
             Unit.requirePossible("server");
         }
         if (Boolean.FALSE.equals(service)) {
+            Unit.requireRemovable("server");
             new ServerService(files).remove();
             return 0;
         }

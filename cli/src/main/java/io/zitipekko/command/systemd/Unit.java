@@ -39,6 +39,21 @@ public record Unit(String name, Path proxyFile) {
         default void check() throws IOException {}
     }
 
+    public static boolean isSystemdRunning() {
+        return Files.isDirectory(Path.of("/run/systemd/system"));
+    }
+
+    /** Like {@link #requirePossible}, for {@code --no-service}. */
+    public static void requireRemovable(String command) {
+        if (!isSystemdRunning()) {
+            throw new CommandFailure("--no-service removes a systemd service, but systemd does not run here: stop '"
+                    + command + "' where it was started, for example with 'docker compose stop'");
+        }
+        if (!ServiceUser.isRoot()) {
+            throw new CommandFailure("--no-service needs root: run it with sudo");
+        }
+    }
+
     /**
      * Refuses before anything is read or changed. Returns the script.
      *
@@ -48,7 +63,7 @@ public record Unit(String name, Path proxyFile) {
         if (!OperatingSystem.isLinux()) {
             throw new CommandFailure("--service works only on Linux: leave it out, and keep the command running");
         }
-        if (!Files.isDirectory(Path.of("/run/systemd/system"))) {
+        if (!isSystemdRunning()) {
             throw new CommandFailure("--service needs systemd, which does not run here: leave it out, and let your"
                     + " service manager run '" + Launcher.typed() + " " + command + "'");
         }

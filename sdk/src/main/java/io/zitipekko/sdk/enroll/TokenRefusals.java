@@ -41,7 +41,8 @@ public final class TokenRefusals {
     /** A controller has one code for all tokens that it does not know. */
     public static Refusal explained(Refusal refusal) {
         return refusal.code().equals("INVALID_ENROLLMENT_TOKEN")
-                ? refusal.withMessage("the token is not valid: it was used, replaced or revoked. Request a new one")
+                ? refusal.withMessage("the token is not valid: it was used, replaced or revoked. Request a new one."
+                        + " Several machines need a key from 'invite --uses'")
                 : refusal;
     }
 }

@@ -14,6 +14,9 @@ public record OwnerLimit(String option) {
     public static final OwnerLimit TARGET = new OwnerLimit("--allow-target");
     public static final OwnerLimit SSH = new OwnerLimit("--allow-ssh");
 
+    /** Ends each advice to set {@link #TARGET}, because a controller cannot tell a pod from a machine. */
+    public static final String TARGET_IN_CHART = "In the Helm chart, set tunneler.allowTargets";
+
     /** Empty for any other failure, even if it quotes an option. */
     public static Optional<OwnerLimit> in(String refusal) {
         return Stream.of(RefusalCode.OUTSIDE_LIMITS, RefusalCode.HOSTS_NOTHING, RefusalCode.MALFORMED_TARGET)

@@ -15,6 +15,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -41,6 +42,10 @@ public final class NetworkRestore {
         Path target = folder.toAbsolutePath().normalize();
         MinimalConfigs.requireUsable(target);
         try {
+            if (attributes(archive).isDirectory()) {
+                throw new NodeException(archive + " is a folder (expected: an archive from 'controller backup')."
+                        + " A backup that is a folder takes the place of the stopped controller's data directory");
+            }
             // The root of a new file system has this folder.
             if (Files.exists(target) && list(target).stream().anyMatch(path -> !path.endsWith("lost+found"))) {
                 throw new NodeException(target
@@ -73,9 +78,12 @@ public final class NetworkRestore {
      */
     public static <T> T withData(Path backup, PrivateKeys keys, Function<Path, T> work) {
         try {
-            if (!isArchive(backup) && !PrivateKeys.isEncrypted(backup) && !isZip(backup)) {
+            if (attributes(backup).isDirectory()) {
                 // A server's home has the data directory beside its config files.
-                return work.apply(Files.isDirectory(backup) && !StoreFolder.holdsLog(backup) ? dataIn(backup) : backup);
+                return work.apply(StoreFolder.holdsLog(backup) ? backup : dataIn(backup));
+            }
+            if (!isArchive(backup) && !PrivateKeys.isEncrypted(backup) && !isZip(backup)) {
+                return work.apply(backup);
             }
             try (WorkFolder folder =
                     new WorkFolder(Path.of(System.getProperty("java.io.tmpdir")), "ziti-pekko-backup")) {
@@ -109,15 +117,21 @@ public final class NetworkRestore {
         }
     }
 
+    /** Refuses what is missing, and what can be read only once. */
+    private static BasicFileAttributes attributes(Path backup) throws IOException {
+        BasicFileAttributes attributes = Files.readAttributes(backup, BasicFileAttributes.class);
+        if (attributes.isOther()) {
+            throw new NodeException(backup + " is a pipe or a device: save the backup as a file, and pass that");
+        }
+        return attributes;
+    }
+
     private static Path dataIn(Path folder) throws IOException {
         return list(folder).stream().filter(StoreFolder::holdsLog).findFirst().orElse(folder);
     }
 
     /** An archive that {@code age} has decrypted may have any name. */
     private static boolean isZip(Path file) throws IOException {
-        if (!Files.isRegularFile(file)) {
-            return false;
-        }
         try (InputStream in = Files.newInputStream(file)) {
             return new String(in.readNBytes(2), StandardCharsets.ISO_8859_1).equals("PK");
         }

@@ -288,7 +288,7 @@ class ServerIT {
         String token = invite("alice --role staff");
         assertThat(cli.refusal("up", replaced, "--home", machine("laptop")))
                 .matches(
-                        "ziti-pekko: the token is not valid: it was used.*\\(enrollment at localhost:\\d+: HTTP 400 INVALID_ENROLLMENT_TOKEN\\)\\R")
+                        "ziti-pekko: the token is not valid: it was used.*'invite --uses'.*\\(enrollment at localhost:\\d+: HTTP 400 INVALID_ENROLLMENT_TOKEN\\)\\R")
                 .doesNotContain(replaced);
 
         Path mail =
@@ -595,6 +595,14 @@ class ServerIT {
             int port = lan.socket().getLocalPort();
             run("expose", "nas", "--on", "office", "--to", "127.0.0.1:" + port, "--allow", "router1");
             awaitExplained("FAILED +host +host 'office' refuses: .*--no-host");
+            invite("--person nora");
+            run("expose", "nas", "--add", "--allow", "person:nora");
+            run("expose", "printer", "--on", "office", "--to", "printer.lan:" + port, "--allow", "person:nora");
+            assertThat(cli.attempt("explain", "person:nora", "nas").out())
+                    .as("for a person whose device has not enrolled")
+                    .containsPattern("host 'office' refuses: .*--no-host")
+                    .doesNotContain("they may dial");
+            run("unexpose", "printer");
             for (String binding : List.of("transport", "edge_transport")) {
                 run("fabric", "create", "terminator", "nas", "office", "tcp:127.0.0.1:" + port, "--binding", binding);
                 awaitExplained("FAILED +target .*--no-host");
@@ -605,6 +613,7 @@ class ServerIT {
                                 .asText());
             }
             run("unexpose", "nas");
+            run("delete", "person", "nora");
             lan.configureBlocking(false);
             assertThat(lan.accept()).isNull();
         } finally {
@@ -714,6 +723,16 @@ class ServerIT {
                                 folder.resolve("whole").toString())
                         .lines())
                 .hasSize(1);
+        assertThat(cli.attempt("controller", "compare", archive.toString(), encrypted, key)
+                        .err())
+                .doesNotContain("warning");
+        assertThat(cli.attempt(
+                                "controller",
+                                "compare",
+                                archive.toString(),
+                                folder.resolve("whole").toString())
+                        .err())
+                .contains("warning: this list may miss revocations", "has not run yet");
     }
 
     @Test

@@ -422,8 +422,15 @@ public final class Diagnosis {
         }
         if (Step.Result.of(steps) != Step.Result.OK) {
             web.ifPresent(last -> add(steps, () -> last));
-            return CompletableFuture.completedStage(
-                    new Answer(withOtherWays(steps, asking.apply(people.standIn())), Map.of()));
+            // A host's limits keep it from hosting, whoever asks.
+            return service(view, question)
+                    .map(service -> new LimitSteps(view, fabric, identities, question, service)
+                            .correct(
+                                    steps,
+                                    new PolicySteps(view, fabric, service, lastHost(view, service), clock.instant()),
+                                    Optional.empty()))
+                    .orElse(CompletableFuture.completedStage(null))
+                    .thenApply(done -> new Answer(withOtherWays(steps, asking.apply(people.standIn())), Map.of()));
         }
         return walk(question).thenApply(answer -> {
             steps.addAll(answer.steps());

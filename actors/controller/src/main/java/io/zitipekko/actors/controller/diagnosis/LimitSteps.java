@@ -75,7 +75,8 @@ record LimitSteps(
     private static String advice(String whose, String option) {
         return "Only the owner of " + whose + " machine can allow it, by restarting its tunneler or router with "
                 + option
-                + ". That option replaces the former list, so repeat the values that 'ziti-pekko status' shows there.";
+                + ". That option replaces the former list, so repeat the values that 'ziti-pekko status' shows there."
+                + (option.equals(TARGET) ? " " + OwnerLimit.TARGET_IN_CHART + "." : "");
     }
 
     /** Replaces the last step if the host's limits are the cause of a failure, or may become one. */

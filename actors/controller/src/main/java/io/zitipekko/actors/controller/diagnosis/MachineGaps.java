@@ -7,6 +7,7 @@ import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.bodies.GapsBody.Gap;
+import io.zitipekko.transport.control.OwnerLimit;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -61,10 +62,10 @@ final class MachineGaps {
                             (hosts, key) -> known = Stream.concat(
                                             Stream.of(hosts)
                                                     .filter(names -> !names.isEmpty())
-                                                    .map(
-                                                            names -> Kind.TARGETS.gap(
-                                                                    "are not limited at the hosts " + names
-                                                                            + ", so the controllers can reach their LANs: run 'up --allow-target HOST:PORT' there")),
+                                                    .map(names ->
+                                                            Kind.TARGETS.gap("are not limited at the hosts " + names
+                                                                    + ", so the controllers can reach their LANs: run 'up --allow-target HOST:PORT' there. "
+                                                                    + OwnerLimit.TARGET_IN_CHART)),
                                             key.stream()
                                                     .map(file -> Kind.ROOT.gap(
                                                             "CA's key is on this server, though no node needs it: move "

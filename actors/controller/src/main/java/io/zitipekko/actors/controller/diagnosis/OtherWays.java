@@ -95,6 +95,10 @@ final class OtherWays {
                     .orElse(fault);
         }
         Overlap overlap = way.get();
+        if (!overlap.certain() && (fault.kind() == Step.Kind.HOST || fault.kind() == Step.Kind.TARGET)) {
+            // They may dial the service itself, so a guess about another one says nothing new.
+            return fault;
+        }
         String other = Names.quoted(overlap.wider().name());
         Map<String, String> details = new HashMap<>(fault.details());
         details.put(
