@@ -113,11 +113,11 @@ class ServiceZonesTest {
         ServiceZones withBoth = new ServiceZones(() -> both, service -> Flow.create(), address -> false);
         ServiceZones withOne = new ServiceZones(() -> away, service -> Flow.create(), address -> false);
 
-        assertThat(shown(withBoth.of("db.eu.corp"))).isEqualTo("eu EXISTENCE");
+        assertThat(shown(withBoth.of("db.eu.corp"))).isEqualTo("eu@work EXISTENCE");
         assertThat(withBoth.standsIn("db.corp", "db.eu.corp")).isFalse();
         assertThat(withBoth.standsIn("db.eu.corp", "db.corp")).isFalse();
         assertThat(shown(withOne.of("db.eu.corp"))).isEqualTo("none");
-        assertThat(shown(withOne.of("db.corp"))).isEqualTo("all EXISTENCE");
+        assertThat(shown(withOne.of("db.corp"))).isEqualTo("all@other EXISTENCE");
     }
 
     @Test
