@@ -50,7 +50,7 @@ public final class SessionKeeper {
 
     private volatile @Nullable CompletionStage<Void> closing;
 
-    /** @param onNewSession called after each log-in, before any caller gets the session */
+    /** @param onNewSession called after each login, before any caller gets the session */
     public SessionKeeper(
             ActorSystem system,
             ControllerClient client,
@@ -160,7 +160,7 @@ public final class SessionKeeper {
     }
 
     /**
-     * The last refused log-in, while a further one would only lock the identity or ask an absent user again. Whoever acts
+     * The last refused login, while a further one would only lock the identity or ask an absent user again. Whoever acts
      * without a call of the application then does not ask for a session.
      */
     public Optional<LoginException> refusal() {
@@ -220,7 +220,7 @@ public final class SessionKeeper {
     }
 
     /**
-     * Ends the API session at the controller and stops all renewals. The session of a log-in that is under way ends,
+     * Ends the API session at the controller and stops all renewals. The session of a login that is under way ends,
      * too. Completes after two seconds at the latest; the calls then go on in the background. Idempotent.
      */
     public synchronized CompletionStage<Void> close() {

@@ -169,7 +169,7 @@ final class SessionRefresher extends AbstractBehavior<SessionRefresher.Command> 
         return state instanceof InForce || state instanceof Renewing ? state.last() : null;
     }
 
-    /** Renews the last session if possible, because a renewal needs no one-time password and no external token. */
+    /** Renews the last session if possible, because a renewal needs no TOTP code and no external token. */
     private void logIn() {
         Optional<LoginException> refused = shared.refusal().inForce();
         if (refused.isPresent()) {
