@@ -50,7 +50,7 @@ final class NetworkMemory {
             stored = file.isPresent() ? file.get().read() : stored;
         } catch (IOException e) {
             LOG.warn(
-                    "cannot read which network has which name: {}. In several networks, no name then leads anywhere: {}",
+                    "cannot read which network has which name: {}. In several networks, no name then leads to a service, and the local DNS server may answer for it: {}",
                     Explanation.of(e),
                     Owners.REPAIR);
             networks.loseRecord(file.orElseThrow().path().toString());

@@ -19,6 +19,7 @@ import io.zitipekko.sdk.dial.OutgoingConnection;
 import io.zitipekko.sdk.dial.RouteTrace;
 import io.zitipekko.transport.direct.PathReport;
 import io.zitipekko.transport.text.ProgramName;
+import io.zitipekko.transport.text.RefusalCode;
 import io.zitipekko.transport.text.RefusalText;
 import io.zitipekko.transport.tls.TlsPorts;
 import io.zitipekko.transport.verified.VerifiedPeer;
@@ -194,9 +195,11 @@ public final class TrialDial {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         boolean verified;
         try (RouteTrace trace = Foreground.await(choice.dial(ziti, service).exceptionally(failure -> {
+            String reason = ZitiException.reasonOf(failure);
             throw new CommandFailure(
-                    NetworkText.of(ZitiException.reasonOf(failure)) + ": '" + ProgramName.typed()
-                            + " explain' finds the cause",
+                    RefusalCode.NOT_SENT.isIn(reason)
+                            ? "the client chooses the server's address or port: name one with --address HOST:PORT"
+                            : NetworkText.of(reason) + ": '" + ProgramName.typed() + " explain' finds the cause",
                     failure);
         }))) {
             // The first round would also measure the loading of classes.

@@ -307,6 +307,7 @@ final class SubnetIT {
         assertThat(cli.attempt("explain", "-i", FILES.get("bob"), "cut").out())
                 .contains("name one with --address")
                 .doesNotContain("FAILED");
+        assertThat(cli.attempt("ping", "-i", FILES.get("bob"), "cut").err()).contains("name one with --address");
     }
 
     @Test

@@ -174,8 +174,16 @@ record LimitSteps(
                                                 "A person's device hosts only what its owner allows. Host it on a server, or let the owner run:",
                                                 allowingTarget(view, service))
                                         : blocked)
-                                .ifPresent(blocked -> steps.set(steps.size() - 1, blocked))))
+                                .ifPresent(blocked -> steps.set(steps.size() - 1, corrected(last, blocked)))))
                 .orElse(CompletableFuture.completedStage(null));
+    }
+
+    /** Where the client chooses the server and has named none, a host's refusal concerns only some dials. */
+    static Step corrected(Step last, Step blocked) {
+        String some = "some dials fail: ";
+        return last.details().containsKey(Step.NEEDS)
+                ? doubted(last, some + blocked.text(), some + blocked.ownText()).fix(blocked.advice())
+                : blocked;
     }
 
     /** The identity itself learns this from its own tunneler. */

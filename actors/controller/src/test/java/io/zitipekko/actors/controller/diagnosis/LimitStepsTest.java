@@ -3,6 +3,7 @@ package io.zitipekko.actors.controller.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,5 +36,18 @@ final class LimitStepsTest {
 
         assertThat(step.result()).isEqualTo(result);
         assertThat(step.redacted().text()).contains(words);
+    }
+
+    @Test
+    void oneRefusedNameDoesNotFailAZone() {
+        Step blocked = Step.Kind.TARGET.failed("host 'gateway' refuses");
+        Step untried = Step.Kind.TARGET.unknown("not tried");
+
+        Step ofZone = LimitSteps.corrected(untried.with(Map.of(Step.NEEDS, "address")), blocked);
+
+        assertThat(ofZone.result()).isEqualTo(Step.Result.UNKNOWN);
+        assertThat(ofZone.text()).endsWith("some dials fail: host 'gateway' refuses");
+        assertThat(ofZone.details()).containsKey(Step.NEEDS);
+        assertThat(LimitSteps.corrected(untried, blocked)).isEqualTo(blocked);
     }
 }
