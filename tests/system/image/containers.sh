@@ -141,8 +141,8 @@ await "the laptop reaches the shop" reaches_shop
 say "Compose: files move in and out, and the root key goes offline"
 ziti export >network.yaml
 compose exec -T server sh -c 'umask 077; cat >network.yaml' <network.yaml
-ziti apply network.yaml --dry-run
-compose exec -T server ziti-pekko apply /dev/stdin --dry-run <network.yaml
+ziti plan network.yaml
+compose exec -T server ziti-pekko plan /dev/stdin <network.yaml
 keys=ziti-pekko-server/pki/root-ca
 compose exec -T server tar c -C $keys keys >root-key.tar </dev/null
 compose exec -T server rm -r $keys/keys </dev/null
