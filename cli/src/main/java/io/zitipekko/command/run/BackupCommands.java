@@ -195,12 +195,14 @@ final class BackupCommands {
                                                     : "server --home",
                                             home.folder())
                                     : command("controller run", file)));
-            if (home.exists() && OperatingSystem.isLinux() && ServerUnit.home().isEmpty()) {
-                Invocation.out()
-                        .println(
-                                Unit.isSystemdRunning()
-                                        ? "add --service to run it under systemd"
-                                        : "if a container runs it, start that instead: docker compose up --wait");
+            if (!home.exists() || !OperatingSystem.isLinux()) {
+                return;
+            }
+            // The image has the usual home too, so only systemd tells the two apart.
+            if (!Unit.isSystemdRunning()) {
+                Invocation.out().println("if a container runs it, start that instead: docker compose up --wait");
+            } else if (ServerUnit.home().isEmpty()) {
+                Invocation.out().println("add --service to run it under systemd");
             }
         }
 
