@@ -55,12 +55,13 @@ record ServerService(ServerHome home) {
 
             @Override
             public SystemProgram.Result setUp(Rollback rollback) throws IOException {
+                // A restored home is still root's, and the service's user reads its files.
+                takeOver();
                 for (Path file : List.of(home.controllerFile(), home.routerFile())) {
                     if (Files.exists(file)) {
                         ServerUnit.USER.keep(file, rollback);
                     }
                 }
-                takeOver();
                 return user.captured(parsed, words -> words.stream()
                         .map(word -> word.matches("--service(=true)?") ? STEP + "=" + Step.SETUP : word)
                         .toList());
