@@ -75,6 +75,8 @@ final class ExplainIT {
 
     private static MiniOverlay overlay;
     private static Commands cli;
+    private static int admins;
+    private static String admin;
     private static LocalNetwork network;
     private static ManagementClient api;
     private static ActorSystem<Void> system;
@@ -148,8 +150,17 @@ final class ExplainIT {
         overlay.close();
     }
 
+    /** Each test has its own administrator, because one alone would use up its trial connections on a fast machine. */
     @BeforeEach
     void works() {
+        admin = "admin-" + ++admins;
+        network.enrollIdentity(admin);
+        api.patch(
+                "identities",
+                api.resolve("identities", admin),
+                JSON.createObjectNode().put("isAdmin", true));
+        cli = new Commands(folder.resolve(admin));
+        run("edge", "login", "--file", network.home().identityFile(admin).toString());
         explainUntil(ExplainIT::networkHolds);
     }
 
@@ -308,10 +319,10 @@ final class ExplainIT {
                 .doesNotContain("does not end");
         CompletableFuture<Done> laptop = connectNewDevice("gil", "visitors");
         assertThat(say("explain", "gil", "db").text())
-                .containsPattern("a grant by 'Default Admin' lets .* until .*Z: incident.+412")
+                .containsPattern("a grant by '" + admin + "' lets .* until .*Z: incident.+412")
                 .contains("accepted a trial connection");
         assertThat(say("list", "grants").text())
-                .containsPattern("person:gil +db +active .* Default Admin +incident.+412");
+                .containsPattern("person:gil +db +active .* " + admin + " +incident.+412");
         run("grant", "gil", "db", "--extend", "1d");
         assertThat(cli.refusal("grant", "gil", "db", "--extend", "1s")).contains("within 90 days");
         assertThat(laptop).isNotDone();
