@@ -26,6 +26,8 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
@@ -37,6 +39,7 @@ public final class Browser implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String ELEMENT = "element-6066-11e4-a52e-4f735466cecf";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Set<String> NOT_ON_THE_PAGE = Set.of("no such element", "stale element reference");
 
     /** Without these, Chromium calls its makers at each start. */
     private static final List<String> FLAGS = List.of(
@@ -48,6 +51,15 @@ public final class Browser implements AutoCloseable {
             "--disable-component-update",
             "--disable-sync",
             "--window-size=900,760");
+
+    /** The browser has not carried out the command. */
+    private static final class MissingElementException extends IllegalStateException {
+        private static final long serialVersionUID = 1;
+
+        MissingElementException(String message) {
+            super(message);
+        }
+    }
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final TemporaryFolder profile = TemporaryFolder.create("ziti-pekko-browser-");
@@ -107,8 +119,11 @@ public final class Browser implements AutoCloseable {
             HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
             JsonNode value = JSON.readTree(answer.body()).path("value");
             if (answer.statusCode() != 200) {
-                throw new IllegalStateException(
-                        method + " " + uri + ": " + value.path("message").asText());
+                String message =
+                        method + " " + uri + ": " + value.path("message").asText();
+                throw NOT_ON_THE_PAGE.contains(value.path("error").asText())
+                        ? new MissingElementException(message)
+                        : new IllegalStateException(message);
             }
             return value;
         } catch (IOException e) {
@@ -149,23 +164,33 @@ public final class Browser implements AutoCloseable {
                 + send("POST", session + "/element", wanted).path(ELEMENT).asText();
     }
 
+    /** Waits for the element, because a page is drawn a moment after the click that leads to it, and each poll may replace its parts. */
+    private JsonNode at(String selector, Function<String, JsonNode> command) {
+        return await("'" + selector + "' in the browser")
+                .atMost(PATIENCE)
+                .pollDelay(Duration.ZERO)
+                .ignoreExceptionsInstanceOf(MissingElementException.class)
+                .until(() -> command.apply(element(selector)), done -> true);
+    }
+
     /** Replaces the text of a field. */
     void fill(String selector, String text) {
-        String field = element(selector);
-        send("POST", field + "/clear");
-        send("POST", session + field + "/value", JSON.createObjectNode().put("text", text));
+        at(selector, field -> send("POST", field + "/clear"));
+        press(selector, text);
     }
 
     void click(String selector) {
-        send("POST", element(selector) + "/click");
+        at(selector, element -> send("POST", element + "/click"));
     }
 
     /** Types keys at an element, such as {@link #ENTER}. */
     void press(String selector, String keys) {
-        send(
-                "POST",
-                session + element(selector) + "/value",
-                JSON.createObjectNode().put("text", keys));
+        at(
+                selector,
+                element -> send(
+                        "POST",
+                        session + element + "/value",
+                        JSON.createObjectNode().put("text", keys)));
     }
 
     /** Runs the body of a function in the page, and returns its result. */
@@ -183,7 +208,7 @@ public final class Browser implements AutoCloseable {
 
     /** The value of a field. */
     String value(String selector) {
-        return send("GET", element(selector) + "/property/value").asText();
+        return at(selector, field -> send("GET", field + "/property/value")).asText();
     }
 
     /** Waits until the page shows this text, and returns the whole text of the page. */
