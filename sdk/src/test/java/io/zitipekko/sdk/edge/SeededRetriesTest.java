@@ -15,10 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Crowds with the real {@link RouterPath}, {@link RouterReturn} and {@link BusyServer} at a server of limited capacity, in simulated time. */
+@Tag("slow")
 class SeededRetriesTest {
     private static final long SECOND = 1_000_000_000L;
     /** The seconds that the router needs for a crowd's handshakes. */

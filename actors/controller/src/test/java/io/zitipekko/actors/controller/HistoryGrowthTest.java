@@ -23,10 +23,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The measure of work is the memory that the writer allocates, because that does not depend on the machine's load. */
+@Tag("slow")
 class HistoryGrowthTest {
     /** A record names up to 200 identities, so both sizes have more. */
     private static final int IDENTITIES = 210;

@@ -27,9 +27,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The measure of work is the memory that a plan allocates, because that does not depend on the machine's load. */
+@Tag("slow")
 class PlanGrowthTest {
     private static final int PEOPLE = 300;
     private static final int SERVICES = 30;

@@ -42,6 +42,7 @@ import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ServiceSubscriptionsTest {
@@ -314,6 +315,7 @@ class ServiceSubscriptionsTest {
     }
 
     @Test
+    @Tag("slow")
     void aChangeForManyIsSpreadAndOneForAPersonDoesNotWaitForIt() throws Exception {
         change(11, event().setIdentity(DataState.Identity.newBuilder().setId("bob")));
         BlockingQueue<Message> bob = ourSdk("bob");
