@@ -3,6 +3,7 @@ package io.zitipekko.actors.controller.enrollment;
 import static io.zitipekko.actors.controller.session.SessionWorld.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.ECKey;
@@ -124,6 +125,9 @@ class JobEnrollmentsTest {
     }
 
     private static void assertRefused(String rule, String token, String reason) {
+        // After the end of a job, the controller writes its revocation's expiry in the background.
+        await().until(() ->
+                FIRST.model.view().all(Revocations.TYPE).stream().allMatch(each -> each.expiresAt() != null));
         long before = FIRST.model.view().index();
 
         assertThatThrownBy(join(FIRST, rule, token)::join)
