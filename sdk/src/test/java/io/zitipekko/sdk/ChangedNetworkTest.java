@@ -254,21 +254,44 @@ class ChangedNetworkTest {
 
     @Test
     void thePausesThatGrewInAnOutageDoNotDelayABindThatTheRouterRefusesAtFirst() throws Exception {
-        Duration hour = Duration.ofHours(1);
-        ZitiOptions doubling = new ZitiOptions(hour, hour, hour, hour, Duration.ofMillis(1), hour);
-        contexts.add(get(ZitiContext.connect(kit.system(), keys.clientFile(controller.uri()), doubling)));
         ServiceBinding binding =
-                get(contexts.get(0).bind("echo").to(Sink.ignore()).run(kit.system()));
+                get(withDoublingPauses().bind("echo").to(Sink.ignore()).run(kit.system()));
         router.isDown = true;
         router.channels.forEach(channel -> channel.close("the router restarts"));
+
+        startTheRouterAfterLongPauses();
+
+        eventually(() -> router.bindRefusals.isEmpty() && !binding.routers().isEmpty());
+    }
+
+    /** No channel was lost here, so only the host's own retry can find the router. */
+    @Test
+    void thePausesThatGrewBeforeARoutersStartDoNotDelayABindThatItRefusesAtFirst() throws Exception {
+        router.isDown = true;
+        withDoublingPauses()
+                .bind("echo", BindOptions.DEFAULTS.withKeepsTrying(true))
+                .to(Sink.ignore())
+                .run(kit.system());
+
+        startTheRouterAfterLongPauses();
+
+        eventually(() -> router.bindRefusals.isEmpty() && router.hosts.containsKey("echo"));
+    }
+
+    private ZitiContext withDoublingPauses() throws Exception {
+        Duration hour = Duration.ofHours(1);
+        ZitiOptions doubling = new ZitiOptions(hour, hour, hour, hour, Duration.ofMillis(1), hour);
+        ZitiContext context = get(ZitiContext.connect(kit.system(), keys.clientFile(controller.uri()), doubling));
+        contexts.add(context);
+        return context;
+    }
+
+    private void startTheRouterAfterLongPauses() {
         eventually(() -> router.hellos.size() > 13);
         StructuredError starting =
                 StructuredError.of(EdgeErrorCode.INTERNAL, RetryHint.DEFAULT, "no controller available");
         router.bindRefusals.addAll(Collections.nCopies(9, starting));
-
         router.isDown = false;
-
-        eventually(() -> router.bindRefusals.isEmpty() && !binding.routers().isEmpty());
     }
 
     @Test

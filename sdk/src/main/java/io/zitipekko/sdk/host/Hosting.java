@@ -107,6 +107,9 @@ final class Hosting extends AbstractBehavior<Hosting.Command> {
     private final RouterListeners listeners;
     private final Backoff retries;
 
+    /** A router that has just started refuses binds for a moment. The pauses that grew while it was away do not fit that. */
+    private final Backoff refusals;
+
     /** The pauses between reviews while there are too few routers. Most routers that restart return soon. */
     private final Backoff searches = new Backoff(
             Backoff.Policy.doubling(Duration.ofSeconds(1), REVIEW_EVERY).with(Backoff.Jitter.SHORTEN));
@@ -147,6 +150,7 @@ final class Hosting extends AbstractBehavior<Hosting.Command> {
         this.options = options;
         this.listeners = new RouterListeners(options.maxRouters());
         this.retries = new Backoff(retries);
+        this.refusals = new Backoff(retries);
         ActorRef<Command> self = context.getSelf();
         this.stopWatchingPaths = login.channels().listen(new PathListener() {
             @Override
@@ -226,10 +230,14 @@ final class Hosting extends AbstractBehavior<Hosting.Command> {
                 : failed(outcome.failure());
     }
 
-    /** A router that has just started refuses binds for a moment. The pauses that grew while it was away do not fit that. */
+    private void resetPauses() {
+        retries.reset();
+        refusals.reset();
+    }
+
     private Behavior<Command> onPathChanged() {
         if (state == State.BACKING_OFF) {
-            retries.reset();
+            resetPauses();
             retryAfter(State.BACKING_OFF, retries.next());
         }
         return rebind();
@@ -284,7 +292,7 @@ final class Hosting extends AbstractBehavior<Hosting.Command> {
         if (!bound.options().equals(options)) {
             listener.update(options);
         }
-        retries.reset();
+        resetPauses();
         experience.remove(Experience.LACKS_CODE);
         LogLine.debug(LOG)
                 .serviceName(service)
@@ -415,7 +423,7 @@ final class Hosting extends AbstractBehavior<Hosting.Command> {
                     LogLine.warn(LOG).serviceName(service)::log,
                     "service '" + service + "' is not hosted, retrying: " + Explanation.of(failure));
         }
-        return retryAfter(State.BACKING_OFF, retries.next());
+        return retryAfter(State.BACKING_OFF, (code(failure).isPresent() ? refusals : retries).next());
     }
 
     private Behavior<Command> retryAfter(State waiting, Duration pause) {
