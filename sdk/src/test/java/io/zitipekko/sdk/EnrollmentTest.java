@@ -56,6 +56,14 @@ class EnrollmentTest {
     }
 
     @Test
+    void aUsedOneTimeTokenIsRefusedWithAdvice() throws Exception {
+        String token = controller.enrollmentToken("ott", keys.serverKeys.getPrivate(), later);
+        controller.isEnrolled = true;
+
+        assertThatThrownBy(() -> Enrollment.withOneTimeToken(token)).hasMessageContaining("Request a new one");
+    }
+
+    @Test
     void aPasswordEnrollmentKeepsNoPassword() throws Exception {
         String token = controller.enrollmentToken("updb", keys.serverKeys.getPrivate(), later);
 

@@ -203,7 +203,10 @@ final class FakeController implements AutoCloseable {
                 } else if (provider.hasSecondToken(exchange)) {
                     issue(exchange, JSON.readTree(body).path("clientCsr").asText(""));
                 } else {
-                    reply(exchange, 401, "{\"error\":{\"code\":\"INVALID_AUTH\",\"message\":\"nobody vouches\"}}");
+                    reply(
+                            exchange,
+                            400,
+                            "{\"error\":{\"code\":\"INVALID_ENROLLMENT_TOKEN\",\"message\":\"nobody vouches\"}}");
                 }
             }
             case "POST /authenticate" -> authenticate(exchange, body);
@@ -393,7 +396,7 @@ final class FakeController implements AutoCloseable {
 
     private void enroll(HttpExchange exchange, String body) throws Exception {
         String query = exchange.getRequestURI().getQuery();
-        if (!query.contains("token=one-time-secret")) {
+        if (isEnrolled || !query.contains("token=one-time-secret")) {
             reply(exchange, 400, "{\"error\":{\"code\":\"INVALID_ENROLLMENT_TOKEN\",\"message\":\"used\"}}");
         } else if (query.contains("method=ott")) {
             issue(exchange, body);

@@ -402,8 +402,9 @@ public final class Enrollment {
         HttpAnswer response = send(tls, "POST", uri, headers, body);
         JsonNode answer = json(response.body());
         if (response.status() != 200 || answer == null) {
-            Refusal refusal =
-                    TokenRefusals.explained(Refusal.of(response.status(), JsonText.orMissing(response.body())));
+            Refusal given = Refusal.of(response.status(), JsonText.orMissing(response.body()));
+            // The controller itself says why it refuses a provider's token.
+            Refusal refusal = proofs.isEmpty() ? TokenRefusals.explained(given) : given;
             throw new RefusedException(refusal.code(), refusal.text("enrollment at " + uri.getAuthority()));
         }
         return answer.path("data");

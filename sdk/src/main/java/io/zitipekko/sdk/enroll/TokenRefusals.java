@@ -38,7 +38,7 @@ public final class TokenRefusals {
         };
     }
 
-    /** A controller has one code for all tokens that it does not know. */
+    /** A controller has one code for all one-time tokens that it does not know. */
     public static Refusal explained(Refusal refusal) {
         return refusal.code().equals("INVALID_ENROLLMENT_TOKEN")
                 ? refusal.withMessage("the token is not valid: it was used, replaced or revoked. Request a new one."
