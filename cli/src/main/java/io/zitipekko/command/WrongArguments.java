@@ -1,6 +1,7 @@
 package io.zitipekko.command;
 
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.text.SimilarNames;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -63,9 +64,16 @@ final class WrongArguments implements IParameterExceptionHandler {
                             || !command.getCommandSpec().positionalParameters().isEmpty()
                     ? "too many arguments: " + String.join(", ", others) + " (quote values that contain spaces)"
                     : "unknown command " + others.get(0)
-                            + (OPENZITI.contains(path(command).split(" ")[0]) ? ELSEWHERE : "");
+                            + advice(e.getUnmatched().get(0), command);
         }
         return "unknown option " + String.join(", ", options) + DASHED;
+    }
+
+    private static String advice(String unknown, CommandLine parent) {
+        List<String> meant = SimilarNames.of(unknown, parent.getSubcommands().keySet());
+        return meant.isEmpty() && OPENZITI.contains(path(parent).split(" ")[0])
+                ? ELSEWHERE
+                : SimilarNames.question(meant);
     }
 
     /** The option without an attached value, as in {@code --password=secret} and {@code -psecret}. */

@@ -68,7 +68,18 @@ final class ProxiedService {
         ServicePort port = found instanceof Resolution.Leads leads
                 ? leads.port()
                 : new ServicePort(name, forward.bind(), Optional.empty());
-        announce(Foreground.await(opener.apply(port)), found instanceof Resolution.Leads);
+        announce(listen(port), found instanceof Resolution.Leads);
+    }
+
+    private OpenPort listen(ServicePort port) {
+        try {
+            return Foreground.await(opener.apply(port));
+        } catch (CommandFailure e) {
+            throw new CommandFailure(
+                    "service " + NetworkName.of(name) + " cannot have port "
+                            + forward.bind().port() + ": " + e.getMessage(),
+                    e);
+        }
     }
 
     private String refusal(Resolution.Unusable unusable) {

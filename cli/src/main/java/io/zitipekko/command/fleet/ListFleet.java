@@ -43,9 +43,10 @@ final class ListFleet implements Runnable {
             throw new CommandFailure(
                     "--actor-cluster lists the members of all fleets: leave out it or '" + fleet + "'");
         }
-        ManagementClient client = SavedLogin.load().client();
+        SavedLogin login = SavedLogin.load();
+        ManagementClient client = login.client();
         if (actorCluster) {
-            listActorCluster(client);
+            listActorCluster(client, login.url());
             return;
         }
         JsonNode answer = client.fabric(
@@ -62,7 +63,7 @@ final class ListFleet implements Runnable {
         }
     }
 
-    private void listActorCluster(ManagementClient client) {
+    private void listActorCluster(ManagementClient client, String url) {
         JsonNode members = client.fabric("GET", "actor-cluster", null);
         if (json.isRequested()) {
             json.printData(members);
@@ -70,7 +71,7 @@ final class ListFleet implements Runnable {
             printActorCluster(members);
         }
         if (members.isEmpty()) {
-            Invocation.err().println("this controller is in no actor cluster: see 'server --fleet-port'");
+            Invocation.err().println("the controller at " + url + " is in no actor cluster: see 'server --fleet-port'");
         }
     }
 

@@ -64,6 +64,8 @@ final class PlanOutput {
             out.accept("Verification is disabled by identities that 'up' has not enrolled:");
             printEffect(report.lifted(), "! %s may %s %s without proof", out);
             printEffect(report.liftedByGrants(), "! %s may %s %s without proof, until a grant ends", out);
+            out.accept(
+                    "  That is usual for SDK programs and OpenZiti's apps. See 'Verified connections' in the manual.");
             out.accept("");
         }
     }

@@ -82,6 +82,8 @@ final class TunnelerIT {
 
                     assertThat(socket.getInputStream().read()).isEqualTo('a');
                 }
+                assertThat(overlay.commands().refusal("proxy", "web:" + port, "-i", file))
+                        .contains("service web cannot have port " + port + ": the port is already in use");
             }
         } finally {
             threads.shutdownNow();

@@ -107,6 +107,12 @@ class MainIT {
     }
 
     @Test
+    void aMistypedCommandGetsASuggestion() {
+        assertThat(refused("fabric", "fleet", "lst")).contains("unknown command 'lst'. Did you mean 'list'?");
+        assertThat(refused("exopse")).contains("Did you mean 'expose'?");
+    }
+
+    @Test
     void anUnknownCommandMayBeOneOfOpenZitisCommandLine() {
         assertThat(refused("ops", "db", "compact"))
                 .contains("unknown command 'db';")

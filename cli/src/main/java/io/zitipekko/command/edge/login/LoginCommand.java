@@ -4,6 +4,7 @@ import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.TerminalText;
 import java.nio.file.Path;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,10 +37,14 @@ public class LoginCommand implements Runnable {
         Path file = LoginFiles.of(name);
         LoginFlags.Session session = flags.logIn(host);
         SavedLogin login = session.login().withOthers();
+        Optional<String> replaced = login.otherNetworkInItsFile();
         (readOnly ? login.asReadOnly() : login).save();
         Invocation.out()
                 .println("logged in to " + login.url() + TerminalText.line(session.about())
                         + (readOnly ? ", read-only" : "") + "; session saved in " + file);
+        replaced.ifPresent(url -> Invocation.err()
+                .println("this replaces the login to another network, at " + TerminalText.line(url)
+                        + ". To keep several logins, name each with -i NAME"));
         if (!name.equals(LoginFiles.current())) {
             Invocation.out()
                     .println("to use it, add '-i " + name + "' to a command, or run '" + Launcher.typed()

@@ -44,6 +44,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -157,7 +158,31 @@ public record SavedLogin(
         return true;
     }
 
+    /** The address of the login that saving this one would replace, if that is for another network. */
+    Optional<String> otherNetworkInItsFile() {
+        return ifReadable(file, saved -> !saved.sharesCaWith(caPem)).map(SavedLogin::url);
+    }
+
+    /** Logging in is how the user replaces a broken file, so that counts as none, like a missing one. */
+    private static Optional<SavedLogin> ifReadable(Path file, Predicate<SavedLogin> wanted) {
+        try {
+            return Optional.of(read(file)).filter(wanted);
+        } catch (CommandFailure | InvalidIdentityException e) {
+            LOG.debug("skipped the login in {}: {}", file, Cause.text(e));
+            return Optional.empty();
+        }
+    }
+
+    private boolean sharesCaWith(String otherPem) {
+        return !Collections.disjoint(Pem.certificates(caPem), Pem.certificates(otherPem));
+    }
+
     private SavedLogin withNewSession(KeyFiles keys) {
+        if (Files.notExists(Path.of(keys.identity()))) {
+            throw new CommandFailure("the saved login for " + url + " needs " + keys.identity()
+                    + ", which no longer exists: start 'server' again, or run '" + ProgramName.typed()
+                    + " edge login HOST:PORT -u USER'");
+        }
         LoginOptions options = LoginOptions.DEFAULTS;
         Login login = new Login(
                 new Credentials.Certificate(keys.load(caPem)),
@@ -356,19 +381,13 @@ public record SavedLogin(
 
     /** Whether a saved login that trusts one of these CAs requires the SPIFFE id of controllers. */
     static boolean knowsControllerIdsUnder(String caPem) {
-        for (String name : LoginFiles.names()) {
-            try {
-                String saved = load(name).caPem;
-                if (ControllerCheck.isRecordedIn(saved)
-                        && !Collections.disjoint(Pem.certificates(saved), Pem.certificates(caPem))) {
-                    return true;
-                }
-            } catch (CommandFailure | InvalidIdentityException e) {
-                // Logging in is how the user replaces a broken file.
-                LOG.debug("skipped the login '{}': {}", name, Cause.text(e));
-            }
-        }
-        return false;
+        return LoginFiles.names().stream()
+                .flatMap(name -> ifReadable(
+                        LoginFiles.of(name),
+                        saved -> ControllerCheck.isRecordedIn(saved.caPem) && saved.sharesCaWith(caPem))
+                        .stream())
+                .findAny()
+                .isPresent();
     }
 
     /**

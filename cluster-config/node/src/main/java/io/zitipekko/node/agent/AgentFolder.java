@@ -221,7 +221,8 @@ public record AgentFolder(Path path, long pid, String nodeId) {
                         ? "no such controller is running here as this user (running: " + running
                                 + "): start it, or run this command as its user"
                                 + (sendsPassword ? ". As root, select another user's controller with --pid" : "")
-                        : "more than one controller is running here: choose one with --app-id or --pid" + " (running: "
-                                + running + ")");
+                        : "more than one controller is running here: choose one with "
+                                + (nodeId.isEmpty() ? "--app-id or " : "") + "--pid (running: " + running
+                                + "). 'ps -fp PID' shows which is which");
     }
 }

@@ -1,6 +1,7 @@
 package io.zitipekko.node.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -9,6 +10,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -37,6 +39,19 @@ class AgentFolderTest {
             assertThat(AgentFolder.running()).contains(own);
         } finally {
             own.delete();
+        }
+    }
+
+    @Test
+    void controllersWithOneIdAreToldApartByTheirProcesses() throws IOException {
+        AgentFolder one = AgentFolder.create("twin-of-this-test");
+        AgentFolder other = AgentFolder.create("twin-of-this-test");
+        try {
+            assertThatThrownBy(() -> AgentFolder.of(Optional.empty(), Optional.of(one.nodeId()), false))
+                    .hasMessageContainingAll("choose one with --pid", "ps -fp PID");
+        } finally {
+            one.delete();
+            other.delete();
         }
     }
 

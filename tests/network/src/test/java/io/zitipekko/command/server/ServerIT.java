@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.zitipekko.api.client.factor.QrCode;
 import io.zitipekko.command.KnownHomes;
 import io.zitipekko.command.edge.login.JoinUrl;
+import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.command.quickstart.VerifiedExchange;
 import io.zitipekko.node.LocalSystem;
 import io.zitipekko.node.controller.StoreCopy;
@@ -28,6 +29,8 @@ import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.TestPki;
 import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.pki.CertificateAuthority;
+import io.zitipekko.transport.pki.CertificateSubject;
 import io.zitipekko.transport.pki.KeyPairs;
 import io.zitipekko.transport.tls.SslContexts;
 import io.zitipekko.transport.tls.SystemRoots;
@@ -41,6 +44,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPair;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -173,6 +177,41 @@ class ServerIT {
         laptop.run("login", "-u", "admin", "-p", password);
 
         assertThat(laptop.run("list", "edge-routers")).contains("router1");
+    }
+
+    @Test
+    void aLoginSaysWhenItReplacesThatOfAnotherNetwork() throws IOException {
+        Commands laptop = new Commands(folder.resolve("two networks"));
+        X509Certificate other = CertificateAuthority.selfSignedRoot(
+                        CertificateSubject.commonName("other"), KeyPairs.p256(), "other", Duration.ofDays(1))
+                .certificate();
+        laptop.call(() -> SavedLogin.lasting(
+                        "https://other.example.com", folder.resolve("other.json"), Pem.write(List.of(other)))
+                .offer(true));
+        String[] login = {"login", "-f", home.resolve("server-admin.json").toString()};
+
+        assertThat(laptop.attempt(login).err())
+                .contains("replaces the login to another network, at https://other.example.com.");
+        assertThat(laptop.attempt(login).err()).isEmpty();
+    }
+
+    @Test
+    void aLoginWhoseServerWasDeletedSaysWhatToDo() {
+        Commands laptop = new Commands(folder.resolve("deleted server"));
+        Path gone = folder.resolve("gone/server-admin.json");
+        laptop.call(() -> SavedLogin.lasting(
+                        "https://localhost:1", gone, cli.login().caPem())
+                .offer(true));
+
+        assertThat(laptop.refusal("invite", "app"))
+                .contains("the saved login for https://localhost:1 needs " + gone, "start 'server' again")
+                .containsOnlyOnce(gone.toString());
+    }
+
+    @Test
+    void aControllerThatIsInNoActorClusterIsNamed() {
+        assertThat(cli.attempt("fabric", "fleet", "list", "--actor-cluster").err())
+                .contains("the controller at " + cli.login().url() + " is in no actor cluster");
     }
 
     @Test
@@ -537,7 +576,8 @@ class ServerIT {
                     .doesNotContain("is disabled by");
             assertThat(run("expose", "web", "--verified", "auto")).contains(lifts);
             assertThat(cli.refusal("expose", "web", "--verified=maybe")).contains("one of auto, true, false");
-            assertThat(run("expose", "web", "--on", "web1,router1,dave")).contains("! dave may host web without proof");
+            assertThat(run("expose", "web", "--on", "web1,router1,dave"))
+                    .contains("! dave may host web without proof", "See 'Verified connections' in the manual");
             assertThat(needsNoProof(wendy, "Bind")).isTrue();
         } finally {
             host.close();
