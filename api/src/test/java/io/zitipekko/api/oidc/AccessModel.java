@@ -150,6 +150,13 @@ final class AccessModel {
                 .forEach(rule -> rule.remove(person)));
     }
 
+    /** The device may be stolen, so its owner's sessions in browsers end with it. */
+    void deleteDevice(Login device) {
+        logins.stream()
+                .filter(login -> login == device || login.owner == device.owner && login.purpose != Purpose.DEVICE)
+                .forEach(login -> login.ended = true);
+    }
+
     /** Ends what has lost its reason. It does not come back with that reason. */
     void settle() {
         overdue().forEach(device -> device.until = now);

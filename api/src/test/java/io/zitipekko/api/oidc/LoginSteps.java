@@ -287,7 +287,7 @@ final class LoginSteps {
                         || model.devices(each.owner).size() > 1));
         story.step("delete " + device);
         succeeded(network.manage("DELETE", "identities/" + device.id, ""));
-        device.ended = true;
+        model.deleteDevice(device);
     }
 
     void deletePerson(Dice dice) {
