@@ -12,7 +12,8 @@ jobs:
       matrix:
         steps:
           - manual packages image cpu windows connect systemd ssh
-          - keycloak providers acme team accounts web replace stolen balancer
+          # No package has Dex, so only a runner with that program on its PATH tries it.
+          - keycloak providers acme team accounts web replace stolen balancer --may-skip providers
           - scim jobs access api upgrade fleet neighbors clone
           - install servers subnets batches autostart
           - tls faults stalled
