@@ -61,7 +61,8 @@ say "the README's first commands work without an identity provider"
 [ -n "$all" ] || exit 0
 
 say "the dashboard, and a web app"
-browse alice https://net.example.com/dashboard/ 'Use an identity'
+LOGIN_PRINT=1 browse alice https://net.example.com/dashboard/ 'Log in with team' >page
+! grep -i password page || fail "the dashboard of a hardened server asks for an identity's password"
 browse alice https://net.example.com/dashboard/ 'Log out'
 for person in carol:support dave:support erin:leads; do
   enter server "ziti-pekko sso account ${person%:*} --group ${person#*:}"
@@ -103,7 +104,9 @@ mapfile -t processes < <(pgrep -f 'java .* server --address')
 end_processes "${processes[@]}"
 enter server 'mv -T /var/lib/ziti-pekko-server /var/lib/ziti-pekko-server.old'
 enter server 'ziti-pekko controller restore backup.zip /var/lib/ziti-pekko-server'
-enter server 'ziti-pekko server --home /var/lib/ziti-pekko-server'
+enter server 'ziti-pekko server --home /var/lib/ziti-pekko-server --no-strict'
+# Identities may now log in by password, but that form must not attract an account's password.
+browse alice https://net.example.com/dashboard/ 'Use an identity'
 browse dave https://net.example.com/ 'Log out'
 browse alice "$reset" 'This link does not work'
 enter server 'ziti-pekko sso account alice'
