@@ -17,7 +17,9 @@ patterns() { # MODULE main|test NAMES
 }
 
 mutate() { # AREA MODULE CLASSES TESTS
-  local module=$PWD/$2 report=$reports/$1-${2##*/} options libraries
+  # An area can have several runs in one module, so the first class is in the folder's name too.
+  local module=$PWD/$2 first=${3%%,*} report options libraries
+  report=$reports/$1-${2##*/}-${first##*.}
   # Each class gets a new JVM, and each test a new launcher, which would start the other test engines too.
   libraries=$(tr : '\n' <"$module/target/mutation.classpath" | grep -vE '/(jqwik|archunit)[^/]*\.jar$' | paste -sd :)
   options=(-Xmx1g -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djna.nosys=true -Dlogback.configurationFile=logback-test.xml
