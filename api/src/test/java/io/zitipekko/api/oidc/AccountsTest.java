@@ -296,6 +296,15 @@ final class AccountsTest {
     }
 
     @Test
+    void aRequestHasAtMost4096Characters() {
+        AccountHolder alice = somebody();
+        String longest = "s".repeat(4096 - alice.query("state", "s").length() + 1);
+
+        assertThat(alice.authorize("state", longest).status()).isEqualTo(200);
+        assertThat(refusal(alice.authorize("state", longest + "s"))).contains("longer than 4096 characters");
+    }
+
+    @Test
     void aCodeWorksOnceWithItsVerifierAndItsRedirectUri() {
         AccountHolder alice = somebody().setUp();
         Answer redirect = alice.logIn();

@@ -11,6 +11,7 @@ import io.zitipekko.actors.tunneler.Engine;
 import io.zitipekko.actors.tunneler.EngineSettings;
 import io.zitipekko.actors.tunneler.allow.PortUsers;
 import io.zitipekko.actors.tunneler.overlay.MemoryOverlay;
+import io.zitipekko.actors.tunneler.port.Forward;
 import io.zitipekko.actors.tunneler.port.PortSettings;
 import io.zitipekko.bodies.json.Bodies;
 import io.zitipekko.node.agent.TunnelerSocket.Sender;
@@ -139,6 +140,43 @@ final class ForwardRequestsTest {
 
         assertThat(Bodies.json(requests.list(any -> Optional.empty()))).isEmpty();
         assertThat(file).hasContent("--port=1081");
+    }
+
+    @Test
+    void aMistakeLeavesTheOtherPortsAlone() throws IOException {
+        requests.add(of("db:" + port), Sender.SELF);
+
+        assertThatThrownBy(() -> requests.add(of("dv:1"), Sender.SELF)).hasMessageContaining("no such service");
+        assertThatThrownBy(() -> requests.remove(of("dv"), Sender.SELF)).hasMessageContaining("no local port");
+
+        assertThat(file).hasContent("--port=1081\n--forward=db:" + port);
+    }
+
+    @Test
+    void aKeptPortThatAStartHasLeftOutCanBeReplacedOrRemoved() throws IOException {
+        Files.writeString(file, "--forward=old:" + port + "\n--forward=other:1\n");
+        ForwardRequests restarted =
+                new ForwardRequests(engine, Optional.of(new KeptForwards(file.getParent())), name -> false);
+
+        restarted.add(of("db:" + port), Sender.SELF);
+        assertThat(file).hasContent("--forward=other:1\n--forward=db:" + port);
+
+        restarted.remove(of("other"), Sender.SELF);
+        assertThat(file).hasContent("--forward=db:" + port);
+    }
+
+    @Test
+    void aTunnelerHasAtMost200Ports() throws IOException {
+        for (int local = 1; local < 200; local++) {
+            engine.forward(Forward.parse("prod:" + local, "127.0.0.1").orElseThrow())
+                    .toCompletableFuture()
+                    .join();
+        }
+        requests.add(of("prod:200"), Sender.SELF);
+
+        assertThatThrownBy(() -> requests.add(of("prod:201"), Sender.SELF)).hasMessageContaining("200 local ports");
+        assertThat(requests.add(of("prod:200"), Sender.SELF).path("state").asText())
+                .isEqualTo("waiting");
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -63,6 +64,17 @@ final class PeerChecksTest {
         requests.get(1).completeExceptionally(new IOException("unreachable"));
 
         assertThat(checked).isCompletedExceptionally();
+    }
+
+    @Test
+    void aCheckWaitsForAnAnswerThatComesInTime() {
+        nanos += PeerChecks.VALID.toNanos();
+        CompletableFuture<Optional<VerifiedPeer>> checked = check();
+        assertThat(checked).failsWithin(Duration.ofMillis(100)).withThrowableOfType(TimeoutException.class);
+
+        requests.get(1).complete(HOST);
+
+        assertThat(checked).isCompletedWithValue(HOST);
     }
 
     @Test

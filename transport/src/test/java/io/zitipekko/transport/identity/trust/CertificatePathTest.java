@@ -78,7 +78,9 @@ class CertificatePathTest {
         PresentedCertificates presented = new PresentedCertificates(List.of(leaf));
 
         assertThatThrownBy(() -> LeafVerifier.verify(presented, anchors, NOW.plus(Duration.ofDays(2))))
-                .hasMessageContaining("is valid from");
+                .hasMessageContainingAll("is valid from", "so it has expired")
+                .isInstanceOfSatisfying(UntrustedPeerException.class, refusal -> assertThat(refusal.fault())
+                        .isEqualTo(UntrustedPeerException.Fault.DATES));
         anchors.retirements().learn(new Retirements(List.of(Retirements.hash(leaf.getPublicKey())), List.of()));
         assertThatThrownBy(() -> LeafVerifier.verify(presented, anchors, NOW)).hasMessageContaining("was retired");
     }
@@ -191,7 +193,8 @@ class CertificatePathTest {
 
         new ProvedPaths(TrustAnchors.of(List.of(root)))
                 .verifyIgnoringLeafDates(new PresentedCertificates(List.of(early, issuer)), NOW);
-        assertThatThrownBy(() -> verify(List.of(root), early, List.of(issuer))).hasMessageContaining("is valid from");
+        assertThatThrownBy(() -> verify(List.of(root), early, List.of(issuer)))
+                .hasMessageContainingAll("is valid from", "so it is not valid yet");
     }
 
     private static PeerIdentity verify(

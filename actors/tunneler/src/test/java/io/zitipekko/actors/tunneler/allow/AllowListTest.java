@@ -21,6 +21,24 @@ final class AllowListTest {
         return AllowList.parse(options.replace(" --", "\n--"));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "NAS.lan, 198.51.100.1, 2049, true",
+        "other.lan, 198.51.100.1, 2049, false",
+        "nas.lan, 198.51.100.1, 111, false",
+        "other.lan, 192.0.2.9, 111, true",
+        "192.0.2.9, 198.51.100.1, 111, false"
+    })
+    void aRuleHasAServerByItsDialedNameOrByItsAddress(String host, String address, int port, boolean allowed) {
+        assertThat(limits("--allow-low-port=192.0.2.9,nas.lan:2049")
+                        .allows(
+                                AllowList.Kind.LOW_PORT,
+                                host,
+                                IpLiteral.parse(address).orElseThrow(),
+                                port))
+                .isEqualTo(allowed);
+    }
+
     static void assertNeeds(Optional<String> reason, String option) {
         if (option.equals("-")) {
             assertThat(reason).isEmpty();

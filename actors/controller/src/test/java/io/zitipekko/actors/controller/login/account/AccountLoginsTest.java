@@ -13,6 +13,8 @@ import io.zitipekko.actors.controller.login.LoginReports;
 import io.zitipekko.actors.controller.login.account.AccountLogins.Credentials;
 import io.zitipekko.actors.controller.login.account.AccountLogins.NewApp;
 import io.zitipekko.actors.controller.login.account.AccountTokens.Login;
+import io.zitipekko.actors.controller.login.external.ExternalTokens;
+import io.zitipekko.actors.controller.login.external.LoopbackKeys;
 import io.zitipekko.actors.controller.login.password.GuessLimit;
 import io.zitipekko.actors.controller.login.password.PasswordHashing;
 import io.zitipekko.actors.controller.work.BoundedWork;
@@ -148,6 +150,30 @@ final class AccountLoginsTest {
 
     private ObjectNode redeem(String code) {
         return redeem(code, REQUEST.redirectUri(), VERIFIER);
+    }
+
+    @Test
+    void theControllerRedeemsItsOwnCodesAndBelievesOnlyItsOwnIdTokens() {
+        ExternalTokens external = new ExternalTokens(
+                model,
+                TrustedKeys.only(() -> KEY),
+                signed,
+                List::of,
+                LoopbackKeys.LOOPBACK,
+                new BoundedWork(Runnable::run, 4, "keys"),
+                clock,
+                Timers.withoutSystem());
+        String code = tokens.code(setUp(), REQUEST);
+
+        String idToken = done(external.redeem(
+                        TEAM,
+                        Map.of("code", code, "redirect_uri", REQUEST.redirectUri(), "code_verifier", VERIFIER)::get))
+                .path("id_token")
+                .asText();
+
+        assertThat(done(external.verify(idToken)).claims().getIssuer()).isEqualTo(Accounts.ISSUER);
+        String unsigned = idToken.substring(0, idToken.lastIndexOf('.') + 1) + "A".repeat(86);
+        assertThatThrownBy(() -> done(external.verify(unsigned))).hasMessageContaining("no controller has issued");
     }
 
     @Test
