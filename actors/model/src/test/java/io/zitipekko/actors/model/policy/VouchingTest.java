@@ -118,7 +118,9 @@ final class VouchingTest {
 
     @Test
     void anIdentityIsNoRoutersTunnelerByItsIdAlone() {
-        assertThat(Vouching.mayEnter(view(), app("namesake"), new RouterId("namesake")))
+        IdentityId namesake = app("namesake");
+
+        assertThat(Vouching.mayEnter(view(), namesake, new RouterId("namesake")))
                 .isFalse();
     }
 
