@@ -166,7 +166,7 @@ public record SavedLogin(
     /** Logging in is how the user replaces a broken file, so that counts as none, like a missing one. */
     private static Optional<SavedLogin> ifReadable(Path file, Predicate<SavedLogin> wanted) {
         try {
-            return Optional.of(read(file)).filter(wanted);
+            return Optional.of(file).filter(Files::exists).map(SavedLogin::read).filter(wanted);
         } catch (CommandFailure | InvalidIdentityException e) {
             LOG.debug("skipped the login in {}: {}", file, Cause.text(e));
             return Optional.empty();
