@@ -19,6 +19,8 @@ fi
 long=${3:-} page=$root/docs/guides/automation.md
 unset {http,https,all,no}_proxy {HTTPS,HTTP,ALL,NO}_PROXY
 export PATH=${program%/*}:$2/bin:$PATH ZITI_CONFIG_DIR=$work/login ZITI_PEKKO_NO_BUILD=1 PIP_DISABLE_PIP_VERSION_CHECK=1 PIP_QUIET=1
+# The short run is over before the second compiler pays.
+[ -n "$long" ] || export ZITI_PEKKO_JAVA_OPTS=-XX:TieredStopAtLevel=1
 cd "$work"
 
 start server ziti-pekko server --home "$work/server" --address localhost

@@ -253,7 +253,7 @@ pebble_config() { # LIFETIME-IN-SECONDS
 }
 
 start_network() { # NAME PORT-BASE
-  ZITI_PEKKO_LOG=TRACE "$program" quickstart --home "$work/$1" --port-base "$2" -p ci-admin >"$work/$1.out" 2>"$work/$1.log" &
+  ZITI_PEKKO_LOG=TRACE ZITI_PEKKO_JAVA_OPTS=-XX:TieredStopAtLevel=1 "$program" quickstart --home "$work/$1" --port-base "$2" -p ci-admin >"$work/$1.out" 2>"$work/$1.log" &
   pid[$1]=$!
   networks+=("$1")
   patience=240 await "network $1 is ready" grep '^ready in' "$work/$1.out"
