@@ -48,7 +48,7 @@ final class StandaloneMemberCalls implements MemberCalls {
                 .put("address", file.settings().control().advertise().toString())
                 .put("voter", true)
                 .put("leader", true)
-                .put("version", file.settings().version().version())
+                .put("version", file.settings().version().release())
                 .put("connected", true);
     }
 }

@@ -40,6 +40,7 @@ class StandaloneMemberCallsTest {
             JsonNode members = answer(lone, new MemberCall.ListMembers());
             assertThat(members).hasSize(1);
             assertThat(members.get(0).path("leader").asBoolean()).isTrue();
+            assertThat(members.get(0).path("version").asText()).startsWith("ziti-pekko-");
 
             answer(lone, new MemberCall.Initialize("keeper", "of-the-keys", "Default Admin"));
 
