@@ -122,20 +122,31 @@ final class DialHandler {
                     "");
             return;
         }
-        if (services.removedSessions().contains(claims.sessionId(), token)) {
+        Grant grant = new Grant(PolicyType.DIAL, claims.serviceId(), claims.sessionId(), token);
+        if (!refusedWithoutAccess(owner, request, connId, grant)) {
+            dial(begun(owner, request, connId, grant));
+        }
+    }
+
+    /** Refuses the dial if its service session or its right has ended. Returns whether it did. */
+    private boolean refusedWithoutAccess(EdgeSession owner, Message request, int connId, Grant grant) {
+        if (isOfRemovedSession(grant)) {
             refuse(
                     request,
                     connId,
                     StructuredError.of(EdgeErrorCode.INVALID_SESSION, RetryHint.START_OVER, "invalid session"),
                     "");
-            return;
+            return true;
         }
-        Grant grant = new Grant(PolicyType.DIAL, claims.serviceId(), claims.sessionId(), token);
         if (!grant.judge(services.access(), owner)) {
-            reply(request, Refusals.denied(connId, services.access().of(owner, claims.serviceId(), PolicyType.DIAL)));
-            return;
+            reply(request, Refusals.denied(connId, services.access().of(owner, grant.service(), PolicyType.DIAL)));
+            return true;
         }
-        dial(begun(owner, request, connId, grant));
+        return false;
+    }
+
+    private boolean isOfRemovedSession(Grant grant) {
+        return grant.isOfSession() && services.removedSessions().contains(grant.session(), grant.token());
     }
 
     private Dial begun(EdgeSession owner, Message request, int connId, Grant grant) {
@@ -179,16 +190,13 @@ final class DialHandler {
             return;
         }
         Grant grant = Grant.byPolicies(PolicyType.DIAL, service.get());
-        if (!grant.judge(services.access(), owner)) {
-            reply(request, Refusals.denied(connId, services.access().of(owner, service.get(), PolicyType.DIAL)));
-            return;
+        if (!refusedWithoutAccess(owner, request, connId, grant)) {
+            dial(begun(owner, request, connId, grant));
         }
-        dial(begun(owner, request, connId, grant));
     }
 
     private void dial(Dial dial) {
-        PendingConnection pending =
-                new PendingConnection(connection, dial.connId, answer -> reply(dial.request, answer));
+        PendingConnection pending = new PendingConnection(connection, dial.connId, text -> revoked(dial, text));
         if (!connection.reserve(dial.connId, pending, dial.grant)) {
             dial.span.end("connection id in use");
             reply(
@@ -207,6 +215,13 @@ final class DialHandler {
         EdgeParts parts = services.parts();
         ask(dial, dial.owner.preference(parts.controllers().connected()), circuitRequest)
                 .whenComplete((answer, failure) -> answered(dial, pending, answer, failure));
+    }
+
+    /** A waiting dial gets the refusal of a later one, because SDKs retry by its code and not by the text. */
+    private void revoked(Dial dial, String text) {
+        if (!refusedWithoutAccess(dial.owner, dial.request, dial.connId, dial.grant)) {
+            reply(dial.request, Refusals.refused(dial.connId, text));
+        }
     }
 
     /**
@@ -368,8 +383,7 @@ final class DialHandler {
             return;
         }
         // A right that was lost while the host was asked. The connection itself loses one that ends from here on.
-        boolean sessionRemoved = dial.grant.isOfSession()
-                && services.removedSessions().contains(dial.grant.session(), dial.grant.token());
+        boolean sessionRemoved = isOfRemovedSession(dial.grant);
         boolean allowed = dial.grant.judge(services.access(), dial.owner);
         reply(dial.request, stateConnected(dial, response, relayed));
         dial.span.with("ziti.circuit", circuit.value()).end();

@@ -1,7 +1,6 @@
 package io.zitipekko.actors.router.edge;
 
 import io.zitipekko.actors.router.circuit.SdkEnd;
-import io.zitipekko.actors.router.edge.session.Refusals;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.edge.EdgeContentType;
 import java.util.function.Consumer;
@@ -13,13 +12,13 @@ import java.util.function.Consumer;
 final class PendingConnection implements SdkEnd {
     private final EdgeConnection connection;
     private final int connId;
-    private final Consumer<Message> answer;
+    private final Consumer<String> refuse;
 
-    /** @param answer sends the answer to the SDK's Connect */
-    PendingConnection(EdgeConnection connection, int connId, Consumer<Message> answer) {
+    /** @param refuse answers the SDK's Connect, and gets the text of the revocation */
+    PendingConnection(EdgeConnection connection, int connId, Consumer<String> refuse) {
         this.connection = connection;
         this.connId = connId;
-        this.answer = answer;
+        this.refuse = refuse;
     }
 
     @Override
@@ -37,7 +36,7 @@ final class PendingConnection implements SdkEnd {
     @Override
     public void revoke(String text) {
         if (connection.release(connId, this)) {
-            answer.accept(Refusals.refused(connId, text));
+            refuse.accept(text);
         }
     }
 }

@@ -44,18 +44,29 @@ final class LostAccessTest extends EdgeTestBase {
     }
 
     @Test
-    void aDialThatLosesItsRightWhileItWaitsIsAnswered() {
+    void aDialWhoseSessionIsRemovedWhileItWaitsIsToldToStartOver() {
+        Message refused = answerToAWaitingDial(() ->
+                world.dialRouter.edge.sessionEvents().onServiceSessionsRemoved(List.of(), List.of("dial-session")));
+
+        assertRefused(refused, 3, 2, "invalid session");
+        assertThat(refused.bodyText()).isEqualTo("Invalid Session");
+    }
+
+    @Test
+    void aDialThatLosesItsRightWhileItWaitsIsDenied() {
+        Message refused = answerToAWaitingDial(() -> world.model.forbid("client", "svc", PolicyType.DIAL));
+
+        assertRefused(refused, 14, 0, "no policies provide access");
+    }
+
+    private Message answerToAWaitingDial(Runnable meanwhile) {
         boundHost();
         TestSdk client = world.client();
         CompletionStage<Message> dialing = client.channel.request(
                 Lane.HIGH, TestSdk.connectMessage(1, world.dialToken(), Headers.EMPTY), TestSdk.SOON);
         await().until(() -> world.dialRouter.edge.connectionCount() == 1);
-
-        world.dialRouter.edge.sessionEvents().onServiceSessionsRemoved(List.of(), List.of("dial-session"));
-
-        assertThat(dialing.toCompletableFuture())
-                .succeedsWithin(TestSdk.SOON)
-                .satisfies(answer -> assertThat(answer.bodyText()).isEqualTo("session closed"));
+        meanwhile.run();
+        return dialing.toCompletableFuture().join();
     }
 
     @Test
