@@ -30,6 +30,7 @@ import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.type.Sessions;
 import io.zitipekko.actors.model.type.Terminators;
 import io.zitipekko.actors.model.type.trust.OwnEnds;
 import io.zitipekko.actors.model.writer.Draft;
@@ -61,6 +62,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -541,6 +543,33 @@ class CircuitsTest {
 
         network.change(Samples.delete(ServicePolicies.TYPE, "p1"));
         assertThat(unrouted(egress, opened.circuitId()).getNow()).isTrue();
+    }
+
+    @Test
+    void aDialWhoseSessionIsDeletedWhileItIsRoutedIsToldToStartOver() {
+        Identity dialer = Samples.identity("dialer");
+        network.change(
+                Samples.put(dialer),
+                Samples.put(Samples.servicePolicy(
+                        "p1", PolicyType.DIAL, Semantic.ANY_OF, List.of("@dialer"), List.of("@plain"))),
+                Samples.put(Samples.certificate("a1", "dialer")),
+                Samples.put(Samples.apiSession("as1", "dialer", "a1")),
+                Samples.put(Samples.session("s1", "as1", "dialer", "plain")));
+        network.authorizer =
+                (api, service, type, router) -> network.model.view().count(Sessions.TYPE) > 0
+                        ? TestFabric.allowed(Samples.apiSession("as1", "dialer", "a1"), dialer, plain, "s1")
+                        : new DialDecision.Denied(
+                                DialDecision.Refusal.INVALID_SESSION, "no such session", false, Parties.UNKNOWN);
+        egress.silent = true;
+        CompletableFuture<Message> answer = CompletableFuture.supplyAsync(() -> ingress.ask(sessionDial("any")));
+        egress.expect(ControlContentType.ROUTE, Route.parser(), any -> true);
+
+        network.change(Samples.delete(Sessions.TYPE, "s1"));
+
+        EdgeError refused = EdgeError.from(answer.join());
+        assertThat(refused.text()).isEqualTo("its session was deleted");
+        assertThat(refused.code()).isEqualTo(EdgeErrorCode.INVALID_SESSION);
+        assertThat(refused.retryHint()).isEqualTo(RetryHint.START_OVER);
     }
 
     @Test

@@ -151,6 +151,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
     private static final String TIMER = "attempt";
 
     private final CircuitContext state;
+    private final OpeningCircuits opening;
     private final TimerScheduler<Command> timers;
     private final DialRequest request;
     private final CircuitDial dial;
@@ -233,8 +234,8 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
                 request.refuse(EdgeErrorCode.ACCESS_DENIED, RetryHint.START_OVER, lost.get());
                 return Behaviors.stopped();
             }
-            return Behaviors.withTimers(
-                    timers -> new CircuitActor(context, timers, state, parent, request, dial, id, entry, now).begin());
+            return Behaviors.withTimers(timers ->
+                    new CircuitActor(context, timers, state, opening, parent, request, dial, id, entry, now).begin());
         });
     }
 
@@ -242,6 +243,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
             CircuitContext state,
+            OpeningCircuits opening,
             ActorRef<CircuitStarter.Command> parent,
             DialRequest request,
             CircuitDial dial,
@@ -251,6 +253,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         super(context);
         this.checkedBy = checkedBy;
         this.state = state;
+        this.opening = opening;
         this.timers = timers;
         this.parent = parent;
         this.request = request;
@@ -592,7 +595,11 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         if (plan != null) {
             staleRoutes.addAll(plan.path().nodes());
         }
-        return fail(new CircuitFailure(CircuitFailure.Cause.ROUTER_ERR_GENERIC, remove.reason()));
+        CircuitFailure failure = new CircuitFailure(CircuitFailure.Cause.ROUTER_ERR_GENERIC, remove.reason());
+        // SDKs retry by the code, so a dial that has lost its session or its right gets the code of a later dial.
+        return opening.refusalNow(entry.ingress(), request.message())
+                .map(refused -> fail(refused.code(), refused.hint(), failure))
+                .orElseGet(() -> fail(failure));
     }
 
     private Behavior<Command> endClosed(EndClosed closed) {

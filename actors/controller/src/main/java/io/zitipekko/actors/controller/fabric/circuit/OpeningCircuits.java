@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -85,6 +86,17 @@ final class OpeningCircuits {
             callers.forEach(caller -> take(circuit, new Share(router, caller)));
         }
         return verdict;
+    }
+
+    /** The refusal that an admitted request would get now. It takes no place. */
+    Optional<CircuitAdmission.Refused> refusalNow(RouterId router, Message admitted) {
+        try {
+            return admission.admit(router, admitted) instanceof CircuitAdmission.Refused refused
+                    ? Optional.of(refused)
+                    : Optional.empty();
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("the request was never admitted, because it cannot be decoded", e);
+        }
     }
 
     private int taken(RouterId router, EntityId of) {
