@@ -1,8 +1,10 @@
 package io.zitipekko.actors.fleet;
 
 import io.zitipekko.transport.retry.LogOnce;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -10,6 +12,9 @@ import org.apache.pekko.actor.typed.ActorSystem;
 public final class Absence {
     /** A member with a wrong view is removed again sooner. */
     private static final int LOOKS_UNTIL_SETTLED = 25;
+
+    /** The others miss a member that is silent for longer. */
+    private static final Duration HARMLESS_PAUSE = Duration.ofSeconds(4);
 
     private static final int MOST_NAMED = 5;
 
@@ -19,6 +24,9 @@ public final class Absence {
     private volatile String reason = "";
     private List<String> opponents = List.of();
     private int goodLooks;
+    private OptionalLong lastLookNanos = OptionalLong.empty();
+    /** A node that wakes from a pause reads old gossip, in which living members miss it. That says nothing about firewalls. */
+    private boolean wasPaused;
 
     /** @param log gets each new reason */
     public Absence(FleetPort own, Consumer<String> log) {
@@ -28,12 +36,21 @@ public final class Absence {
 
     /** Call it every second while the node is a member. */
     public void look(ActorSystem<?> system) {
-        List<String> now = new ClusterView(system).opponents();
+        look(new ClusterView(system).opponents(), System.nanoTime());
+    }
+
+    void look(List<String> now, long nanos) {
+        if (nanos - lastLookNanos.orElse(nanos) > HARMLESS_PAUSE.toNanos()) {
+            wasPaused = true;
+            goodLooks = 0;
+        }
+        lastLookNanos = OptionalLong.of(nanos);
         if (!now.isEmpty()) {
             opponents = now;
             goodLooks = 0;
         } else if (++goodLooks >= LOOKS_UNTIL_SETTLED) {
             opponents = List.of();
+            wasPaused = false;
             reason = "";
             warning.clear();
         }
@@ -45,12 +62,14 @@ public final class Absence {
      * @return whether it was removed for its own view. It should then wait, because each attempt holds up the others' changes
      */
     public boolean ended() {
-        boolean odd = !opponents.isEmpty();
+        boolean odd = !opponents.isEmpty() && !wasPaused;
         if (odd) {
             blocked(opponents);
         }
         opponents = List.of();
         goodLooks = 0;
+        lastLookNanos = OptionalLong.empty();
+        wasPaused = false;
         return odd;
     }
 
