@@ -103,8 +103,8 @@ code=0
 wait $command || code=$?
 [ $code = 7 ] || fail "the command has exited with $code (expected: 7)"
 await "the end of the grant" is_refused bob $idle
-on eve "echo \$\$ >asking; exec ziti-pekko request office --reason never -- true" >request.log 2>&1 &
-await "the second request" grep 'approve ' request.log
+on eve "echo \$\$ >asking; exec ziti-pekko request office --reason never -- true" >second-request.log 2>&1 &
+await "the second request" grep 'approve ' second-request.log
 kill "$(<eve/asking)"
 await "its withdrawal" on server 'ziti-pekko requests | grep "withdrawn .*never"'
 
