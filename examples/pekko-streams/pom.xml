@@ -7,7 +7,7 @@
   <version>1.0-SNAPSHOT</version>
 
   <properties>
-    <ziti-pekko.version>0.7.0</ziti-pekko.version>
+    <ziti-pekko.version>0.8.0</ziti-pekko.version>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>

@@ -13,7 +13,7 @@
   <version>1.0-SNAPSHOT</version>
 
   <properties>
-    <ziti-pekko.version>0.7.0</ziti-pekko.version>
+    <ziti-pekko.version>0.8.0</ziti-pekko.version>
   </properties>
 
   <dependencies>
