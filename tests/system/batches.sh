@@ -62,24 +62,24 @@ serve proxy 'is offered' on laptop 'exec ziti-pekko proxy web:8081 -i client.jso
 await "a healthy network" admin status
 start dials on laptop 'while sleep 0.2; do curl -fsS -m 10 -o /dev/null http://127.0.0.1:8081/ && echo ok || echo failed; done'
 
-install_beside_running_routers() { # WHAT-STATUS-SAYS
+install_beside_running_routers() {
   local before
   before=$(processes)
   on_both dpkg --install new.deb 2>&1 | grep 'still runs the former version'
-  await "the restart is due" on server "ziti-pekko status | grep 'west $1'"
+  await "the restart is due" on server 'ziti-pekko status | grep "west has a restart due at"'
   # The package restarts its other units five seconds after dpkg.
   sleep 8
   [ "$(processes)" = "$before" ] || fail "the package has restarted a router"
 }
 
 say "the package leaves them running, and they restart in batches"
-install_beside_running_routers 'has a restart due, once'
+install_beside_running_routers
 admin 'fabric fleet restart west --drain 2s'
 await "no restart is due" on server 'ziti-pekko status >status.out && ! grep "restart due" status.out'
 for machine in "$work"/r{1,2}; do await "its fleet" inside sh -c 'systemctl show --property StatusText ziti-pekko-router | grep "member: west"'; done
 
 say "a bad release stops at the first batch"
-install_beside_running_routers 'has a restart due at'
+install_beside_running_routers
 on_both sh -c 'rm /usr/lib/ziti-pekko/lib/classpath'
 before=$(processes)
 ! admin 'fabric fleet restart west --drain 2s --timeout 15s' || fail "the restart has succeeded"
