@@ -510,14 +510,7 @@ class CircuitsTest {
     @Test
     @DisplayName("ziti#3927, ziti#3912: circuits outlived the right that opened them")
     void aDialedCircuitEndsWithItsPolicy() {
-        Identity dialer = Samples.identity("dialer");
-        network.change(
-                Samples.put(dialer),
-                Samples.put(Samples.servicePolicy(
-                        "p1", PolicyType.DIAL, Semantic.ANY_OF, List.of("@dialer"), List.of("@plain"))),
-                Samples.put(Samples.certificate("a1", "dialer")),
-                Samples.put(Samples.apiSession("as1", "dialer", "a1")),
-                Samples.put(Samples.session("s1", "as1", "dialer", "plain")));
+        Identity dialer = dialerWithASession();
         ApiSession session = Samples.apiSession("as1", "dialer", "a1");
         network.authorizer = (api, service, type, router) -> api.equals("good")
                 ? TestFabric.allowed(session, dialer, plain, "s1")
@@ -547,14 +540,7 @@ class CircuitsTest {
 
     @Test
     void aDialWhoseSessionIsDeletedWhileItIsRoutedIsToldToStartOver() {
-        Identity dialer = Samples.identity("dialer");
-        network.change(
-                Samples.put(dialer),
-                Samples.put(Samples.servicePolicy(
-                        "p1", PolicyType.DIAL, Semantic.ANY_OF, List.of("@dialer"), List.of("@plain"))),
-                Samples.put(Samples.certificate("a1", "dialer")),
-                Samples.put(Samples.apiSession("as1", "dialer", "a1")),
-                Samples.put(Samples.session("s1", "as1", "dialer", "plain")));
+        Identity dialer = dialerWithASession();
         network.authorizer =
                 (api, service, type, router) -> network.model.view().count(Sessions.TYPE) > 0
                         ? TestFabric.allowed(Samples.apiSession("as1", "dialer", "a1"), dialer, plain, "s1")
@@ -596,6 +582,18 @@ class CircuitsTest {
             assertThat(event.creationTime()).isNotNull();
             assertThat(event.tags()).containsOnly(Map.entry("serviceId", "plain"), Map.entry("clientId", "dialer"));
         });
+    }
+
+    private Identity dialerWithASession() {
+        Identity dialer = Samples.identity("dialer");
+        network.change(
+                Samples.put(dialer),
+                Samples.put(Samples.servicePolicy(
+                        "p1", PolicyType.DIAL, Semantic.ANY_OF, List.of("@dialer"), List.of("@plain"))),
+                Samples.put(Samples.certificate("a1", "dialer")),
+                Samples.put(Samples.apiSession("as1", "dialer", "a1")),
+                Samples.put(Samples.session("s1", "as1", "dialer", "plain")));
+        return dialer;
     }
 
     private static Message sessionDial(String apiToken) {
