@@ -563,7 +563,9 @@ final class GatewayIT {
     @Test
     void thePortalTellsWhetherAServiceIsDownOrFailsAndNamesNoHost() throws IOException {
         net.expose("state-1", "--allow", "group:watchers");
-        net.exposeAt("state-2", "127.0.0.1:" + FreePorts.neighbors(1), "--allow", "group:watchers");
+        // A health check would find the closed port within three seconds, and the state would be 'server_down'.
+        net.exposeAt(
+                "state-2", "127.0.0.1:" + FreePorts.neighbors(1), "--no-health-check", "--allow", "group:watchers");
         net.overlay.network().enrollIdentity("absent");
         net.cli.attempt("expose", "state-3", "--on", "absent", "--to", "5432", "--allow", "group:watchers");
         WebClient wim = net.logIn(net.browser(), "state-2", "wim", "watchers");
