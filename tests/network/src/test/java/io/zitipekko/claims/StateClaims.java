@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Compares what {@code explain}, a file's tests and a device's own list say with what the credentials have just reached. */
 final class StateClaims {
@@ -54,12 +55,20 @@ final class StateClaims {
                 .toList();
         Dice dice = new Dice(world.story.steps());
         for (int i = 0; i < EXPLANATIONS && !services.isEmpty(); i++) {
-            checkExplanation(dice.oneOf(keys), services.get(dice.below(services.size())));
+            checkExplanation(bestOfIdentity(dice.oneOf(keys), keys), services.get(dice.below(services.size())));
         }
         checkTests(services);
         services.stream()
                 .filter(service -> service.name().equals(SshHost.SERVICE))
                 .forEach(shell -> checkApps(shell, keys));
+    }
+
+    /** An explanation is about an identity, which may have a second key after a new enrollment. The one that logs in counts. */
+    private static DeviceKey bestOfIdentity(DeviceKey key, List<DeviceKey> keys) {
+        return Stream.concat(Stream.of(key), keys.stream())
+                .filter(each -> each.identity.equals(key.identity) && each.works())
+                .findFirst()
+                .orElse(key);
     }
 
     /** Root's shell is the service that demands proof. */
@@ -169,9 +178,13 @@ final class StateClaims {
 
     /** The advice speaks only of policies, so it must allow each dial that works, and none that a policy refuses. */
     private void checkAdvice(DeviceKey key, Service service, boolean reached) {
-        JsonNode advice = network.administrator()
-                .get(Api.MANAGEMENT + "identities/" + key.identity + "/policy-advice/" + service.id())
-                .data();
+        Api.Answer answer = network.administrator()
+                .get(Api.MANAGEMENT + "identities/" + key.identity + "/policy-advice/" + service.id());
+        // The leader deletes an expired job's identity on a timer, at any moment.
+        if (key.ofJob && key.hasExpired() && !key.exists()) {
+            return;
+        }
+        JsonNode advice = answer.data();
         boolean allowed = advice.path("isDialAllowed").asBoolean()
                 && !advice.path("commonRouters").isEmpty();
         boolean onlyPoliciesDecide = key.works()
