@@ -60,11 +60,15 @@ final class SilentRouterTest {
     }
 
     static RouterStatus status(RouterId id) {
+        return status(id, "r");
+    }
+
+    static RouterStatus status(RouterId id, String revision) {
         return new RouterStatus(
                 id,
                 Instant.EPOCH,
                 InetSocketAddress.createUnresolved("er.test", 1),
-                new VersionInfo("v2.1.0", "r", "d", "linux", "amd64"),
+                new VersionInfo("v2.1.0", revision, "d", "linux", "amd64"),
                 BigInteger.ZERO,
                 List.of(),
                 Map.of(),
