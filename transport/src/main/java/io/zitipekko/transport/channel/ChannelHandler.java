@@ -10,6 +10,9 @@ public interface ChannelHandler {
      */
     void onMessage(Message message);
 
+    /** The peer has sent a latency probe, which the channel answers. An idle SDK gives no other sign of life. */
+    default void onProbe() {}
+
     /** An underlay joined or was lost. The channel lives on. */
     default void onUnderlaysChanged() {}
 

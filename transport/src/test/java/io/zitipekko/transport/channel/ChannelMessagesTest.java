@@ -186,6 +186,16 @@ class ChannelMessagesTest {
     }
 
     @Test
+    void theHandlerHearsOfAProbe() throws Exception {
+        try (RawPeer peer = open(ChannelKind.EDGE)) {
+            peer.hex("0306090c 03000000 09000000 00000000 00000000");
+            peer.receive();
+
+            assertThat(RecordingHandler.of(acceptor.next()).probes).hasValue(1);
+        }
+    }
+
+    @Test
     void answersAProbeWithoutStampToo() throws Exception {
         try (RawPeer peer = open(ChannelKind.EDGE)) {
             peer.hex("0306090c 03000000 09000000 00000000 00000000");

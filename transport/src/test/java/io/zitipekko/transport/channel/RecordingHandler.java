@@ -18,6 +18,7 @@ final class RecordingHandler implements ChannelHandler {
     final CompletableFuture<String> closed = new CompletableFuture<>();
     final AtomicInteger closes = new AtomicInteger();
     final AtomicInteger changes = new AtomicInteger();
+    final AtomicInteger probes = new AtomicInteger();
 
     RecordingHandler(Channel channel) {
         ALL.put(channel, this);
@@ -42,6 +43,11 @@ final class RecordingHandler implements ChannelHandler {
     @Override
     public void onMessage(Message message) {
         messages.add(message);
+    }
+
+    @Override
+    public void onProbe() {
+        probes.incrementAndGet();
     }
 
     @Override

@@ -65,6 +65,7 @@ final class Inbound {
             case ContentTypes.LATENCY -> {
                 // Control peers do not use this kind of probe, so it gets no answer.
                 if (!control) {
+                    owner.onProbe();
                     answerProbe(message);
                 }
             }

@@ -264,6 +264,11 @@ public final class EdgeConnection implements ChannelHandler, HostChannel, LogSub
     // ---- messages
 
     @Override
+    public void onProbe() {
+        hangUp.heard();
+    }
+
+    @Override
     public void onMessage(Message message) {
         hangUp.heard();
         EdgeSession owner = session;
