@@ -23,6 +23,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -77,20 +78,23 @@ class ControllerLoadTest {
         ziti.serviceChanges(List.of()).runForeach(changes::add, kit.system());
         TunnelerView.of(ziti).identityChanges().run(kit.system());
         changes.take();
-        Channel channel = subscription();
-        await().atMost(PATIENCE).until(() -> count(POLL) >= 2 && count(IDENTITY) >= 1);
+        Channel channel = router.subscribers.take();
+        // Like our routers. Otherwise the client asks for the controllers every few seconds.
+        channel.send(Lane.LOW, Message.of(EdgeContentType.CONTROLLERS, Headers.EMPTY, ""));
+        // No further poll starts while one is held, so the next one is that which follows the router's first state.
+        CountDownLatch answer = new CountDownLatch(1);
+        controller.heldPolls.add(answer);
+        await().atMost(PATIENCE).until(controller.heldPolls::isEmpty);
+        int polls = count(POLL);
+        channel.send(Lane.LOW, Message.of(EdgeContentType.NOTICE, at(10), ""));
+        push(channel, 10);
+        await().atMost(PATIENCE).until(() -> count(POLL) > polls && count(IDENTITY) >= 1);
+        answer.countDown();
         await().atMost(PATIENCE).during(Duration.ofMillis(700)).until(() -> {
             boolean quiet = controller.requests.isEmpty();
             controller.requests.clear();
             return quiet;
         });
-        return channel;
-    }
-
-    private Channel subscription() throws InterruptedException {
-        Channel channel = router.subscribers.take();
-        channel.send(Lane.LOW, Message.of(EdgeContentType.NOTICE, at(10), ""));
-        push(channel, 10);
         return channel;
     }
 
@@ -121,7 +125,8 @@ class ControllerLoadTest {
         push(channel, 11, "db");
 
         assertThat(changes.take().added()).extracting(ServiceDetail::name).containsExactly("db");
-        await().during(Duration.ofMillis(1500)).until(() -> controller.requests.equals(List.of(SERVICES)));
+        await().during(Duration.ofMillis(1500))
+                .untilAsserted(() -> assertThat(controller.requests).containsExactly(SERVICES));
     }
 
     @Test

@@ -30,11 +30,13 @@ import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -85,6 +87,8 @@ final class FakeController implements AutoCloseable {
     volatile boolean hangs;
     /** Calls that get no answer, such as {@code GET /services}. */
     final Set<String> silentTo = ConcurrentHashMap.newKeySet();
+    /** The next poll for changes takes this latch, and is answered once it opens. */
+    final BlockingQueue<CountDownLatch> heldPolls = new LinkedBlockingQueue<>();
     /** Other controllers of the network. */
     final List<URI> others = new CopyOnWriteArrayList<>();
 
@@ -267,8 +271,13 @@ final class FakeController implements AutoCloseable {
                         201,
                         JSON.createObjectNode().put("certificate", pem).toString());
             }
-            case "GET /current-api-session/service-updates" ->
+            case "GET /current-api-session/service-updates" -> {
+                CountDownLatch held = heldPolls.poll();
+                if (held != null) {
+                    held.await();
+                }
                 data(exchange, 200, "{\"lastChangeAt\":\"" + lastChange + "\"}");
+            }
             case "GET /current-identity" -> data(exchange, 200, "{\"id\":\"client-id\"}");
             case "GET /services" -> services(exchange);
             case "GET /controllers" -> controllers(exchange);

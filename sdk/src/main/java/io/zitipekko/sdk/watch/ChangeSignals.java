@@ -186,7 +186,10 @@ final class ChangeSignals {
         if (changed && !everPushed) {
             polls.reset();
         }
-        pollAfter(pushed && wasPushed ? pause(REVIEWS) : polls.next(everPushed ? OUTAGE : POLLS));
+        // A state that has arrived during this poll has scheduled the next one itself.
+        if (wasPushed || !pushed) {
+            pollAfter(pushed ? pause(REVIEWS) : polls.next(everPushed ? OUTAGE : POLLS));
+        }
         if (!pushed && !returning.isUnderWay()) {
             ssh.accept(Optional.empty());
         }
