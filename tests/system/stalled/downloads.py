@@ -51,6 +51,9 @@ def read(peer: socket.socket, length: int, within: float) -> None:
 
 def stall(port: int, tried: int, fewest: int) -> None:
     session = socket.create_connection(("127.0.0.1", port), PATIENCE)
+    # The first echo includes the first dial of cold JVMs, and nothing is stalled yet.
+    session.sendall(b"e")
+    read(session, 1, PATIENCE)
     held: list[socket.socket] = []
     for number in range(tried):
         if number % 100 == 0 or number - len(held) > MOST_REFUSALS:
