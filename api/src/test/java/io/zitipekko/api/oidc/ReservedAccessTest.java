@@ -242,6 +242,8 @@ final class ReservedAccessTest {
                 "identities/gateway/service-configs",
                 override("plain", id(Configs.TYPE, Configs.BY_NAME, "db1" + ExposedParts.SSH))));
         Identity host = view().get(Identities.TYPE, new IdentityId("gateway")).orElseThrow();
+        // Its override would keep the config in use, and another test tries to delete that.
+        data(manage("DELETE", "identities/gateway", "{}"));
 
         assertThat(ServiceJson.config(
                         view().get(Services.TYPE, new ServiceId("plain")).orElseThrow(), host, Set.of("all"), view()))
