@@ -202,8 +202,6 @@ class HighAvailabilityIT {
         controllers.add("n2", address -> {
             additions.add(cluster.add("n2", address, true).toCompletableFuture());
             additions.add(cluster.add("n2", address, true).toCompletableFuture());
-            assertThatThrownBy(() -> await(cluster.add("n2", address, false).toCompletableFuture()))
-                    .hasMessageContaining("already being added");
         });
         additions.forEach(HighAvailabilityIT::await);
         await(cluster.add("n2", controllers.address("n2"), true).toCompletableFuture());

@@ -163,6 +163,25 @@ class MembershipTest {
         assertThat(changedLists).isEmpty();
     }
 
+    @Test
+    void aRunningAdditionAnswersItsRepetitionAndRefusesAnotherVote() throws InterruptedException {
+        elect("n1");
+        CompletionStage<Void> first = membership.decide(MemberChange.add("n4", address, true));
+        Request invitation = next("n4");
+
+        CompletionStage<Void> repeated = membership.decide(MemberChange.add("n4", address, true));
+        CompletionStage<Void> withoutVote = membership.decide(MemberChange.add("n4", address, false));
+
+        assertThat(withoutVote)
+                .failsWithin(PATIENCE)
+                .withThrowableThat()
+                .withMessageContaining("'n4' is already being added as a voter");
+        invitation.response().complete(new byte[0]);
+        assertThat(first).succeedsWithin(PATIENCE);
+        assertThat(repeated).succeedsWithin(PATIENCE);
+        assertThat(changedLists).hasSize(1);
+    }
+
     private void elect(String nodeId) {
         leader = nodeId;
         membership.actor().tell(new Membership.ClusterChanged());
