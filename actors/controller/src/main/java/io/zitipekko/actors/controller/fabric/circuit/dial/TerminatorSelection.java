@@ -72,7 +72,7 @@ public final class TerminatorSelection {
             return none(
                     CircuitFailure.Cause.NO_TERMINATORS,
                     "service '" + service + "'" + RefusalCode.NO_TERMINATORS.phrase()
-                            + (target.isPresent() ? " of the connection's host" : "")
+                            + (target.isPresent() ? " at the host of the resuming connection" : "")
                             + (dial.instance().isEmpty() ? "" : " for instanceId '" + dial.instance() + "'")
                             // The reason names the host and its router, which the dialer need not know.
                             + (known.isEmpty() ? "" : " allowed by policy"));
