@@ -1,5 +1,6 @@
 package io.zitipekko.bench;
 
+import io.zitipekko.transport.text.GoDuration;
 import java.time.Duration;
 
 /**
@@ -68,8 +69,8 @@ public record Sizes(
                     + " faults (expected: at least 1000 services, 200 identities and 1 of the others)");
         }
         if (rounds < 1 || bytes < 1 || round.isNegative() || round.isZero() || warmup.isNegative()) {
-            throw new IllegalArgumentException("sizes: " + rounds + " rounds of " + round + " or " + bytes
-                    + " bytes after " + warmup + " (expected: all above 0)");
+            throw new IllegalArgumentException("sizes: " + rounds + " rounds of " + GoDuration.text(round) + " or "
+                    + bytes + " bytes after " + GoDuration.text(warmup) + " (expected: all above 0)");
         }
     }
 

@@ -3,6 +3,7 @@ package io.zitipekko.sdk;
 import io.opentelemetry.api.OpenTelemetry;
 import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.transport.resume.WaitingConnections;
+import io.zitipekko.transport.text.GoDuration;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
@@ -339,7 +340,8 @@ public record ZitiOptions(
     public ZitiOptions {
         WaitingConnections.checked(resumeTimeout);
         if (retryMin.isNegative() || retryMin.isZero() || retryMax.compareTo(retryMin) < 0) {
-            throw new IllegalArgumentException("retry " + retryMin + " to " + retryMax + " (expected: 0 < min <= max)");
+            throw new IllegalArgumentException("retry " + GoDuration.text(retryMin) + " to " + GoDuration.text(retryMax)
+                    + " (expected: 0 < min <= max)");
         }
     }
 }

@@ -11,6 +11,7 @@ import io.zitipekko.bench.process.BenchNetwork;
 import io.zitipekko.bench.process.CpuMeter;
 import io.zitipekko.bench.report.Figure;
 import io.zitipekko.management.ManagementClient;
+import io.zitipekko.transport.text.GoDuration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -94,7 +95,8 @@ public final class FleetBench implements Bench {
         change.run();
         while (!exact(network.setup().management(), path, expected)) {
             if (System.nanoTime() - started > PATIENCE.toNanos()) {
-                throw new BenchException(name + ": the controller does not show the true links after " + PATIENCE);
+                throw new BenchException(
+                        name + ": the controller does not show the true links after " + GoDuration.text(PATIENCE));
             }
             LockSupport.parkNanos(POLL_NANOS);
         }

@@ -6,6 +6,7 @@ import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.ContentTypes;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.edge.EdgeHeader;
+import io.zitipekko.transport.text.GoDuration;
 import io.zitipekko.transport.xgress.end.CircuitTimer;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -138,7 +139,8 @@ final class Liveness {
                 answered = true;
                 heard();
             } else if (lastHeard - sent < 0 && !channel.isPaused()) {
-                channel.close("router '" + router + "' did not answer a latency probe within " + timeout);
+                channel.close(
+                        "router '" + router + "' did not answer a latency probe within " + GoDuration.text(timeout));
                 return false;
             }
             return !channel.isClosed();

@@ -1,5 +1,6 @@
 package io.zitipekko.sdk.socket;
 
+import io.zitipekko.transport.text.GoDuration;
 import java.io.IOException;
 import java.time.Duration;
 import org.apache.pekko.NotUsed;
@@ -148,7 +149,8 @@ final class BlockingStage extends GraphStage<FlowShape<ByteString, ByteString>> 
 
         @Override
         public void onTimer(Object key) {
-            failStage(new IOException("the connection accepted no data for " + patience + " after close"));
+            failStage(new IOException(
+                    "the connection accepted no data for " + GoDuration.text(patience) + " after close"));
         }
 
         @Override

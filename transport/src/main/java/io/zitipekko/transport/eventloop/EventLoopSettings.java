@@ -1,6 +1,7 @@
 package io.zitipekko.transport.eventloop;
 
 import com.typesafe.config.Config;
+import io.zitipekko.transport.text.GoDuration;
 import java.time.Duration;
 
 /**
@@ -19,7 +20,7 @@ record EventLoopSettings(int fallbackThreads, int maxRun, Duration maxTime) {
             throw new IllegalArgumentException("max-run: " + maxRun + " (expected: >= 1)");
         }
         if (maxTime.isNegative() || maxTime.isZero()) {
-            throw new IllegalArgumentException("max-time: " + maxTime + " (expected: > 0)");
+            throw new IllegalArgumentException("max-time: " + GoDuration.text(maxTime) + " (expected: > 0)");
         }
     }
 

@@ -5,6 +5,7 @@ import io.zitipekko.transport.identity.SpiffeId;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.identity.trust.KeyIdentifiers;
 import io.zitipekko.transport.identity.trust.UntrustedPeerException;
+import io.zitipekko.transport.text.GoDuration;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.KeyPair;
@@ -202,7 +203,7 @@ public final class CertificateAuthority {
                     + " and cannot issue certificates: create a new CA");
         }
         if (validity.isNegative() || validity.isZero()) {
-            throw new IllegalArgumentException("validity: " + validity + " (expected: > 0)");
+            throw new IllegalArgumentException("validity: " + GoDuration.text(validity) + " (expected: > 0)");
         }
         Instant end = now.plus(validity);
         return sign(

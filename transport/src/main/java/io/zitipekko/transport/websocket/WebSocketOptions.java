@@ -1,5 +1,6 @@
 package io.zitipekko.transport.websocket;
 
+import io.zitipekko.transport.text.GoDuration;
 import java.time.Duration;
 
 /**
@@ -19,8 +20,8 @@ public record WebSocketOptions(Duration handshakeTimeout, Duration pingInterval,
             throw new IllegalArgumentException("websocket timeouts must be greater than 0");
         }
         if (pongTimeout.compareTo(pingInterval) <= 0) {
-            throw new IllegalArgumentException(
-                    "pongTimeout " + pongTimeout + " (expected: more than the pingInterval, " + pingInterval + ")");
+            throw new IllegalArgumentException("pongTimeout " + GoDuration.text(pongTimeout)
+                    + " (expected: more than the pingInterval, " + GoDuration.text(pingInterval) + ")");
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.zitipekko.transport.websocket;
 
+import io.zitipekko.transport.text.GoDuration;
 import java.nio.charset.StandardCharsets;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.BidiShape;
@@ -229,14 +230,16 @@ public final class WebSocketStage extends GraphStage<BidiShape<ByteString, ByteS
         @Override
         public void onTimer(Object timer) {
             if (timer == Timer.UPGRADE) {
-                failStage(new WebSocketException("no upgrade request within " + options.handshakeTimeout()));
+                failStage(new WebSocketException(
+                        "no upgrade request within " + GoDuration.text(options.handshakeTimeout())));
             } else if (timer == Timer.CLOSE) {
                 failStage(new WebSocketException("the client sent an invalid frame, and is not reading"));
             } else if (!hasBeenPulled(received)) {
                 // The listener does not read, so it cannot see the client's pongs.
                 lastReceived = System.nanoTime();
             } else if (System.nanoTime() - lastReceived > options.pongTimeout().toNanos()) {
-                failStage(new WebSocketException("the client has been silent for " + options.pongTimeout()));
+                failStage(new WebSocketException(
+                        "the client has been silent for " + GoDuration.text(options.pongTimeout())));
             } else if (first.isEmpty()) {
                 first = ClientFrames.frame(ClientFrames.PING, PING_CONTENT);
                 write();

@@ -1,5 +1,6 @@
 package io.zitipekko.transport.xgress;
 
+import io.zitipekko.transport.text.GoDuration;
 import java.time.Duration;
 
 /**
@@ -81,8 +82,8 @@ public record XgressOptions(
             throw new IllegalArgumentException("receive buffer: " + receiveBuffer + " (expected: >= 1)");
         }
         if (retransmitMin.isNegative() || retransmitMin.isZero() || retransmitMax.compareTo(retransmitMin) < 0) {
-            throw new IllegalArgumentException(
-                    "retransmission time " + retransmitMin + " to " + retransmitMax + " (expected: 0 < min <= max)");
+            throw new IllegalArgumentException("retransmission time " + GoDuration.text(retransmitMin) + " to "
+                    + GoDuration.text(retransmitMax) + " (expected: 0 < min <= max)");
         }
     }
 }

@@ -191,7 +191,7 @@ class DialingTest {
                     address(socket), fixture.spec(ChannelKind.EDGE, hasty, false, Map.of()), RecordingHandler::new);
 
             assertThatThrownBy(() -> dialed.toCompletableFuture().get(60, TimeUnit.SECONDS))
-                    .hasMessageContaining("no hello within");
+                    .hasMessageContaining("no hello within 150ms");
         }
     }
 

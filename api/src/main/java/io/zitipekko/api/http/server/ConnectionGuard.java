@@ -2,6 +2,7 @@ package io.zitipekko.api.http.server;
 
 import io.zitipekko.api.http.ClientConnection;
 import io.zitipekko.transport.tcp.KeptConnections;
+import io.zitipekko.transport.text.GoDuration;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
@@ -314,11 +315,12 @@ final class ConnectionGuard extends GraphStage<BidiShape<ByteString, ByteString,
             long now = System.nanoTime();
             forgetCompleteHead();
             if (headSince != 0 && now - headSince > limits.headTimeout().toNanos()) {
-                failStage(new TimeoutException("no complete request headers within " + limits.headTimeout()));
+                failStage(new TimeoutException(
+                        "no complete request headers within " + GoDuration.text(limits.headTimeout())));
             } else if (isIdle() && now - lastByte > limits.idleTimeout().toNanos()) {
                 onIdleTimeout();
             } else if (now - lastByte > longestPause().toNanos()) {
-                failStage(new TimeoutException("no progress for " + longestPause()));
+                failStage(new TimeoutException("no progress for " + GoDuration.text(longestPause())));
             }
         }
     }

@@ -13,6 +13,7 @@ import io.zitipekko.transport.channel.message.ContentTypes;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.eventloop.TicklessScheduler;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.text.GoDuration;
 import io.zitipekko.transport.tls.TlsPeer;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;
@@ -229,7 +230,8 @@ public final class UnderlayGroup implements Channel {
         if (beats.confirmsDoubt()) {
             close("the peer is silent, also to a heartbeat");
         } else if (beats.isUnresponsive()) {
-            close("no heartbeat response within " + spec.options().closeUnresponsive());
+            close("no heartbeat response within "
+                    + GoDuration.text(spec.options().closeUnresponsive()));
         } else if (beats.isDue()) {
             sendHeartbeat();
         }

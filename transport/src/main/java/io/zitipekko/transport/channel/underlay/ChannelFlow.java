@@ -14,6 +14,7 @@ import io.zitipekko.transport.channel.group.UnderlayGroup;
 import io.zitipekko.transport.channel.hello.HandshakeException;
 import io.zitipekko.transport.channel.hello.UnderlayInfo;
 import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.text.GoDuration;
 import io.zitipekko.transport.text.RefusalCode;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
@@ -384,7 +385,7 @@ public final class ChannelFlow extends GraphStage<FlowShape<ByteString, ByteStri
                 failStage(new ChannelClosedException(endReason));
                 return;
             }
-            endReason = "no hello within " + options.helloTimeout();
+            endReason = "no hello within " + GoDuration.text(options.helloTimeout());
             handshake.failed(new TimeoutException(endReason));
             completeStage();
         }

@@ -2,6 +2,7 @@ package io.zitipekko.transport.tls.listener;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.zitipekko.transport.address.AddressRange;
+import io.zitipekko.transport.text.GoDuration;
 import io.zitipekko.transport.tls.engine.NativeTls;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -46,7 +47,8 @@ public record ListenerLimits(
     public ListenerLimits {
         loadBalancers = List.copyOf(loadBalancers);
         if (handshakeTimeout.isNegative() || handshakeTimeout.isZero()) {
-            throw new IllegalArgumentException("handshakeTimeout: " + handshakeTimeout + " (expected: > 0)");
+            throw new IllegalArgumentException(
+                    "handshakeTimeout: " + GoDuration.text(handshakeTimeout) + " (expected: > 0)");
         }
         if (maxHandshakesPerAddress < 1) {
             throw new IllegalArgumentException(

@@ -2,6 +2,7 @@ package io.zitipekko.transport.xgress.end;
 
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
+import io.zitipekko.transport.text.GoDuration;
 import io.zitipekko.transport.xgress.Acknowledgement;
 import io.zitipekko.transport.xgress.CircuitControl;
 import io.zitipekko.transport.xgress.CircuitId;
@@ -573,7 +574,7 @@ final class CircuitState {
                 dropUntaken(
                         closed,
                         "the local side read none of the remaining data for "
-                                + options.maxCloseWait().multipliedBy(UNTAKEN_WAITS));
+                                + GoDuration.text(options.maxCloseWait().multipliedBy(UNTAKEN_WAITS)));
             }
             return;
         }
@@ -581,10 +582,14 @@ final class CircuitState {
             return;
         }
         if (now >= startBy()) {
-            close(timedOut("the circuit start did not arrive within " + options.circuitStartTimeout()), true);
+            close(
+                    timedOut("the circuit start did not arrive within "
+                            + GoDuration.text(options.circuitStartTimeout())),
+                    true);
         } else if (local instanceof LocalSide.Gone gone && now >= gone.closeBy()) {
             close(
-                    timedOut("the peer did not acknowledge the remaining data within " + options.maxCloseWait()),
+                    timedOut("the peer did not acknowledge the remaining data within "
+                            + GoDuration.text(options.maxCloseWait())),
                     gone.failure() == null);
         } else if (path.carries()) {
             path.onTime(now);

@@ -1,6 +1,7 @@
 package io.zitipekko.actors.controller.raft;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
+import io.zitipekko.transport.text.GoDuration;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -120,8 +121,8 @@ public record RaftSettings(
 
         public Timing {
             if (electionMin.isNegative() || electionMin.isZero() || electionMax.compareTo(electionMin) <= 0) {
-                throw new IllegalArgumentException(
-                        "election timeout: " + electionMin + " to " + electionMax + " (expected: 0 < min < max)");
+                throw new IllegalArgumentException("election timeout: " + GoDuration.text(electionMin) + " to "
+                        + GoDuration.text(electionMax) + " (expected: 0 < min < max)");
             }
         }
 

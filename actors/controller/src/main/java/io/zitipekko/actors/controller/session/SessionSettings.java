@@ -7,6 +7,7 @@ import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.token.SignedTokens;
 import io.zitipekko.actors.token.SigningKey;
 import io.zitipekko.actors.token.TrustedKeys;
+import io.zitipekko.transport.text.GoDuration;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -41,7 +42,8 @@ public record SessionSettings(
 
     public SessionSettings {
         if (timeout.isNegative() || timeout.isZero()) {
-            throw new IllegalArgumentException("API session timeout: " + timeout + " (expected: greater than 0)");
+            throw new IllegalArgumentException(
+                    "API session timeout: " + GoDuration.text(timeout) + " (expected: greater than 0)");
         }
     }
 

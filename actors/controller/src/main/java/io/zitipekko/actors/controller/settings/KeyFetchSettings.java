@@ -3,6 +3,7 @@ package io.zitipekko.actors.controller.settings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import io.zitipekko.actors.controller.outbound.AddressGuard;
 import io.zitipekko.transport.address.AddressRange;
+import io.zitipekko.transport.text.GoDuration;
 import java.time.Duration;
 import java.util.List;
 
@@ -38,7 +39,8 @@ public record KeyFetchSettings(
         deniedHostnames = List.copyOf(deniedHostnames);
         allowedHostnames = List.copyOf(allowedHostnames);
         if (timeout.isNegative() || timeout.isZero()) {
-            throw new IllegalArgumentException("JWKS fetch timeout: " + timeout + " (expected: greater than 0)");
+            throw new IllegalArgumentException(
+                    "JWKS fetch timeout: " + GoDuration.text(timeout) + " (expected: greater than 0)");
         }
         if (maxRedirects < 0) {
             throw new IllegalArgumentException("JWKS fetch redirects: " + maxRedirects + " (expected: 0 or more)");

@@ -7,6 +7,7 @@ import io.zitipekko.actors.token.InvalidTokenException;
 import io.zitipekko.actors.token.InvalidTokenException.Reason;
 import io.zitipekko.actors.token.SignedTokens;
 import io.zitipekko.transport.identity.Fingerprint;
+import io.zitipekko.transport.text.GoDuration;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
@@ -118,7 +119,8 @@ public final class OidcTokens {
         JWTClaimsSet claims = tokens.verify(token);
         if (time(claims.getIssueTime()).plus(oldest).isBefore(clock.instant())) {
             throw new InvalidTokenException(
-                    Reason.EXPIRED, "token is older than this controller's maximum token lifetime (" + oldest + ")");
+                    Reason.EXPIRED,
+                    "token is older than this controller's maximum token lifetime (" + GoDuration.text(oldest) + ")");
         }
         int slot = Math.floorMod(System.identityHashCode(claims), recent.length());
         Read known = recent.get(slot);
