@@ -88,12 +88,7 @@ class HostChoiceTest {
     @EnumSource(names = {"INVALID_TERMINATOR", "RESOURCES_NOT_AVAILABLE"})
     void theSecondAttemptLeavesOutAHostThatItsRouterDoesNotKnowOrIsTooBusyToDial(RouteErrorCode refusal) {
         network.change(Samples.put(Samples.terminator("t1", "web", "r2")));
-        network.directory()
-                .updateLink(new LinkId("l3"), 100_000, null)
-                .toCompletableFuture()
-                .join();
-        await().until(() ->
-                network.directory().link(new LinkId("l3")).orElseThrow().staticCost() == 100_000);
+        makeTheFarRouterExpensive();
         network.change(Samples.put(Samples.terminator("t2", "web", "r3")));
         near.refuse = refusal;
 
@@ -101,6 +96,51 @@ class HostChoiceTest {
 
         assertThat(answer.contentType()).isEqualTo(ControlContentType.CIRCUIT_SUCCESS);
         assertThat(far.circuits()).containsExactly(answer.bodyText());
+    }
+
+    @Test
+    void terminatorsThatHaveJustGoneDoNotUseUpTheAttempts() {
+        addGoneTerminatorsAndALivingOne(3);
+
+        Message answer = dial();
+
+        assertThat(answer.contentType()).as(answer.bodyText()).isEqualTo(ControlContentType.CIRCUIT_SUCCESS);
+        assertThat(far.circuits()).containsExactly(answer.bodyText());
+    }
+
+    @Test
+    void aDialDoesNotTryEachOfManyTerminatorsThatHaveGone() {
+        addGoneTerminatorsAndALivingOne(30);
+
+        assertThat(dial().contentType()).isEqualTo(ControlContentType.CIRCUIT_FAILED);
+        assertThat(near.all(ControlContentType.ROUTE, Route.parser())).hasSize(2 + 8);
+    }
+
+    @Test
+    void theOnlyTerminatorGetsNoMoreAttemptsIfItHasGone() {
+        network.change(Samples.put(Samples.terminator("t1", "web", "r2")));
+        near.refuse = RouteErrorCode.INVALID_TERMINATOR;
+
+        assertThat(dial().contentType()).isEqualTo(ControlContentType.CIRCUIT_FAILED);
+        assertThat(near.all(ControlContentType.ROUTE, Route.parser())).hasSize(2);
+    }
+
+    private void addGoneTerminatorsAndALivingOne(int gone) {
+        makeTheFarRouterExpensive();
+        for (int i = 0; i < gone; i++) {
+            network.change(Samples.put(Samples.terminator("gone" + i, "web", "r2")));
+        }
+        network.change(Samples.put(Samples.terminator("living", "web", "r3")));
+        near.refuse = RouteErrorCode.INVALID_TERMINATOR;
+    }
+
+    private void makeTheFarRouterExpensive() {
+        network.directory()
+                .updateLink(new LinkId("l3"), 100_000, null)
+                .toCompletableFuture()
+                .join();
+        await().until(() ->
+                network.directory().link(new LinkId("l3")).orElseThrow().staticCost() == 100_000);
     }
 
     @Test

@@ -67,7 +67,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A circuit, from its request to its removal. {@link CircuitStarter} starts this actor for each request. It checks the
- * dialer's rights, routes over all hops in parallel, if necessary twice, and answers. Then {@link OpenCircuit} takes
+ * dialer's rights, routes over all hops in parallel, if necessary again, and answers. Then {@link OpenCircuit} takes
  * over. A dial writes nothing to disk. If this actor fails, it stops and {@link Circuits} unroutes the circuit. If the node
  * stops, circuits stay routed and continue without a controller.
  */
@@ -150,6 +150,9 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
 
     private static final String TIMER = "attempt";
 
+    /** A service may have thousands of stale terminators, and one dial must not try them all. */
+    private static final int MAX_EXTRA_ATTEMPTS = 8;
+
     private final CircuitContext state;
     private final OpeningCircuits opening;
     private final TimerScheduler<Command> timers;
@@ -170,6 +173,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
     private final Set<RouterId> unable = new HashSet<>();
 
     private int attempt;
+    private int extraAttempts;
     private @Nullable RoutePlan plan;
     private Optional<SessionOrigin> hostedBy = Optional.empty();
     private PeerData strategyData = PeerData.EMPTY;
@@ -300,7 +304,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         egressData = PeerData.EMPTY;
         plan = null;
         tags = dial.tags();
-        TerminatorSelection.Outcome outcome = TerminatorSelection.select(state, entry.ingress(), dial, avoided, unable);
+        TerminatorSelection.Outcome outcome = select();
         if (outcome instanceof TerminatorSelection.None none) {
             Optional<Duration> delay = request.retrySelection();
             if (delay.isPresent()) {
@@ -400,7 +404,21 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         if (from.equals(terminator.routerId()) && result.errorCode() == RouteErrorCode.INVALID_TERMINATOR) {
             avoided.add(terminator.id());
             parent.tell(new CircuitStarter.TerminatorInvalid(terminator.id()));
+            // A host unbinds at all its routers at once, so its terminators could use up the attempts.
+            if (extraAttempts < MAX_EXTRA_ATTEMPTS
+                    && select() instanceof TerminatorSelection.Chosen other
+                    && !avoided.contains(other.terminator().id())) {
+                extraAttempts++;
+            }
         }
+    }
+
+    private TerminatorSelection.Outcome select() {
+        return TerminatorSelection.select(state, entry.ingress(), dial, avoided, unable);
+    }
+
+    private boolean hasAnotherAttempt() {
+        return attempt + 1 < state.settings().network().createCircuitRetries() + extraAttempts;
     }
 
     private Stream<ConnectedRouter> beyondIngress() {
@@ -416,10 +434,9 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
                 .filter(router -> router.isQuietFor(slow.after()))
                 .map(ConnectedRouter::id)
                 .toList();
-        if (attempt + 1 < state.settings().network().createCircuitRetries()
+        if (hasAnotherAttempt()
                 && !frozen.isEmpty()
-                && TerminatorSelection.select(state, entry.ingress(), dial, avoided, unable)
-                        instanceof TerminatorSelection.Chosen other
+                && select() instanceof TerminatorSelection.Chosen other
                 && Collections.disjoint(other.path().nodes(), frozen)) {
             return timedOut(new TimedOut(attempt));
         }
@@ -468,11 +485,11 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
             unable.add(router);
         }
         abandonAttempt();
-        int attempts = state.settings().network().createCircuitRetries();
-        if (attempt + 1 < attempts) {
+        if (hasAnotherAttempt()) {
             publish(failure, true);
             return attempt(attempt + 1);
         }
+        int attempts = state.settings().network().createCircuitRetries();
         return fail(new CircuitFailure(
                 failure.cause(),
                 "exceeded maximum [" + attempts + "] retries creating circuit [c/" + id
