@@ -88,10 +88,10 @@ public final class TunnelerView {
         return context.gateways().open(service, app);
     }
 
-    /** See {@link Dialer#heldInAnOutage(String, DialOptions, Framing)}. */
+    /** See {@link Dialer#heldInAnOutage(String, Optional, DialOptions, Framing)}. */
     public Flow<ByteString, ByteString, CompletionStage<OutgoingConnection>> dial(
-            String service, DialOptions options, Framing framing) {
-        return context.dialer().heldInAnOutage(service, options, framing);
+            String service, Optional<String> serviceId, DialOptions options, Framing framing) {
+        return context.dialer().heldInAnOutage(service, serviceId, options, framing);
     }
 
     /** See {@link GatewayDialer#openAtLeastForBrowsers}. It waits like {@link #dial}. */

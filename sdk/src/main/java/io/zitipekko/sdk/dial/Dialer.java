@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Flow;
@@ -104,13 +105,19 @@ public final class Dialer {
                 .mapMaterializedValue(dialed -> dialed.thenApply(Dialed::connection));
     }
 
-    /** Like the other two, but it {@linkplain HeldDials waits} while no server answers. Materialize it once. */
+    /**
+     * Like the other two, but it {@linkplain HeldDials waits} while no server answers. Materialize it once.
+     *
+     * @param serviceId finds the service if it was just renamed; empty if the user has asked for this name
+     */
     public Flow<ByteString, ByteString, CompletionStage<OutgoingConnection>> heldInAnOutage(
-            String service, DialOptions options, Framing framing) {
+            String service, Optional<String> serviceId, DialOptions options, Framing framing) {
         HeldDials.Dial<Dialed> dial = held.of(
                 List.of(service, options.instance()),
                 framing,
-                progress -> dial(service, options, progress),
+                progress -> serviceId.isEmpty()
+                        ? dial(service, options, progress)
+                        : followingRename(serviceId.get(), service, name -> dial(name, options, progress)),
                 late -> late.open().close("dial canceled"));
         return input(dial, framing)
                 .viaMat(EdgeConnectionFlow.of(framing, dial::start, Dialed::open), Keep.right())
@@ -152,6 +159,21 @@ public final class Dialer {
                 progress.sending(route.channel()::isUnresponsive);
                 return connect(route, service, options);
             });
+        });
+    }
+
+    /** Dials once more if the name is gone because the service has a new one. */
+    private <T> CompletionStage<T> followingRename(
+            String serviceId, String name, Function<String, CompletionStage<T>> byName) {
+        return byName.apply(name).exceptionallyCompose(failure -> {
+            if (!(ZitiException.unwrapped(failure) instanceof ZitiException missing)
+                    || missing.kind() != ZitiException.Kind.NO_SERVICE) {
+                return CompletableFuture.failedStage(failure);
+            }
+            return catalog.servicesWithIds(List.of(serviceId), List.of())
+                    .thenCompose(found -> found.isEmpty() || found.get(0).name().equals(name)
+                            ? CompletableFuture.failedStage(missing)
+                            : byName.apply(found.get(0).name()));
         });
     }
 
@@ -234,19 +256,8 @@ public final class Dialer {
 
         @Override
         public CompletionStage<?> dial(DialedResumes.Attempt attempt) {
-            return byName(attempt)
-                    .exceptionallyCompose(failure -> ZitiException.unwrapped(failure) instanceof ZitiException refusal
-                                    && refusal.kind() == ZitiException.Kind.NO_SERVICE
-                            ? afterRename(attempt, refusal)
-                            : CompletableFuture.failedStage(failure));
-        }
-
-        private CompletionStage<Void> afterRename(DialedResumes.Attempt attempt, ZitiException missing) {
-            return catalog.servicesWithIds(List.of(serviceId), List.of()).thenCompose(found -> {
-                if (found.isEmpty() || found.get(0).name().equals(name)) {
-                    return CompletableFuture.failedStage(missing);
-                }
-                name = found.get(0).name();
+            return followingRename(serviceId, name, now -> {
+                name = now;
                 return byName(attempt);
             });
         }

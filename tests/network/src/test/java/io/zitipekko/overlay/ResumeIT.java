@@ -12,6 +12,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.tunneler.Engine;
 import io.zitipekko.actors.tunneler.EngineSettings;
+import io.zitipekko.actors.tunneler.overlay.Client;
+import io.zitipekko.actors.tunneler.overlay.Dial;
+import io.zitipekko.actors.tunneler.overlay.Protocol;
+import io.zitipekko.actors.tunneler.overlay.Service;
 import io.zitipekko.actors.tunneler.socks.LocalProxy;
 import io.zitipekko.local.NetworkHome;
 import io.zitipekko.node.tunnel.SdkOverlay;
@@ -24,6 +28,7 @@ import io.zitipekko.transport.resume.Lost;
 import io.zitipekko.transport.resume.WaitingConnections;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
@@ -225,6 +230,36 @@ final class ResumeIT {
                 assertThat(served.getInputStream().read()).isEqualTo('1');
             }
         }
+    }
+
+    @Test
+    void aTunnelerReachesAServiceThatItKnowsByItsFormerName() {
+        host("host-of-former", "former", RESUMING);
+        ZitiContext client = client("frieda");
+        SdkOverlay tunneler = SdkOverlay.following(overlay.applications(), client);
+        Service former = await().atMost(PATIENCE)
+                .until(() -> listed(tunneler, "former"), Optional::isPresent)
+                .orElseThrow();
+        echoing(client, "former");
+        overlay.management()
+                .patch("services", former.id(), JSON.createObjectNode().put("name", "latter"));
+        await().atMost(PATIENCE).until(() -> listed(tunneler, "latter").isPresent());
+        InetSocketAddress address = new InetSocketAddress(LOOPBACK, 80);
+        Client program = new Client(Protocol.TCP, address, address, "former.ziti");
+
+        assertThat(Source.single(ByteString.fromString("1"))
+                        .concat(Source.never())
+                        .via(tunneler.dial(
+                                new Dial(former, program, ByteString.emptyByteString(), "", Optional.empty())))
+                        .runWith(Sink.head(), overlay.applications()))
+                .succeedsWithin(PATIENCE)
+                .isEqualTo(ByteString.fromString("1"));
+    }
+
+    private static Optional<Service> listed(SdkOverlay tunneler, String name) {
+        return tunneler.catalog().services().stream()
+                .filter(service -> service.name().equals(name))
+                .findFirst();
     }
 
     @Test

@@ -253,14 +253,17 @@ public final class SdkOverlay implements Overlay {
                     client.guest() ? view.toGatewayForBrowsers(app) : view.toGatewayForAnyClient(webApp.get(), app));
         }
         String service = dial.service().name();
+        // The SDK learns of a rename before the engine does.
+        Optional<String> id =
+                named ? Optional.empty() : Optional.of(dial.service().id());
         DialOptions any = DialOptions.DEFAULTS
                 .withAppData(dial.appData())
                 .withTimeout(dial.timeout().orElse(DialOptions.DEFAULTS.timeout()));
         DialOptions options = dial.instance().isEmpty() ? any : any.withInstance(dial.instance());
         Flow<ByteString, ByteString, CompletionStage<OutgoingConnection>> flow =
                 dial.client().protocol() == Protocol.UDP
-                        ? datagrams(view.dial(service, options, Framing.DATAGRAMS))
-                        : view.dial(service, options, Framing.BYTES);
+                        ? datagrams(view.dial(service, id, options, Framing.DATAGRAMS))
+                        : view.dial(service, id, options, Framing.BYTES);
         return Circuit.of(flow.mapMaterializedValue(connected -> connected.thenAccept(connection -> LogLine.debug(LOG)
                 .circuit(connection.circuitId())
                 .serviceName(service)
