@@ -24,8 +24,15 @@ public final class VerificationException extends RuntimeException {
         Throwable cause = Cause.of(failure);
         return cause instanceof VerificationException known
                 ? known
-                : new VerificationException("verification failed: "
-                        + (cause instanceof TimeoutException ? "the other end did not answer" : Explanation.of(cause)));
+                : new VerificationException(
+                        cause instanceof TimeoutException
+                                ? "the other end did not answer during the handshake"
+                                : "verification failed: " + Explanation.of(cause));
+    }
+
+    /** No proof was wrong, so the message must not suggest an attack. */
+    static VerificationException circuitClosed(RuntimeException reason) {
+        return new VerificationException("the circuit closed during the handshake: " + Explanation.of(reason));
     }
 
     /**

@@ -39,7 +39,7 @@ public abstract class Wire {
                         reader.complete(next);
                     }
                 } catch (RuntimeException ended) {
-                    reader.completeExceptionally(ended);
+                    reader.completeExceptionally(VerificationException.circuitClosed(ended));
                 }
             }
         } while (signals.decrementAndGet() != 0);

@@ -8,6 +8,7 @@ import org.apache.pekko.util.ByteString;
 final class MemoryWire extends Wire {
     private final Queue<ByteString> arrived = new ArrayDeque<>();
     private MemoryWire peer;
+    private String lostFor;
 
     /** The host's answer to the dial, if it has begun a handshake. */
     ByteString hello;
@@ -23,6 +24,12 @@ final class MemoryWire extends Wire {
         peer.peer = this;
     }
 
+    /** A router has ended the circuit. */
+    void lose(String reason) {
+        lostFor = reason;
+        onReadable();
+    }
+
     @Override
     protected void send(ByteString payload) {
         if (peer != null && closedFor == null) {
@@ -33,6 +40,9 @@ final class MemoryWire extends Wire {
 
     @Override
     protected ByteString poll() {
+        if (arrived.isEmpty() && lostFor != null) {
+            throw new IllegalStateException(lostFor);
+        }
         return arrived.poll();
     }
 

@@ -144,6 +144,35 @@ final class VerificationModesTest {
     }
 
     @Test
+    void aCircuitThatIsLostDuringTheHandshakeIsNotReportedAsAFailedProof() {
+        Dial dial = new Dial(REQUIRED);
+        CompletionStage<?> atTheHost = dial.admit(REQUIRED);
+        MemoryWire cutOff = new MemoryWire();
+        CompletionStage<?> atTheDialer = dial.exchange.finish(dial.ofHost.hello.toArray(), () -> cutOff, PATIENCE);
+
+        dial.ofHost.lose("xgress unrouted");
+        cutOff.lose("xgress unrouted");
+
+        for (CompletionStage<?> outcome : List.of(atTheHost, atTheDialer)) {
+            assertThatThrownBy(() -> outcome.toCompletableFuture().getNow(null))
+                    .cause()
+                    .hasMessage("the circuit closed during the handshake: xgress unrouted");
+        }
+    }
+
+    @Test
+    void aSilentHostIsNotReportedAsAFailedProof() {
+        Dial dial = new Dial(REQUIRED);
+        var unused = dial.admit(REQUIRED);
+
+        assertThat(dial.exchange.finish(dial.ofHost.hello.toArray(), MemoryWire::new, Duration.ZERO))
+                .failsWithin(PATIENCE)
+                .withThrowableThat()
+                .havingCause()
+                .withMessage("the other end did not answer during the handshake");
+    }
+
+    @Test
     void aTicketThatWasRefusedForWantOfAControllerWorksLater() {
         assertRefusal(new Dial(REQUIRED).connect(REQUIRED), "");
         nanos += PeerChecks.VALID.toNanos();
