@@ -38,7 +38,11 @@ public final class RefusalLimiter {
 
     /** A limiter with an interval of one minute. */
     public static RefusalLimiter everyMinute() {
-        return new RefusalLimiter(INTERVAL, System::nanoTime);
+        return everyMinute(System::nanoTime);
+    }
+
+    public static RefusalLimiter everyMinute(LongSupplier nanoTime) {
+        return new RefusalLimiter(INTERVAL, nanoTime);
     }
 
     /**
@@ -56,11 +60,13 @@ public final class RefusalLimiter {
     /**
      * Tells of a refusal or failure, if {@link #admit} lets it.
      *
-     * @param line logs it, with this text at its end: the number of those that no line has told, or nothing
+     * @param line logs it, with this text at its end: nothing, or the number of earlier ones that no line has told,
+     *     whatever their peer and reason
      */
     public void tell(Object peer, String reason, Consumer<String> line) {
         admit(peer, reason)
-                .ifPresent(more -> line.accept(more == 0 ? "" : " (and " + more + " more failures suppressed)"));
+                .ifPresent(more ->
+                        line.accept(more == 0 ? "" : " (suppressed earlier, for this or other reasons: " + more + ")"));
     }
 
     private synchronized OptionalLong admitKnown(Object peer, String reason) {

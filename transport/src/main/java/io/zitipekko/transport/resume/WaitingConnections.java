@@ -53,7 +53,8 @@ public final class WaitingConnections {
     private final Limits limits;
     private final CircuitTimer timer;
     private final long process = ResumeTerms.newProcess();
-    private final RefusalLimiter told = RefusalLimiter.everyMinute();
+    private final RefusalLimiter toldResumes;
+    private final RefusalLimiter toldLosses;
     private volatile Consumer<Loss> onLoss = loss -> {};
     private volatile Consumer<Resumed> onDialedAgain = reason -> {};
 
@@ -72,6 +73,8 @@ public final class WaitingConnections {
         this.timeout = checked(timeout);
         this.limits = limits;
         this.timer = timer;
+        this.toldResumes = RefusalLimiter.everyMinute(timer::nanoTime);
+        this.toldLosses = RefusalLimiter.everyMinute(timer::nanoTime);
     }
 
     /** @throws IllegalArgumentException when the timeout is out of range */
@@ -230,7 +233,7 @@ public final class WaitingConnections {
             onDialedAgain.accept(reason);
         }
         String service = connection.parties.service();
-        if (told.admit(service, reason.label()).isPresent()) {
+        if (toldResumes.admit(service, reason.label()).isPresent()) {
             LogLine.info(LOG)
                     .serviceName(service)
                     .log("service {}: connections resume on new circuits ({})", service, reason.label());
@@ -254,7 +257,7 @@ public final class WaitingConnections {
         }
         String service = connection.parties.service();
         // The end of access is an administrator's decision, and no fault.
-        told.tell(service, text, more -> (reason == Lost.ACCESS_LOST ? LogLine.info(LOG) : LogLine.warn(LOG))
+        toldLosses.tell(service, text, more -> (reason == Lost.ACCESS_LOST ? LogLine.info(LOG) : LogLine.warn(LOG))
                 .serviceName(service)
                 .circuit(connection.firstCircuit)
                 .log("service {}: a connection was lost: {}{}", service, text, more));

@@ -117,7 +117,19 @@ class RefusalLogTest {
         time.addAndGet(Duration.ofMinutes(1).toNanos());
         limiter.tell("wiki", "connection refused", more -> told.add("refused" + more));
 
-        assertThat(told).containsExactly("refused", "refused (and 999 more failures suppressed)");
+        assertThat(told).containsExactly("refused", "refused (suppressed earlier, for this or other reasons: 999)");
+    }
+
+    @Test
+    void aLineDoesNotClaimTheSuppressedFailuresOfAnotherService() {
+        RefusalLimiter limiter = new RefusalLimiter(Duration.ofMinutes(1), time::get);
+        limiter.tell("wiki", "connection refused", more -> {});
+        limiter.tell("wiki", "connection refused", more -> {});
+        time.addAndGet(Duration.ofDays(1).toNanos());
+
+        limiter.tell("db", "timeout", more -> told.add("db timed out" + more));
+
+        assertThat(told).containsExactly("db timed out (suppressed earlier, for this or other reasons: 1)");
     }
 
     @Test

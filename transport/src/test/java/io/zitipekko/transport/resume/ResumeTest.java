@@ -330,14 +330,37 @@ final class ResumeTest {
     @Test
     void lostAccessIsLoggedWithoutAWarning() {
         Connection connection = opened();
-        List<Level> levels = new ArrayList<>();
+
+        assertThat(loggedBy(() -> connection.first().atHost.tell(PathNotice.ACCESS_LOST)))
+                .extracting(ILoggingEvent::getLevel)
+                .containsExactly(Level.INFO);
+    }
+
+    @Test
+    void theLineOfALostConnectionCountsNoConnectionsThatHaveResumed() {
+        List<Connection> resuming = List.of(opened(), opened(), opened());
+        network.cut(ZERO, ZERO);
+        resuming.forEach(this::assertCarries);
+        network.pass(ofMinutes(2));
+        Connection connection = opened();
+
+        assertThat(loggedBy(() -> connection.first().atHost.tell(PathNotice.ACCESS_LOST)))
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .singleElement()
+                .asString()
+                .contains("a connection was lost")
+                .doesNotContain("suppressed");
+    }
+
+    private static List<ILoggingEvent> loggedBy(Runnable step) {
+        List<ILoggingEvent> logged = new ArrayList<>();
         Thread own = Thread.currentThread();
         AppenderBase<ILoggingEvent> lines = new AppenderBase<>() {
             @Override
             protected void append(ILoggingEvent line) {
                 // Other tests write to this logger at the same time.
                 if (Thread.currentThread().equals(own)) {
-                    levels.add(line.getLevel());
+                    logged.add(line);
                 }
             }
         };
@@ -346,13 +369,12 @@ final class ResumeTest {
         log.addAppender(lines);
         log.setLevel(Level.INFO);
         try {
-            connection.first().atHost.tell(PathNotice.ACCESS_LOST);
+            step.run();
         } finally {
             log.setLevel(null);
             log.detachAppender(lines);
         }
-
-        assertThat(levels).containsExactly(Level.INFO);
+        return logged;
     }
 
     @Test

@@ -20,7 +20,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Locale;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -94,33 +93,29 @@ public final class RefusalReporter {
         counts.merge(door, 1L, Long::sum);
         Instant now = clock.instant();
         String name = door.name().toLowerCase(Locale.ROOT);
-        OptionalLong leftOut = limiter.admit(host(from), PlainText.of(name + " of " + what + " refused: " + reason));
-        if (leftOut.isEmpty()) {
-            return;
-        }
-        long more = leftOut.getAsLong();
-        String others = more == 0 ? "" : " (and " + more + " more refusals suppressed)";
-        LogLine.warn(LOG)
-                .about(about)
-                .log(
-                        "{} refused: {} from {} asked for {}: {}{}",
-                        name,
-                        PlainText.of(who),
-                        from,
-                        PlainText.of(what),
-                        PlainText.of(reason),
-                        others);
-        Alert alert = Alert.newBuilder()
-                .setSourceType("self")
-                .setTimestamp(now.toEpochMilli())
-                .setSeverity("warning")
-                .setMessage(RefusalText.alert(name, PlainText.of(reason) + others))
-                .putAllRelatedEntities(related)
-                .addDetails("who: " + PlainText.of(who))
-                .addDetails("from: " + from)
-                .addDetails("what: " + PlainText.of(what))
-                .build();
-        send(alert);
+        limiter.tell(host(from), PlainText.of(name + " of " + what + " refused: " + reason), others -> {
+            LogLine.warn(LOG)
+                    .about(about)
+                    .log(
+                            "{} refused: {} from {} asked for {}: {}{}",
+                            name,
+                            PlainText.of(who),
+                            from,
+                            PlainText.of(what),
+                            PlainText.of(reason),
+                            others);
+            Alert alert = Alert.newBuilder()
+                    .setSourceType("self")
+                    .setTimestamp(now.toEpochMilli())
+                    .setSeverity("warning")
+                    .setMessage(RefusalText.alert(name, PlainText.of(reason) + others))
+                    .putAllRelatedEntities(related)
+                    .addDetails("who: " + PlainText.of(who))
+                    .addDetails("from: " + from)
+                    .addDetails("what: " + PlainText.of(what))
+                    .build();
+            send(alert);
+        });
     }
 
     /** Also records what becomes of the connections whose end is this router. */

@@ -47,7 +47,7 @@ class RefusalReporterTest {
         reporter.refused(RequestKind.EDGE, "nobody", "10.0.0.1:7", "a channel", "no token");
 
         assertThat(told).hasSize(2);
-        assertThat(told.get(1).getMessage()).contains("and 99 more refusals suppressed");
+        assertThat(told.get(1).getMessage()).contains("(suppressed earlier, for this or other reasons: 99)");
         assertThat(reporter.count(RequestKind.EDGE)).isEqualTo(101);
         assertThat(reporter.count(RequestKind.LINK)).isZero();
     }

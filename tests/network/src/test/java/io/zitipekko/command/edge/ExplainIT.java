@@ -625,8 +625,7 @@ final class ExplainIT {
                     .contains("db");
             // The first report of a minute also counts the refusals that were suppressed before it.
             assertThat(api.get("diagnosis/refusals").findValuesAsText("reason"))
-                    .anyMatch(
-                            reason -> reason.matches(".*connection refused( \\(and \\d+ more refusals suppressed\\))?"))
+                    .anyMatch(reason -> reason.matches(".*connection refused( \\(suppressed earlier, .*: \\d+\\))?"))
                     .noneMatch(reason -> reason.contains("ROUTER_ERR") || reason.contains("creating circuit"));
         } finally {
             serverUp = true;
