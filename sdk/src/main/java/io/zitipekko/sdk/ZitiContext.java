@@ -152,7 +152,7 @@ public final class ZitiContext {
                 anchors,
                 options.withLogin(options.login().withCodes(codes)),
                 new Session());
-        this.catalog = new ServiceCatalog(client, keeper, channels.peers()::routers);
+        this.catalog = new ServiceCatalog(client, keeper, options.clock(), channels.peers()::routers);
         this.posture = new PostureReporter(system, client, keeper, codes, options.clock());
         LocalEnd local = PeerQueries.localEnd(system, client, keeper);
         this.dialer = new Dialer(keeper, catalog, channels, ofThisMachine ? posture : Posture.SILENT, local);

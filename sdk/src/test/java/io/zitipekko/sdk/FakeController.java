@@ -96,6 +96,8 @@ final class FakeController implements AutoCloseable {
     volatile boolean verifies;
 
     final Map<X509Certificate, String> peers = new ConcurrentHashMap<>();
+    /** Stands for a service that is granted just after the query for its name. */
+    volatile boolean filtersFindNothing;
     /** Whether services have a config that requires verification. */
     volatile boolean requiresVerification;
     /** Whether services have {@code verified: auto}, and then whether an identity lifts it. */
@@ -365,8 +367,8 @@ final class FakeController implements AutoCloseable {
         StringBuilder list = new StringBuilder("[");
         services.forEach((name, encrypted) -> {
             if (!query.contains("filter=")
-                    || query.contains("\"" + name + "\"")
-                    || query.contains("\"" + id(name) + "\"")) {
+                    || (!filtersFindNothing
+                            && (query.contains("\"" + name + "\"") || query.contains("\"" + id(name) + "\"")))) {
                 list.append(list.length() == 1 ? "" : ",")
                         .append("{\"id\":\"" + id(name) + "\",\"name\":\"" + name + "\",\"encryptionRequired\":"
                                 + encrypted + ",\"permissions\":" + permissions

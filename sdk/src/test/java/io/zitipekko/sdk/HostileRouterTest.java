@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.zitipekko.overlay.TestClock;
 import io.zitipekko.sdk.dial.DialOptions;
 import io.zitipekko.sdk.dial.OutgoingConnection;
 import io.zitipekko.sdk.host.BindOptions;
@@ -57,6 +58,7 @@ class HostileRouterTest {
 
     private final List<ZitiContext> contexts = new ArrayList<>();
     private final List<IncomingConnection> accepted = new CopyOnWriteArrayList<>();
+    private final TestClock clock = new TestClock();
     private FakeController controller;
     private FakeRouter router;
     private OutgoingConnection dialed;
@@ -435,6 +437,54 @@ class HostileRouterTest {
     }
 
     @Test
+    void aDialerLearnsOfANewRequirementThatTheRouterWithholds() throws Exception {
+        try (FakeController ofHost = controller) {
+            ZitiContext alice = dialerWithItsOwnController(ofHost);
+            router.tampering = new FakeRouter.Tampering() {
+                @Override
+                public byte[] hostKey(byte[] toDialer) {
+                    return router.hostKeys.get("echo");
+                }
+            };
+            assertThat(echo(alice, DialOptions.DEFAULTS)).isEqualTo(SECRET);
+
+            controller.requiresVerification = true;
+            clock.advance(Duration.ofMinutes(6));
+
+            await().untilAsserted(() -> assertThatThrownBy(() -> echo(alice, DialOptions.DEFAULTS))
+                    .hasMessageContaining("a verified connection is required"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDialerStopsUsingTheFormerNameOfAService(boolean requiresVerification) throws Exception {
+        try (FakeController ofHost = controller) {
+            ZitiContext alice = dialerWithItsOwnController(ofHost);
+            controller.requiresVerification = requiresVerification;
+            assertThat(echo(alice, DialOptions.DEFAULTS)).isEqualTo(SECRET);
+
+            controller.services.remove("echo");
+            clock.advance(Duration.ofMinutes(6));
+
+            await().untilAsserted(() -> assertThatThrownBy(() -> echo(alice, DialOptions.DEFAULTS))
+                    .hasMessageContaining("service 'echo' does not exist"));
+        }
+    }
+
+    /** Hosts the service, and replaces {@link #controller}. So the host sees no change, and stays bound. */
+    private ZitiContext dialerWithItsOwnController(FakeController ofHost) throws Exception {
+        host(identity("server"), BindOptions.DEFAULTS);
+        controller = new FakeController(KEYS);
+        controller.routers.putAll(ofHost.routers);
+        controller.services.putAll(ofHost.services);
+        controller.peers.putAll(ofHost.peers);
+        ZitiContext alice = identity("alice");
+        ofHost.peers.putAll(controller.peers);
+        return alice;
+    }
+
+    @Test
     void aRequirementEncryptsAServiceWithoutEncryption() {
         controller.services.put("echo", false);
         host(identity("server"), BindOptions.DEFAULTS);
@@ -681,7 +731,7 @@ class HostileRouterTest {
     }
 
     private ZitiContext connect(ZitiIdentityFile identity) {
-        ZitiContext context = get(ZitiContext.connect(KIT.system(), identity));
+        ZitiContext context = get(ZitiContext.connect(KIT.system(), identity, ZitiOptions.DEFAULTS.withClock(clock)));
         contexts.add(context);
         return context;
     }

@@ -235,9 +235,7 @@ public final class Dialer {
                         again -> new Resuming(service.id(), service.name(), again))
                 .run()
                 .thenApply(dialed -> {
-                    if (!service.requiresVerification()) {
-                        catalog.recheck(service);
-                    }
+                    catalog.recheck(service);
                     return dialed;
                 });
     }

@@ -18,6 +18,8 @@ import io.zitipekko.transport.verified.Verification;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -58,12 +60,13 @@ public final class ServiceCatalog {
 
     private final ControllerClient client;
     private final SessionKeeper keeper;
+    private final InstantSource clock;
     private final ServiceNames names;
     private final ConcurrentHashMap<String, CompletionStage<ServiceDetail>> services = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<SessionKey, CompletionStage<ServiceSession>> sessions = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<String, CompletionStage<List<EdgeRouterDetail>>> routers =
             new ConcurrentHashMap<>();
-    private final ConcurrentHashMap<String, Long> rechecked = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<String, Instant> rechecked = new ConcurrentHashMap<>();
     /** The ids of services that may be bound at all routers of the identity. Only our controllers tell that. */
     private final Set<String> bindOnAllRouters = ConcurrentHashMap.newKeySet();
 
@@ -77,11 +80,15 @@ public final class ServiceCatalog {
     private volatile boolean guessing = true;
 
     public ServiceCatalog(ControllerClient client, SessionKeeper keeper) {
-        this(client, keeper, routers -> {});
+        this(client, keeper, InstantSource.system(), routers -> {});
     }
 
     /** @param onRouters gets each list of the identity's edge routers */
-    public ServiceCatalog(ControllerClient client, SessionKeeper keeper, Consumer<List<EdgeRouterDetail>> onRouters) {
+    public ServiceCatalog(
+            ControllerClient client,
+            SessionKeeper keeper,
+            InstantSource clock,
+            Consumer<List<EdgeRouterDetail>> onRouters) {
         this.identityRouters = new IdentityRouters(
                 () -> keeper.authenticated(session -> client.list("/current-identity/edge-routers", session.token()))
                         .thenApply(items -> {
@@ -92,6 +99,7 @@ public final class ServiceCatalog {
                         }));
         this.client = client;
         this.keeper = keeper;
+        this.clock = clock;
         this.names = new ServiceNames(
                 filter -> keeper.authenticated(session -> client.get(
                         "/services?limit=" + ServiceNames.MOST_TOGETHER + "&filter="
@@ -203,16 +211,18 @@ public final class ServiceCatalog {
 
     /**
      * Reads a remembered service again in the background, at most every few minutes. Call it after each dial: the
-     * service may have come to require verification, and a hostile router would not say so.
+     * service may have come to require verification, and a hostile router would not say so. Or it may have lost its
+     * name, and no router would notice, because a dial has only its id.
      */
     public void recheck(ServiceDetail service) {
-        long now = System.nanoTime();
-        Long last = rechecked.putIfAbsent(service.name(), now);
+        Instant now = clock.instant();
+        Instant last = rechecked.putIfAbsent(service.name(), now);
         if (last != null
-                && now - last > RECHECK.toNanos()
+                && Duration.between(last, now).abs().compareTo(RECHECK) > 0
                 && rechecked.replace(service.name(), last, now)
                 && followers.get() == 0) {
-            service(service.name()).thenAccept(found -> found.ifPresent(this::remember));
+            service(service.name())
+                    .thenAccept(found -> found.ifPresentOrElse(this::remember, () -> forget(service.name())));
         }
     }
 
@@ -250,6 +260,8 @@ public final class ServiceCatalog {
                     if (failure == null) {
                         items.forEach(item -> names.add(item.path("name").asText()));
                     }
+                    // A policy may have granted the service since it was looked up.
+                    names.remove(name);
                     List<String> similar = SimilarNames.of(name, names);
                     throw new ZitiException(
                             ZitiException.Kind.NO_SERVICE,

@@ -360,6 +360,13 @@ class LongLivedApplicationIT {
     }
 
     @Test
+    void aNameIsNotSuggestedInItsOwnPlace() {
+        controller.filtersFindNothing = true;
+
+        assertThatThrownBy(() -> get(connect().knownService("echo"))).hasMessageEndingWith("dial or bind it");
+    }
+
+    @Test
     void listsAreReadToTheirLastPage() throws Exception {
         for (int i = 2; i <= 23; i++) {
             controller.routers.put("router-" + i, "tls://localhost:1");
