@@ -93,16 +93,22 @@ serve() { # NAME READY-PATTERN COMMAND...
 # Runs a command beside the next ones. 'collect' waits for it, prints its output, and fails if it has failed.
 declare -A background=()
 beside() { # NAME COMMAND...
-  "${@:2}" >"$work/$1.log" 2>&1 </dev/null &
+  rm -f "$work/$1.status"
+  # PIDs wrap around in a long run, and bash forgets the status of a job whose PID is used again. So a file keeps it.
+  {
+    local status=0
+    "${@:2}" &
+    wait $! || status=$?
+    echo $status >"$work/$1.status"
+  } >"$work/$1.log" 2>&1 </dev/null &
   background[$1]=$!
 }
 
 collect() { # NAME
-  local status=0
-  wait "${background[$1]}" || status=$?
+  [ -s "$work/$1.status" ] || wait "${background[$1]}" || true
   cat "$work/$1.log"
   rm "$work/$1.log"
-  [ $status = 0 ] || fail "$1 has failed"
+  [ "$(cat "$work/$1.status")" = 0 ] || fail "$1 has failed"
 }
 
 as_root() { if [ "$(id -u)" = 0 ]; then "$@"; else sudo "$@"; fi; }
