@@ -2,6 +2,7 @@ package io.zitipekko.command.run;
 
 import io.zitipekko.actors.controller.raft.entry.ModelCodec;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.config.ConfigText;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.local.backup.ScheduledBackups;
@@ -53,8 +54,9 @@ public final class ControllerRun {
      */
     public int run(BiConsumer<ControllerConfig, ControllerNode> ready) {
         HeadStart.ofController(ModelCodec::prepare);
+        ConfigText text = ConfigText.of(file);
         while (true) {
-            ControllerConfig config = defaults.apply(ControllerConfigReader.read(file));
+            ControllerConfig config = defaults.apply(ControllerConfigReader.read(text));
             config.warnings().forEach(LOG::warn);
             try {
                 ControllerNode started = start(config);
@@ -78,7 +80,8 @@ public final class ControllerRun {
                     return code;
                 }
                 LOG.warn("restarting this controller: {}", newStart.join());
-                if (!Foreground.hasStopped(stopLatest()) || ServiceManager.startsAgain()) {
+                text = text.reread(now -> ControllerConfigReader.read(now).stopWatching());
+                if (!Foreground.hasStopped(stopLatest()) || ServiceManager.startsAgainWith(text)) {
                     return ServiceManager.START_AGAIN;
                 }
             } catch (CommandFailure e) {

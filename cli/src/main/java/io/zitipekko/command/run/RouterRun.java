@@ -5,9 +5,11 @@ import io.zitipekko.actors.router.Registration;
 import io.zitipekko.actors.router.RouterSettings;
 import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.actors.tunneler.sandbox.SignalRelay;
+import io.zitipekko.config.ConfigText;
 import io.zitipekko.config.RouterConfigReader;
 import io.zitipekko.node.HeadStart;
 import io.zitipekko.node.router.RouterNode;
+import io.zitipekko.transport.identity.ReloadingIdentity;
 import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.thread.Background;
 import java.nio.file.Path;
@@ -52,10 +54,11 @@ public final class RouterRun {
      */
     public int run(BiConsumer<RouterSettings, RouterNode> ready) {
         HeadStart.ofRouter();
+        ConfigText text = ConfigText.of(file);
         while (true) {
             List<String> warnings = new ArrayList<>();
             RouterSettings settings =
-                    RouterConfigReader.readForRun(file, warnings).allowing(limits);
+                    RouterConfigReader.readForRun(text, warnings).allowing(limits);
             warnings.forEach(LOG::warn);
             if (!settings.allowed().options().isEmpty()) {
                 LOG.info("limits: {}", settings.allowed());
@@ -83,8 +86,10 @@ public final class RouterRun {
             if (!restart.isDone()) {
                 return code;
             }
+            text = text.reread(now -> ReloadingIdentity.close(List.of(
+                    RouterConfigReader.readForRun(now, new ArrayList<>()).identity())));
             Foreground.await(started.stop());
-            if (ServiceManager.startsAgain()) {
+            if (ServiceManager.startsAgainWith(text)) {
                 return ServiceManager.START_AGAIN;
             }
         }

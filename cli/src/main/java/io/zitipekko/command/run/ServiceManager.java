@@ -1,6 +1,7 @@
 package io.zitipekko.command.run;
 
 import io.zitipekko.config.ConfigException;
+import io.zitipekko.config.ConfigText;
 import io.zitipekko.transport.pkcs11.Pkcs11Exception;
 import io.zitipekko.transport.refusal.PlainText;
 import java.util.Map;
@@ -50,6 +51,11 @@ public final class ServiceManager {
             }
         }
         return 1;
+    }
+
+    /** A new process would stop at a mistake in the file. This one still has the former text. */
+    static boolean startsAgainWith(ConfigText text) {
+        return startsAgain() && text.refusal().isEmpty();
     }
 
     static boolean startsAgain() {

@@ -21,7 +21,7 @@ final class ConfigFiles {
         int v = root.integer("v", 0, Integer.MAX_VALUE)
                 .orElseThrow(() -> new ConfigException(file + ": v is missing (expected: v: " + VERSION + ")"));
         if (v != VERSION) {
-            throw new ConfigException(file + ": v: " + v + " (expected: " + VERSION + ")");
+            throw root.error("v", ": " + v + " (expected: " + VERSION + ")");
         }
     }
 }

@@ -62,7 +62,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
-/** Reads a controller's node file. Each error is a {@link ConfigException}; each key without effect is a warning. */
+/** Reads a controller's node file. Each error is a {@link ConfigException}; each unknown key is a warning. */
 public final class ControllerConfigReader {
     private static final Map<String, String> API_PATHS = Map.of(
             "edge-client", "/edge/client/v1",
@@ -99,22 +99,27 @@ public final class ControllerConfigReader {
 
     /** For a caller that starts no controller with it: no thread stays to watch the identity files. */
     public static ControllerConfig readOnce(Path file) {
-        ControllerConfig config = read(file);
+        ControllerConfig config = YamlFile.inspect(
+                file, KnownKeys.CONTROLLER, System.getenv()::get, root -> read(file, root, Clock.systemUTC()));
         config.stopWatching();
         return config;
     }
 
+    public static ControllerConfig read(ConfigText text) {
+        return read(text, System.getenv()::get, Clock.systemUTC());
+    }
+
     /** @param clock clock for issuing certificates and for checking those of peers */
     public static ControllerConfig read(Path file, Clock clock) {
-        return read(file, System.getenv()::get, clock);
+        return read(ConfigText.of(file), System.getenv()::get, clock);
     }
 
     static ControllerConfig read(Path file, Function<String, String> environment) {
-        return read(file, environment, Clock.systemUTC());
+        return read(ConfigText.of(file), environment, Clock.systemUTC());
     }
 
-    private static ControllerConfig read(Path file, Function<String, String> environment, Clock clock) {
-        return YamlFile.read(file, environment, root -> read(file, root, clock));
+    static ControllerConfig read(ConfigText text, Function<String, String> environment, Clock clock) {
+        return YamlFile.read(text, KnownKeys.CONTROLLER, environment, root -> read(text.file(), root, clock));
     }
 
     static ControllerConfig read(Path file, Section root, Clock clock) {
@@ -185,8 +190,8 @@ public final class ControllerConfigReader {
         Optional<Path> downloads = downloads(dataDir);
         FixedLimits.checkController(root);
         LogConfig.check(root);
-        tolerated(edge, api);
-        // Last, because it looks for its keys among those that nothing else has read.
+        // Its keys have no effect, but the section is known.
+        root.section("healthChecks");
         BackupSettings backups = BackupSection.read(root, dataDir);
         root.warnings().forEach(warning -> warnings.add(file + ": " + warning));
         List<String> mistakes = List.copyOf(warnings);
@@ -207,7 +212,13 @@ public final class ControllerConfigReader {
 
     /** Reads only the section {@code backup}. Needs no certificates. */
     public static BackupSettings readBackups(Path file, Path dataDir) {
-        return YamlFile.read(file, System.getenv()::get, root -> BackupSection.read(root, dataDir));
+        return YamlFile.inspect(
+                file, KnownKeys.CONTROLLER, System.getenv()::get, root -> BackupSection.read(root, dataDir));
+    }
+
+    /** Reads only the data directory, so that a mistake in another key does not end the backups of a running controller. */
+    public static Path readDataDir(Path file) {
+        return YamlFile.peek(file, root -> new ControllerConfigReader(file, root, Clock.systemUTC()).dataDir());
     }
 
     private Optional<Path> downloads(Path dataDir) {
@@ -248,16 +259,6 @@ public final class ControllerConfigReader {
         return outputs;
     }
 
-    /** Marks keys that no current controller reads, and keys for OpenZiti internals that do not exist here. */
-    private void tolerated(Section edge, Section api) {
-        root.tolerate("mgmt", "terminator", "metrics", "example");
-        root.ignore("profile", "trace");
-        // Health checks work without this key. Each request runs the checks again, so there is no interval to set.
-        root.section("healthChecks").ifPresent(checks -> checks.ignore("boltCheck"));
-        api.ignore("activityUpdateInterval", "activityUpdateBatchSize");
-        edge.ignore("identityStatusConfig");
-    }
-
     private Path dataDir() {
         Optional<Path> alone = root.path("db").map(Path::of).map(ControllerConfigReader::besideStore);
         if (clusterSection.isEmpty()) {
@@ -266,10 +267,14 @@ public final class ControllerConfigReader {
         }
         Path dataDir = Path.of(clusterSection.get().requiredPath("dataDir"));
         alone.filter(folder -> holdsModel(folder) && !holdsModel(dataDir)).ifPresent(folder -> {
-            throw new ConfigException("cluster.dataDir: '" + dataDir
-                    + "' is empty, and this controller's data is in '" + folder
-                    + "', the folder of db: set cluster.dataDir to that folder, or remove db to start without that"
-                    + " data");
+            throw clusterSection
+                    .get()
+                    .error(
+                            "dataDir",
+                            ": '" + dataDir
+                                    + "' is empty, and this controller's data is in '" + folder
+                                    + "', the folder of db: set cluster.dataDir to that folder, or remove db to start without that"
+                                    + " data");
         });
         return dataDir;
     }
@@ -365,8 +370,7 @@ public final class ControllerConfigReader {
         } catch (IOException | InvalidIdentityException e) {
             String source =
                     value.contains("-----BEGIN") ? "the inline PEM" : "'" + Explanation.withoutPins(value) + "'";
-            throw new ConfigException(
-                    s.at(key) + ": no certificates can be read from " + source + ": " + Explanation.of(e), e);
+            throw s.error(key, ": no certificates can be read from " + source + ": " + Explanation.of(e), e);
         }
     }
 
@@ -383,7 +387,7 @@ public final class ControllerConfigReader {
                     return id.get().trustDomain();
                 }
             } catch (UntrustedPeerException e) {
-                throw new ConfigException("identity: " + e.getMessage(), e);
+                throw root.error("identity", ": " + e.getMessage(), e);
             }
         }
         if (configured.isPresent()) {
@@ -426,9 +430,12 @@ public final class ControllerConfigReader {
                     + " is advertised to routers: set it if they reach this controller at another address");
         }
         if (advertised.isPresent() && !identity.coversHost(advertise.host())) {
-            throw new ConfigException("ctrl.options.advertiseAddress: '" + advertise
-                    + "' (expected: a host in the server certificate, one of " + IdentitySection.serverHosts(identity)
-                    + ")");
+            throw ctrl.error(
+                    "options.advertiseAddress",
+                    ": '" + advertise
+                            + "' (expected: a host in the server certificate, one of "
+                            + IdentitySection.serverHosts(identity)
+                            + ")");
         }
         Optional<TransportAddress> moved = options.flatMap(o -> o.address("newListener"));
         if (moved.isPresent() && !identity.coversHost(moved.get().host())) {
@@ -444,12 +451,7 @@ public final class ControllerConfigReader {
     private Duration sessionTimeout(Section api) {
         Duration timeout = api.duration("sessionTimeout").orElse(ControllerSettings.DEFAULT_API_SESSION_TIMEOUT);
         if (timeout.compareTo(Duration.ofMinutes(1)) < 0) {
-            if (timeout.compareTo(Duration.ZERO) > 0) {
-                throw FixedLimits.stricter(api, "sessionTimeout", "1m or more");
-            }
-            warnings.add(file + ": " + api.at("sessionTimeout") + ": "
-                    + api.text("sessionTimeout").orElse("") + " is shorter than 1m, using 30m");
-            return ControllerSettings.DEFAULT_API_SESSION_TIMEOUT;
+            throw FixedLimits.stricter(api, "sessionTimeout", "1m or more");
         }
         return timeout;
     }
@@ -466,12 +468,9 @@ public final class ControllerConfigReader {
     }
 
     private static Duration enrollmentDuration(Section enrollment, String key) {
-        Optional<Section> section = enrollment.section(key);
-        Optional<Duration> given = section.flatMap(s -> s.duration("duration"));
-        if (given.filter(d -> d.compareTo(Duration.ZERO) <= 0).isPresent()) {
-            section.orElseThrow().note("duration", "is not above 0, so its default applies");
-        }
-        return given.filter(d -> d.compareTo(Duration.ZERO) > 0)
+        return enrollment
+                .section(key)
+                .flatMap(section -> section.duration("duration", Duration.ofSeconds(1)))
                 .orElse(ControllerSettings.EnrollmentDurations.DEFAULT.identity());
     }
 

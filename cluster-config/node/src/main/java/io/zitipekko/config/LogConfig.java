@@ -19,7 +19,7 @@ public final class LogConfig {
             return Optional.empty();
         }
         try {
-            return YamlFile.read(file, System.getenv()::get, LogConfig::format);
+            return YamlFile.peek(file, LogConfig::format);
         } catch (ConfigException reportedLater) {
             return Optional.empty();
         }

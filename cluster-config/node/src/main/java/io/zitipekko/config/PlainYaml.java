@@ -1,14 +1,17 @@
 package io.zitipekko.config;
 
-import io.zitipekko.config.section.Mistake;
 import io.zitipekko.transport.text.Lookalikes;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -37,9 +40,13 @@ public final class PlainYaml {
             Set.of("username", "password", "secret", "url", "directory", "path", "location", "db", "dataDir");
 
     private static final Pattern TIGHT_COMMENT = Pattern.compile("[ \\t]*+#[^\\s#]");
-    private static final Pattern KEY = Pattern.compile("(?m)^[^#\\r\\n\\w]*+(\\w++)[\"']?[ \\t]*+:");
+    private static final Pattern LAST_STEP = Pattern.compile("(?:^|[.\\[])[^.\\[]*$");
 
-    private final List<Mistake> mistakes = new ArrayList<>();
+    private final Map<String, Integer> lines = new HashMap<>();
+    private final Set<String> anchors = new HashSet<>();
+    private final List<ConfigException> mistakes = new ArrayList<>();
+    private final Map<String, ConfigException> duplicates = new LinkedHashMap<>();
+    private final List<String> warnings = new ArrayList<>();
     private String text = "";
     private final Yaml yaml;
 
@@ -58,57 +65,88 @@ public final class PlainYaml {
         return yaml.loadAll(this.text);
     }
 
-    /** What the values of the first document do not show. Of equal keys, the last one counts, as in OpenZiti. */
-    List<Mistake> mistakes() {
-        return mistakes;
+    /**
+     * Refuses what the values of the first document do not show, and returns the warnings.
+     *
+     * @param isRead whether the key at a path has an effect. OpenZiti's files repeat some that have none
+     * @throws ConfigException if the document does not say what it seems to
+     */
+    List<String> check(Predicate<String> isRead) {
+        if (!mistakes.isEmpty()) {
+            throw mistakes.getFirst();
+        }
+        List<String> all = new ArrayList<>(warnings);
+        duplicates.forEach((path, duplicate) -> {
+            if (isRead.test(path)) {
+                throw duplicate;
+            }
+            all.add(located(duplicate));
+        });
+        return all;
+    }
+
+    /** Whether the value at this path has an anchor. */
+    boolean isAnchor(String path) {
+        return anchors.contains(path);
+    }
+
+    /** The message, after the line of its key. A key that is missing or comes from an alias has the line of its section. */
+    String located(ConfigException e) {
+        String path = e.key().orElse("");
+        while (!path.isEmpty() && !lines.containsKey(path)) {
+            path = LAST_STEP.matcher(path).replaceFirst("");
+        }
+        return (path.isEmpty() ? "" : "line " + lines.get(path) + ": ") + e.getMessage();
+    }
+
+    private static int line(Node node) {
+        return node.getStartMark().getLine() + 1;
     }
 
     private void inspectDocument(Node root) {
         inspect("", root, Collections.newSetFromMap(new IdentityHashMap<>()));
         FirstDocument first = FirstDocument.of(text, root);
         first.droppedLine()
-                .ifPresent(line -> mistakes.add(new Mistake(
-                        KEY.matcher(first.rest())
-                                .results()
-                                .map(key -> key.group(1))
-                                .toList(),
-                        "line " + line
-                                + " and all after it have no effect, because the first YAML document ends above: "
-                                + (first.text().endsWith("}")
-                                        ? "move them inside the braces"
-                                        : "remove the line '---' or '...'"))));
+                .ifPresent(line -> mistakes.add(new ConfigException("line " + line
+                        + " and all after it would have no effect, because the first YAML document ends above: "
+                        + (first.text().endsWith("}")
+                                ? "move them inside the braces"
+                                : "remove the line '---' or '...'"))));
     }
 
     private void inspect(String path, Node node, Set<Node> visited) {
         if (!visited.add(node)) {
             return;
         }
+        if (node.getAnchor() != null) {
+            anchors.add(path);
+        }
         if (node instanceof ScalarNode value) {
-            doubt(value)
-                    .ifPresent(doubt -> mistakes.add(new Mistake(
-                            path, "line " + (value.getStartMark().getLine() + 1) + ": " + path + " " + doubt)));
+            doubt(value).ifPresent(doubt -> mistakes.add(ConfigException.about(path, path + " " + doubt)));
         } else if (node instanceof SequenceNode list) {
             for (int i = 0; i < list.getValue().size(); i++) {
+                lines.put(path + "[" + i + "]", line(list.getValue().get(i)));
                 inspect(path + "[" + i + "]", list.getValue().get(i), visited);
             }
         } else if (node instanceof MappingNode map) {
-            Set<String> seen = new HashSet<>();
+            Map<String, Integer> seen = new HashMap<>();
             for (NodeTuple entry : map.getValue()) {
                 if (entry.getKeyNode() instanceof ScalarNode key) {
-                    String at = path.isEmpty() ? key.getValue() : path + "." + key.getValue();
-                    String line = "line " + (key.getStartMark().getLine() + 1) + ": ";
-                    if (!key.getTag().equals(Tag.MERGE) && !seen.add(key.getValue())) {
-                        mistakes.add(new Mistake(
+                    String at = KnownKeys.join(path, key.getValue());
+                    lines.put(at, line(key));
+                    Integer first = key.getTag().equals(Tag.MERGE) ? null : seen.putIfAbsent(key.getValue(), line(key));
+                    if (first != null) {
+                        duplicates.put(
                                 at,
-                                line + "duplicate key '" + key.getValue()
-                                        + "', so the first one has no effect: remove one of them"));
+                                ConfigException.about(
+                                        at,
+                                        "duplicate key '" + key.getValue() + "', which line " + first
+                                                + " has too: join them, or remove one"));
                     }
                     if (FREE_TEXTS.contains(key.getValue()) && endsAtTightComment(entry.getValueNode())) {
-                        mistakes.add(
-                                new Mistake(
-                                        List.of(),
-                                        line + at
-                                                + " ends at the #, which starts a comment: put the value in quotes, or a space after the #"));
+                        warnings.add(
+                                "line " + line(key) + ": " + at
+                                        + " ends at the #, which starts a comment: put the value in quotes, or a space after the #");
                     }
                     inspect(at, entry.getValueNode(), visited);
                 }

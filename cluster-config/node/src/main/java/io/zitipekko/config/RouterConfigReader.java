@@ -37,7 +37,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -45,10 +44,12 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Reads a router's node file. Each error is a {@link ConfigException}; each key without effect is a warning. */
+/** Reads a router's node file. Each error is a {@link ConfigException}; each unknown key is a warning. */
 public final class RouterConfigReader {
     /** Bindings of terminators that the router dials. Only those of {@code transport} have options. */
     private static final Set<String> SERVED = Set.of("transport", "edge", "edge_transport", "tunnel");
+
+    private static final Set<String> NOT_SERVED = Set.of("udp", "transport_udp", "proxy", "proxy_udp");
 
     private final Path file;
     private final Section root;
@@ -66,7 +67,7 @@ public final class RouterConfigReader {
     }
 
     static RouterConfig readForEnrollment(Path file, Predicate<Path> writable) {
-        return YamlFile.read(file, System.getenv()::get, root -> {
+        return inspect(file, root -> {
             RouterConfigReader reader = new RouterConfigReader(file, root);
             ConfigFiles.requireVersion(reader.root, file);
             return reader.basics(writable);
@@ -75,22 +76,22 @@ public final class RouterConfigReader {
 
     /** Reads only the limits. Needs no certificates. */
     public static AllowList readLimits(Path file) {
-        return YamlFile.read(file, System.getenv()::get, AllowSection::read);
+        return inspect(file, AllowSection::read);
+    }
+
+    private static <T> T inspect(Path file, Function<Section, T> reader) {
+        return YamlFile.inspect(file, KnownKeys.ROUTER, System.getenv()::get, reader);
     }
 
     /** Reads only its port for the actor cluster. Needs no certificates. */
     public static Optional<FleetPort> readFleetPort(Path file) {
-        return YamlFile.read(
-                file,
-                System.getenv()::get,
-                root -> root.section("ctrl").flatMap(ctrl -> FleetSection.ofRouter(root, ctrl)));
+        return inspect(file, root -> root.section("ctrl").flatMap(ctrl -> FleetSection.ofRouter(root, ctrl)));
     }
 
     /** Reads only the addresses at which it listens for links and SDKs. Needs no certificates. */
     public static List<TransportAddress> readListeners(Path file) {
-        return YamlFile.read(
+        return inspect(
                 file,
-                System.getenv()::get,
                 root -> Stream.concat(
                                 root.section("link").stream()
                                         .flatMap(link -> link.sections("listeners").stream())
@@ -104,7 +105,12 @@ public final class RouterConfigReader {
 
     /** Reads the settings for running. The certificates must exist. Adds warnings to {@code warnings}. */
     public static RouterSettings readForRun(Path file, List<String> warnings) {
-        return readForRun(file, System.getenv()::get, warnings, Clock.systemUTC());
+        return readForRun(ConfigText.of(file), warnings);
+    }
+
+    /** As {@link #readForRun(Path, List)}. */
+    public static RouterSettings readForRun(ConfigText text, List<String> warnings) {
+        return readForRun(text, System.getenv()::get, warnings, Clock.systemUTC());
     }
 
     /**
@@ -113,16 +119,17 @@ public final class RouterConfigReader {
      * @param clock decides whether the certificates of peers are valid
      */
     public static RouterSettings readForRun(Path file, List<String> warnings, Clock clock) {
-        return readForRun(file, System.getenv()::get, warnings, clock);
+        return readForRun(ConfigText.of(file), System.getenv()::get, warnings, clock);
     }
 
     static RouterSettings readForRun(Path file, Function<String, String> environment, List<String> warnings) {
-        return readForRun(file, environment, warnings, Clock.systemUTC());
+        return readForRun(ConfigText.of(file), environment, warnings, Clock.systemUTC());
     }
 
-    private static RouterSettings readForRun(
-            Path file, Function<String, String> environment, List<String> warnings, Clock clock) {
-        return YamlFile.read(file, environment, root -> readForRun(file, root, warnings, clock));
+    static RouterSettings readForRun(
+            ConfigText text, Function<String, String> environment, List<String> warnings, Clock clock) {
+        return YamlFile.read(
+                text, KnownKeys.ROUTER, environment, root -> readForRun(text.file(), root, warnings, clock));
     }
 
     static RouterSettings readForRun(Path file, Section root, List<String> warnings, Clock clock) {
@@ -172,7 +179,7 @@ public final class RouterConfigReader {
 
     private static TransportAddress endpoint(Section ctrl, String text) {
         try {
-            return TransportAddress.parse(text);
+            return Section.transportAddress(text);
         } catch (IllegalArgumentException _) {
             throw ctrl.wrong("endpoints", text, "type:host:port, such as tls:ctrl.example.net:1280");
         }
@@ -184,13 +191,14 @@ public final class RouterConfigReader {
         IdentityConfig config = basics.identity();
         String certificate = config.serverCert();
         if (certificate == null || IdentitySection.isMissingFile(certificate)) {
-            throw new ConfigException("identity.server_cert is missing: enroll the router first with '"
-                    + ProgramName.typed() + " router enroll " + file + " --jwt FILE'");
+            throw root.error(
+                    "identity.server_cert",
+                    " is missing: enroll the router first with '" + ProgramName.typed() + " router enroll " + file
+                            + " --jwt FILE'");
         }
         Identity identity = IdentitySection.load(config, "identity");
         Section ctrl = root.requiredSection("ctrl");
         ctrl.tolerate("endpoint", "endpoints", "endpointsFile");
-        ctrl.ignore("dataDir");
         ChannelOptions control = ChannelSection.read(ctrl.section("options"), ChannelOptions.CONTROL.forDialer());
         Duration unresponsive = ctrl.section("heartbeats")
                 .flatMap(h -> h.duration("closeUnresponsiveTimeout"))
@@ -214,7 +222,6 @@ public final class RouterConfigReader {
         Supplier<Identity> reloading = ReloadingIdentity.start(config, clock);
         Optional<RouterSettings.Edge> edge = edge(identity, reloading, basics.endpointsFile(), clock);
         Optional<Section> metrics = root.section("metrics");
-        metrics.ifPresent(section -> section.ignore("messageQueueSize", "eventQueueSize"));
         RouterSettings settings = new RouterSettings(
                 new RouterId(identity.token()),
                 reloading,
@@ -244,7 +251,6 @@ public final class RouterConfigReader {
         warnOfLoopback(settings);
         FixedLimits.checkRouter(root);
         LogConfig.check(root);
-        root.ignore("profile", "trace", "plugins", "enableDebugOps");
         return settings.withMistakes(mistakes());
     }
 
@@ -289,13 +295,10 @@ public final class RouterConfigReader {
             if (binding.equals("tunnel")) {
                 s.tolerate("address");
                 if (tunnel.isPresent()) {
-                    s.note(
-                            "binding",
-                            "is a second tunnel listener, so the first one has no effect: remove one of them");
+                    throw s.error("binding", " is a second tunnel listener: remove one of them");
                 }
                 List<String> hints = new ArrayList<>();
-                Section options =
-                        s.section("options").orElseGet(() -> new Section(s.at("options"), Map.of(), List.of()));
+                Section options = s.sectionOrEmpty("options");
                 // The router can write beside its list of controllers.
                 tunnel = Optional.of(TunnelSection.read(
                         options, endpointsFile.resolveSibling(InterceptionSettings.ADDRESS_FILE), hints));
@@ -304,8 +307,10 @@ public final class RouterConfigReader {
             }
             if (!binding.equals("edge")) {
                 if (!List.of("transport", "transport_udp", "proxy", "proxy_udp").contains(binding)) {
-                    throw new ConfigException(s.at("binding") + ": '" + binding
-                            + "' (expected: edge, tunnel, transport, transport_udp, proxy or proxy_udp)");
+                    throw s.error(
+                            "binding",
+                            ": '" + binding
+                                    + "' (expected: edge, tunnel, transport, transport_udp, proxy or proxy_udp)");
                 }
                 s.tolerate("binding", "address", "service", "options");
                 warnings.add(file + ": " + s.at("binding") + ": a " + binding
@@ -334,17 +339,9 @@ public final class RouterConfigReader {
             return Optional.empty();
         }
         if (listeners.isEmpty()) {
-            throw new ConfigException("listeners has no entry with binding: edge, but there is an 'edge' section");
+            throw root.error("listeners", " has no entry with binding: edge, but there is an 'edge' section");
         }
-        edge.get().ignore("db", "dbSaveIntervalSeconds");
-        int heartbeat = edge.get()
-                .integer("heartbeatIntervalSeconds", 0, Integer.MAX_VALUE)
-                .orElse(60);
-        if (heartbeat < 10 || heartbeat > 60) {
-            warnings.add(
-                    file + ": edge.heartbeatIntervalSeconds: " + heartbeat + " is not between 10 and 60, using 60");
-            heartbeat = 60;
-        }
+        int heartbeat = edge.get().integer("heartbeatIntervalSeconds", 10, 60).orElse(60);
         RouterSettings.SessionValidation d = RouterSettings.SessionValidation.DEFAULT;
         return Optional.of(new RouterSettings.Edge(
                 listeners,
@@ -371,8 +368,6 @@ public final class RouterConfigReader {
                 browsers.map(access -> access.identity().get()).orElse(identity),
                 advertise.host(),
                 options.at("advertise"));
-        // No current router reads these keys, but every generated file has them.
-        options.tolerate("getSessionTimeout", "lookupSessionTimeout");
         RouterSettings.EdgeListener d = RouterSettings.EdgeListener.of(bind, advertise);
         return new RouterSettings.EdgeListener(
                 bind,
@@ -397,7 +392,9 @@ public final class RouterConfigReader {
                                 .orElse(dial.connectTimeout()),
                         XgressSection.read(options.get()));
             } else if (SERVED.contains(binding)) {
-                options.ifPresent(without -> without.ignore("connectTimeout", "getCircuitTimeout"));
+                options.ifPresent(without -> without.ignore("connectTimeout"));
+            } else if (!NOT_SERVED.contains(binding)) {
+                throw s.wrong("binding", binding, "transport, edge, edge_transport or tunnel");
             } else {
                 warnings.add(file + ": " + s.at("binding") + ": terminators with binding " + binding
                         + " are not supported by this router yet");
@@ -413,15 +410,6 @@ public final class RouterConfigReader {
             return d;
         }
         Section f = section.get();
-        f.ignore(
-                "latencyProbeInterval",
-                "linkDialQueueLength",
-                "linkDialWorkerCount",
-                "rateLimitedQueueLength",
-                "rateLimitedWorkerCount",
-                "unresponsiveLinkTimeout",
-                "xgressDialDwellTime",
-                "faultTxInterval");
         return new RouterSettings.Forwarding(
                 d.faultInterval(),
                 millis(f, "idleTxInterval", d.idleInterval()),

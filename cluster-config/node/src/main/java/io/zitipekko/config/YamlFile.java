@@ -1,6 +1,5 @@
 package io.zitipekko.config;
 
-import io.zitipekko.config.section.Mistake;
 import io.zitipekko.config.section.Section;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.Lookalikes;
@@ -24,13 +23,13 @@ import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.reader.ReaderException;
 
 /**
- * Reads a node file (protocol/07 section 1). Reads the first document only. The last of equal keys counts. Replaces
- * {@code $NAME} in values. Whatever that drops is a {@link Mistake} of the result.
+ * Reads a node file (protocol/07 section 1). Replaces {@code $NAME} in values. Refuses whatever
+ * would drop a setting: a second document, a duplicate key, a key without a value, and {@link NearMisses}.
  */
 final class YamlFile {
     private static final Pattern VARIABLE = Pattern.compile("\\$(?:\\{([^}]*)}|([A-Za-z_][A-Za-z0-9_]*))");
 
-    private static final Pattern SECRET = Pattern.compile("(?i)(?:password|secret|url|key)$");
+    private static final Pattern SECRET = Pattern.compile("(?i)(?:password|secret|url|key)(?:\\[\\d+])?$");
 
     /** As for OpenZiti's nodes, these variables always have a value. */
     private static final Map<String, String> TEMPORARY = Stream.of("TMPDIR", "TMP", "TEMP")
@@ -43,32 +42,57 @@ final class YamlFile {
     private static final int MAX_BYTES = 4 << 20;
 
     private final Path file;
+    private final KnownKeys keys;
     private final Function<String, String> environment;
-    private final List<Mistake> mistakes = new ArrayList<>();
+    private final boolean starts;
+    private final PlainYaml yaml = new PlainYaml();
+    private final List<String> warnings = new ArrayList<>();
+    /** They wait for the near misses, because a key is also empty if its own keys lack their indentation. */
+    private final List<ConfigException> empty = new ArrayList<>();
+
     private int values;
 
-    private YamlFile(Path file, Function<String, String> environment) {
+    private YamlFile(Path file, KnownKeys keys, Function<String, String> environment, boolean starts) {
         this.file = file;
+        this.keys = keys;
         this.environment = environment;
+        this.starts = starts;
     }
 
-    static Section load(Path file, Function<String, String> environment) {
-        return read(file, environment, root -> root);
+    /** Reads a file with which a node starts. Each error names the file, the line, and an invisible character that may be its cause. */
+    static <T> T read(
+            ConfigText text, KnownKeys keys, Function<String, String> environment, Function<Section, T> reader) {
+        YamlFile file = new YamlFile(text.file(), keys, environment, true);
+        text.refusal().ifPresent(file.warnings::add);
+        return file.read(text.text(), reader);
     }
 
-    /** Reads the file with {@code reader}. Each error names the file, and an invisible character that may be its cause. */
-    static <T> T read(Path file, Function<String, String> environment, Function<Section, T> reader) {
-        String text = text(file);
+    /** As {@link #read}, for a command beside the node. It may lack the node's variables, so those only get a warning. */
+    static <T> T inspect(Path file, KnownKeys keys, Function<String, String> environment, Function<Section, T> reader) {
+        return new YamlFile(file, keys, environment, false).read(text(file), reader);
+    }
+
+    /** Takes single keys from a file of either kind, whatever mistakes the others have. */
+    static <T> T peek(Path file, Function<Section, T> reader) {
+        return inspect(file, KnownKeys.NONE, System.getenv()::get, reader);
+    }
+
+    private <T> T read(String text, Function<Section, T> reader) {
         Optional<String> oddSpace = OddSpaces.in(text);
+        T result;
         try {
-            return reader.apply(new YamlFile(file, environment).parse(text, oddSpace));
+            result = reader.apply(parse(text));
         } catch (ConfigException e) {
-            String reason = String.valueOf(e.getMessage());
+            String reason = yaml.located(e);
             throw new ConfigException(
                     (reason.startsWith(file.toString()) ? reason : file + ": " + reason)
                             + oddSpace.map(hint -> "; " + hint).orElse(""),
                     e);
         }
+        if (oddSpace.isPresent() && keys != KnownKeys.NONE) {
+            throw new ConfigException(file + ": " + oddSpace.get());
+        }
+        return result;
     }
 
     static String text(Path file) {
@@ -85,15 +109,16 @@ final class YamlFile {
         }
     }
 
-    private Section parse(String text, Optional<String> oddSpace) {
+    private Section parse(String text) {
         try {
-            PlainYaml yaml = new PlainYaml();
             for (Object document : yaml.documents(text)) {
                 if (document instanceof Map<?, ?> map) {
-                    oddSpace.ifPresent(hint -> mistakes.add(new Mistake(List.of(), hint)));
-                    mistakes.addAll(yaml.mistakes());
                     Map<?, ?> root = (Map<?, ?>) replaced("", map, 0);
-                    return new Section("", root, mistakes);
+                    if (keys != KnownKeys.NONE) {
+                        check(root);
+                    }
+                    return new Section(
+                            root, warnings, path -> keys.use(path).equals(Optional.of(KnownKeys.Use.IGNORED)));
                 }
                 break;
             }
@@ -101,6 +126,15 @@ final class YamlFile {
                     + (text.isBlank() ? ". It is empty: restore it from a backup" : ""));
         } catch (YAMLException e) {
             throw invalid(file, text, e);
+        }
+    }
+
+    private void check(Map<?, ?> root) {
+        warnings.addAll(
+                yaml.check(path -> keys.use(path).filter(KnownKeys.Use::isRead).isPresent()));
+        new NearMisses(keys, yaml::isAnchor).check(root);
+        if (!empty.isEmpty()) {
+            throw empty.getFirst();
         }
     }
 
@@ -135,16 +169,36 @@ final class YamlFile {
         }
         if (value instanceof Map<?, ?> map) {
             Map<Object, Object> out = new LinkedHashMap<>();
-            map.forEach((k, v) -> out.put(
-                    k, v == null ? null : replaced(path.isEmpty() ? String.valueOf(k) : path + "." + k, v, depth + 1)));
+            map.forEach((k, v) -> {
+                String at = KnownKeys.join(path, String.valueOf(k));
+                if (v == null) {
+                    requireValue(at);
+                }
+                out.put(k, v == null ? null : replaced(at, v, depth + 1));
+            });
             return out;
         }
         if (value instanceof List<?> list) {
-            return list.stream()
-                    .map(v -> v == null ? "" : replaced(path, v, depth + 1))
-                    .collect(Collectors.toList());
+            List<Object> out = new ArrayList<>();
+            for (Object entry : list) {
+                out.add(replaced(path + "[" + out.size() + "]", entry == null ? "" : entry, depth + 1));
+            }
+            return out;
         }
-        return value instanceof String text ? expanded(text, name -> variable(path, name)) : value;
+        if (!(value instanceof String text)) {
+            return value;
+        }
+        String expanded = expanded(text, name -> variable(path, name));
+        if ((starts ? expanded : text).isBlank()) {
+            requireValue(path);
+        }
+        return expanded;
+    }
+
+    private void requireValue(String path) {
+        if (keys.needsValue(path)) {
+            empty.add(ConfigException.about(path, path + " is empty: give it a value, or remove it"));
+        }
     }
 
     private @Nullable String variable(String path, String name) {
@@ -153,8 +207,11 @@ final class YamlFile {
             // In a secret, what looks like a variable may be a part of it.
             String shown =
                     SECRET.matcher(path).find() ? "a $ with the name of a variable that" : "$" + name + ", which";
-            mistakes.add(new Mistake(
-                    path, path + " has " + shown + " is not set, so that part is left out: set the variable"));
+            String unset = path + " has " + shown + " is not set";
+            if (starts && keys.needsValue(path)) {
+                throw ConfigException.about(path, unset + ": set the variable");
+            }
+            warnings.add(unset + ", so that part is left out: set the variable");
         }
         return value;
     }

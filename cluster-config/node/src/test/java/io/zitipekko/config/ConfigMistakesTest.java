@@ -1,9 +1,9 @@
 package io.zitipekko.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.zitipekko.config.section.AllowSection;
-import io.zitipekko.config.section.BackupSettings;
 import io.zitipekko.config.section.Section;
 import io.zitipekko.local.ServerHome;
 import io.zitipekko.transport.address.AddressRange;
@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A server's config file with lines that earlier releases dropped or misread. It still starts, and says so. A | is a line break. */
+/** A server's config file with lines that a node would drop or misread. {@link EveryKeyTest} has the mistakes at single keys. A | is a line break. */
 final class ConfigMistakesTest {
     private static final String KEY = "age1" + "q".repeat(58);
 
@@ -35,47 +36,115 @@ final class ConfigMistakesTest {
         home.create(TransportAddress.tls("localhost", 1280), 3022, "password");
     }
 
-    private static ControllerConfig with(String lines) throws IOException {
-        Path file = Files.createTempFile(folder, "controller", ".yml");
-        Files.writeString(
-                file,
+    private static Path fileWith(String lines) throws IOException {
+        return Files.writeString(
+                Files.createTempFile(folder, "controller", ".yml"),
                 Files.readString(home.controllerFile())
                         + lines.replace('|', '\n').replace("KEY", KEY) + "\n");
-        return ControllerConfigReader.readOnce(file);
+    }
+
+    private static ControllerConfig with(String lines) throws IOException {
+        return start(ConfigText.of(fileWith(lines)));
+    }
+
+    private static ControllerConfig start(ConfigText text) {
+        ControllerConfig config = ControllerConfigReader.read(text);
+        config.stopWatching();
+        return config;
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', quoteCharacter = '"', textBlock = """
-            ---|history: {maxAge: 90d}                 ; remove the line '---'
-            ...|history: {maxAge: 90d}                 ; remove the line '---' or '...'
-            --- {history: {maxAge: 90d}}               ; have no effect
-            ---|---|# a note|[not YAML                 ; have no effect
-            history: {maxAge: 90d}|history: {}         ; duplicate key 'history'
-            History: {maxAge: 90d}                     ; did you mean history?
-            history: {max_age: 90d}                    ; did you mean history.maxAge?
-            history: {}|maxAge: 90d                    ; did you mean history.maxAge? Check its indentation
-            history:|  maxAge:                         ; history.maxAge is empty
-            maxStaleness: ~                            ; maxStaleness is empty
-            loadBalancers:                             ; loadBalancers is empty
-            history: {enabled: ture}                   ; 'ture', which counts as false
-            history: {enabled: 1}                      ; write true or false
-            downloads:|  directory: ${NOBODY_SET_IT}/x ; $NOBODY_SET_IT, which is not set
-            downloads:|  directory: /srv/files #2      ; ends at the #
-            downloads: {directory: “/srv/files”}       ; U+201C
-            downloads: {directory: /srv/my–files}      ; U+2013
-            downloads: {directory: '/srv/files\u00a0'} ; U+00A0
-            downloads: {directory: '/srv/a, /srv/b'}   ; several paths
-            downloads:|  directory: /srv/a|    b       ; continues on the next line
-            downloads: {directory: ~/files}            ; write the full path
-            downloads: {directory: 's3://b/files'}     ; mount that place
-            events: {a: {subscriptions: [{type: grant}], handler: {type: file, format: json, path: ~/log}}} ; write the full path
+            ---|history: {maxAge: 90d}                 ; 2; remove the line '---'
+            ...|history: {maxAge: 90d}                 ; 2; remove the line '---' or '...'
+            --- {history: {maxAge: 90d}}               ; 1; have no effect
+            ---|---|# a note|[not YAML                 ; 4; have no effect
+            History: {maxAge: 90d}                     ; 1; History is unknown: write history, or remove it
+            maxStalenessSeconds: 90                    ; 1; write maxStaleness,
+            staleness: 90s                             ; 1; write maxStaleness,
+            history: {}|maxAge: 90d                    ; 2; (expected: history.maxAge): check its indentation
+            tls:|postQuantm: required                  ; 2; (expected: tls.postQuantum)
+            profile:|  maxStaleness: 5m                ; 2; (expected: maxStaleness at the top)
+            security: {tls: {postQuantum: required}}   ; 1; (expected: tls at the top)
+            tls.postQuantum: required                  ; 1; write tls.postQuantum as nested keys
+            tls: {postQuantum:hunter}                  ; 1; write postQuantum,
+            allow: {targets: []}                       ; 1; move it to the file of a router
+            backup: {recipient: KEY}                   ; 1; backup.recipient is unknown
+            history: {enabled: 1}                      ; 1; (expected: true or false)
+            downloads: {directory: “/srv/files”}       ; 1; U+201C
+            downloads: {directory: /srv/my–files}      ; 1; U+2013
+            downloads: {directory: '/srv/files\u00a0'} ; 1; U+00A0
+            downloads: {directory: '/srv/a, /srv/b'}   ; 1; several paths
+            backup:|  directory: /b|    encryptTo:KEY  ; 2; continues on the next line
+            backup: {directory: ~/files}               ; 1; write the full path
+            backup: {directory: 's3://u:hunter@b/x'}   ; 1; mount that place
+            backup: {directory: 'me@nas.lan:backup'}   ; 1; mount that place
+            backup: {directory: '//nas/backup'}        ; 1; mount that place
+            loadBalancers: 10.0.0.1, 10.0.0.2          ; 1; write [first, second]
+            events: {audit: true}                      ; 1; (expected: a section)
             """)
-    void whatIsDroppedOrMisreadIsAMistake(String lines, String told) throws IOException {
+    void whatWouldBeDroppedOrMisreadStopsTheStart(String lines, int line, String told) throws IOException {
+        int before = Files.readAllLines(home.controllerFile()).size();
+
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() -> with(lines))
+                .withMessageContainingAll(".yml: line " + (before + line), told)
+                .withMessageNotContaining("hunter");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            futureFeature: {enabled: true, path: x}    ; futureFeature has no effect
+            x: &shared {maxAge: 90d}|history: *shared  ; x has no effect
+            profile: {}|profile: {}                    ; duplicate key 'profile'
+            downloads:|  directory: /srv/files #2      ; ends at the #
+            """)
+    void whatWeakensNothingIsAWarning(String lines, String told) throws IOException {
         ControllerConfig config = with(lines);
 
-        assertThat(config.mistakes()).anyMatch(text -> text.contains(told));
+        assertThat(config.mistakes()).singleElement().asString().contains(told);
         assertThat(config.warnings()).containsAll(config.mistakes());
-        assertThat(config.backups().mistake()).isEmpty();
+    }
+
+    @Test
+    void aKeyOfAFormerReleaseIsOnlyUnknown() throws IOException {
+        Path file = fileWith("");
+        Files.writeString(file, Files.readString(file).replace("\nedge:\n", "\nedge:\n  slowDownGuessing: false\n"));
+
+        assertThat(start(ConfigText.of(file)).mistakes())
+                .singleElement().asString().endsWith("edge.slowDownGuessing has no effect");
+    }
+
+    @Test
+    void aCommandBesideTheNodeDoesNotNeedItsVariables() throws IOException {
+        Path file = fileWith("downloads:|  directory: ${NOBODY_SET_IT}/x");
+
+        assertThat(ControllerConfigReader.readOnce(file).mistakes())
+                .singleElement()
+                .asString()
+                .contains("$NOBODY_SET_IT, which is not set");
+    }
+
+    @Test
+    void aRestartKeepsTheFormerSettingsWhileTheFileHasAMistake() throws IOException {
+        Path file = fileWith("maxStaleness: 5m");
+        String right = Files.readString(file);
+        ConfigText text = ConfigText.of(file);
+
+        Files.writeString(file, right.replace("maxStaleness: 5m", "maxStalenes: 1m"));
+        text = text.reread(ConfigMistakesTest::start);
+        assertThat(start(text).settings().maxStaleness()).contains(Duration.ofMinutes(5));
+        assertThat(start(text).mistakes())
+                .singleElement()
+                .asString()
+                .contains("former settings", "maxStalenes is unknown");
+        assertThat(ControllerConfigReader.readDataDir(file))
+                .isEqualTo(start(text).dataDir());
+
+        Files.writeString(file, right.replace("maxStaleness: 5m", "maxStaleness: 1m"));
+        text = text.reread(ConfigMistakesTest::start);
+        assertThat(start(text).settings().maxStaleness()).contains(Duration.ofMinutes(1));
+        assertThat(start(text).mistakes()).isEmpty();
     }
 
     @ParameterizedTest
@@ -97,69 +166,32 @@ final class ConfigMistakesTest {
         assertThat(with(lines).mistakes()).isEmpty();
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "---|backup:|  directory: /mnt/b|  encryptTo: KEY",
-                "backup:|  directory: /mnt/b|---|  encryptTo: KEY",
-                "backup: {directory: 's3://user:secret@bucket/ziti', encryptTo: KEY}",
-                "backup: {directory: 'nas:/backup'}",
-                "backup: {directory: 'me@nas.lan:backup'}",
-                "backup: {directory: '//nas/backup'}",
-                "backup: {directory: ~/backups}",
-                "backup: {directory: ''}",
-                "backup:|  directory: “/mnt/b”",
-                "backup:|  directory: /mnt/a, /mnt/b",
-                "backup:|  directory: /mnt/b|    encryptTo:KEY",
-                "backup:|  directory: ${NOBODY_SET_IT}/ziti",
-                "backup:|  directory: /mnt/b|  encryptTo:",
-                "backup:|  directory: /mnt/b|encryptTo: KEY",
-                "backup:|directory: /mnt/b",
-                "backup: {encryptTo: KEY}|backup: {directory: /mnt/b}",
-                "Backup: {directory: /mnt/b}",
-                "backups: {directory: /mnt/b}",
-                "history:|  backup: {directory: /mnt/b}"
-            })
-    void aBackupInDoubtStaysInTheHomeAndSaysWhy(String lines) throws IOException {
-        BackupSettings backups = with(lines).backups();
-
-        assertThat(backups.mistake()).get().asString().doesNotContain("secret");
-        assertThat(backups.directory()).isEqualTo(home.folder().resolve("backups"));
-    }
-
     @Test
-    void anEmptyAllowListSaysThatItAllowsNothing() throws IOException {
-        Section root = YamlFile.load(
-                Files.writeString(folder.resolve("allow.yml"), "allow: {targets: , names: []}"), _ -> null);
+    void anEmptySectionOfLimitsStopsTheStart() throws IOException {
+        Path file = Files.writeString(folder.resolve("allow.yml"), "v: 3\nallow:\n");
 
-        AllowSection.read(root);
-
-        assertThat(root.warnings())
-                .singleElement()
-                .asString()
-                .startsWith("allow.targets is empty, so it allows nothing");
+        assertThatThrownBy(() -> RouterConfigReader.readLimits(file)).hasMessageContaining("line 2: allow is empty");
     }
 
     @Test
     void textAfterAJsonObjectIsNamedWithItsLine() throws IOException {
         Path file = Files.writeString(folder.resolve("json.yml"), "{\"v\": 3}\r\n\r\n{\"allow\": {}}\r\n");
 
-        assertThat(YamlFile.load(file, _ -> null).warnings().get(0))
-                .startsWith("line 3 ")
-                .contains("braces");
+        assertThatThrownBy(() -> RouterConfigReader.readLimits(file)).hasMessageContainingAll("line 3 ", "braces");
     }
 
     @Test
     void aDollarSignInAPasswordIsToldWithoutThePassword() throws IOException {
         Path file = Files.writeString(folder.resolve("proxy.yml"), "proxy: {password: pa$hunter}");
 
-        assertThat(YamlFile.load(file, _ -> null).warnings().get(0))
+        assertThat(YamlFile.read(ConfigText.of(file), KnownKeys.ROUTER, _ -> null, Section::warnings)
+                        .getFirst())
                 .contains("proxy.password has a $")
                 .doesNotContain("hunter");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"...\n", "---\nparked: true\n"})
+    @ValueSource(strings = {"...\n", "---\n# parked: true\n"})
     void anOptionOfServerTakesEffectInAFileThatEndsEarly(String end, @TempDir Path other) throws IOException {
         ServerHome server = new ServerHome(other);
         server.create(TransportAddress.tls("localhost", 1280), 3022, "password");
@@ -167,7 +199,7 @@ final class ConfigMistakesTest {
 
         server.setLoadBalancers(List.of(AddressRange.parse("10.0.0.5")));
 
-        assertThat(YamlFile.load(server.controllerFile(), _ -> null).texts("loadBalancers"))
+        assertThat(YamlFile.peek(server.controllerFile(), root -> root).texts("loadBalancers"))
                 .hasSize(1);
         assertThat(server.controllerFile()).content().endsWith(end);
     }

@@ -33,7 +33,7 @@ final class WebhookSectionTest {
 
     private List<EventOutputSettings> read(String yaml) throws IOException {
         Path file = Files.writeString(folder.resolve("controller.yml"), yaml);
-        return YamlFile.read(file, ENVIRONMENT::get, root -> {
+        return YamlFile.read(ConfigText.of(file), KnownKeys.CONTROLLER, ENVIRONMENT::get, root -> {
             List<EventOutputSettings> outputs = new EventsSection(root.requiredSection("events")).outputs();
             assertThat(root.unread()).isEmpty();
             return outputs;

@@ -28,7 +28,11 @@ final class YamlFileTest {
     private Section load(String yaml, Map<String, String> environment) throws IOException {
         Path file = folder.resolve("node.yml");
         Files.writeString(file, yaml);
-        return YamlFile.load(file, environment::get);
+        return YamlFile.inspect(file, KnownKeys.NONE, environment::get, root -> root);
+    }
+
+    private static Section load(Path file) {
+        return YamlFile.peek(file, root -> root);
     }
 
     private static void refused(ThrowingCallable call, String... parts) {
@@ -74,11 +78,9 @@ final class YamlFileTest {
     void anInvisibleCharacterIsNamedWithItsLine() throws IOException {
         refused(() -> load("v: 3\nctrl:\u00a0x\nedge: y\n"), "line 2 has the character U+00A0 (no-break space)");
         refused(() -> load("v: 3\n" + "# filler\n".repeat(500) + "# \u001b[0m\n"), "line 502", "U+001B");
-        assertThat(load("v: 3\nctrl:\n\u00a0\u00a0a: 1\n").warnings().get(0)).contains("line 3", "U+00A0");
-        refused(
-                () -> YamlFile.read(folder.resolve("node.yml"), _ -> null, root -> root.requiredSection("ctrl")),
-                "ctrl is missing",
-                "line 3");
+        Path file = Files.writeString(folder.resolve("node.yml"), "v: 3\nctrl:\n\u00a0\u00a0a: 1\n");
+        refused(() -> RouterConfigReader.readLimits(file), "line 3", "U+00A0");
+        refused(() -> RouterConfigReader.readForEnrollment(file), "ctrl is missing", "line 3");
         assertThat(OddSpaces.in("name: a\u00a0b # c:\u00a0d\n# \u00a0\n")).isEmpty();
     }
 
@@ -93,22 +95,6 @@ final class YamlFileTest {
         refused(() -> load("a: &a {b: *a}"), "alias");
         refused(() -> load("? [x: &a {b: *a}]\n: 1"), "alias");
         refused(() -> load(bomb.toString()), "more than 100000 values");
-    }
-
-    @Test
-    void readsTheFirstDocumentAndTheLastOfTwoEqualKeys() throws IOException {
-        Section root = load("a: 1\na: 2\n---\na: 3\n");
-
-        assertThat(root.integer("a", 0, 9)).contains(2);
-    }
-
-    @Test
-    void warnsAboutARepeatedKeyWithItsLine() throws IOException {
-        Section root = load("v: 3\nevents:\n  audit: {a: 1}\n  audit: {b: 2}\n");
-        root.integer("v", 3, 3);
-        root.tolerate("events");
-
-        assertThat(root.warnings()).singleElement().asString().startsWith("line 4: duplicate key 'audit'");
     }
 
     @Test
@@ -148,10 +134,10 @@ final class YamlFileTest {
         Path file = folder.resolve("windows.yml");
         for (var charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
             Files.write(file, "\uFEFFv: 3\r\nname: M\u00fcller  \r\n".getBytes(charset));
-            assertThat(YamlFile.load(file, _ -> null).text("name")).contains("M\u00fcller");
+            assertThat(load(file).text("name")).contains("M\u00fcller");
         }
         Files.write(file, "v: 3\nname: M\u00fcller\n".getBytes(StandardCharsets.ISO_8859_1));
-        refused(() -> YamlFile.load(file, _ -> null), "windows.yml", "line 2", "save the file as UTF-8");
+        refused(() -> load(file), "windows.yml", "line 2", "save the file as UTF-8");
     }
 
     @Test
@@ -177,7 +163,7 @@ final class YamlFileTest {
                 + "empty:\n");
 
         assertThat(root.bool("flag")).contains(true);
-        assertThat(root.bool("other")).contains(false);
+        refused(() -> root.bool("other"), "other", "true or false");
         assertThat(root.duration("wait")).contains(Duration.ofSeconds(90));
         assertThat(root.address("at")).contains(TransportAddress.tls("localhost", 6262));
         assertThat(root.decimal("factor", 1, 100)).contains(1.5);
@@ -211,7 +197,7 @@ final class YamlFileTest {
 
     @Test
     void refusesOtherFilesInOneLine() {
-        refused(() -> YamlFile.load(folder.resolve("none.yml"), _ -> null), "none.yml", "no such file");
+        refused(() -> load(folder.resolve("none.yml")), "none.yml", "no such file");
         refused(() -> load("- a\n- b\n"), "node.yml", "YAML map");
         refused(() -> load(""), "node.yml", "YAML map");
         refused(() -> load("a: [1, 2\nb: }"), "node.yml", "invalid YAML");

@@ -48,7 +48,7 @@ class ConfigFileFuzzTest {
                 assertThat(refused.getMessage()).isNotBlank();
             }
             try {
-                Section root = YamlFile.load(FILE, _ -> "x");
+                Section root = YamlFile.inspect(FILE, KnownKeys.NONE, _ -> "x", all -> all);
                 root.keys().forEach(key -> use(root, key));
                 root.unread();
             } catch (ConfigException refused) {

@@ -44,7 +44,7 @@ public final class SimilarNames {
      * The smallest number of changes that turn one text into the other. A change inserts, removes or replaces a
      * character, or swaps two neighbors.
      */
-    private static int distance(String a, String b) {
+    public static int distance(String a, String b) {
         int[][] d = new int[a.length() + 1][b.length() + 1];
         for (int i = 0; i <= a.length(); i++) {
             for (int j = 0; j <= b.length(); j++) {

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** The section {@code backup} of a controller. */
 public final class BackupSection {
@@ -25,7 +24,8 @@ public final class BackupSection {
                 .toList();
         // The error does not quote the value, which may be the private key.
         if (!keys.stream().allMatch(key -> key.matches("age1[a-z0-9]{58}"))) {
-            throw new ConfigException(
+            throw ConfigException.about(
+                    "backup.encryptTo",
                     "backup.encryptTo needs age public keys, which begin with age1: 'age-keygen -y FILE' prints one");
         }
         Optional<Boolean> enabled = section.flatMap(backup -> backup.bool("enabled"));
@@ -35,33 +35,15 @@ public final class BackupSection {
         int keep = section.flatMap(backup -> backup.integer("keep", 1, 1000)).orElse(BackupSettings.DEFAULT_KEEP);
         // Elsewhere an unknown key is only a warning. Here it could leave the keys unencrypted.
         section.flatMap(backup -> backup.unread().stream().findFirst()).ifPresent(key -> {
-            throw new ConfigException(key + " is unknown (expected: enabled, directory, every, keep or encryptTo)");
+            throw ConfigException.about(
+                    key, key + " is unknown (expected: enabled, directory, every, keep or encryptTo)");
         });
-        List<Mistake> mistakes = root.mistakes().stream()
-                .filter(mistake -> mistake.keys().stream().anyMatch(BackupSection::decides))
-                .toList();
-        // The place is in doubt, or a lost line may have asked for encryption. Beside the data, an archive gives nobody
-        // a key who could not read it already.
-        boolean stayHere = mistakes.stream()
-                .anyMatch(mistake -> keys.isEmpty() || mistake.keys().contains("backup.directory"));
-        return new BackupSettings(
-                enabled,
-                named.filter(_ -> !stayHere).orElse(usual),
-                every,
-                keep,
-                keys,
-                mistakes.stream().findFirst().map(Mistake::text));
-    }
-
-    /** Whether the key, wherever it has ended up, was meant to say if, where or how safely backups are made. */
-    private static boolean decides(String key) {
-        return Set.of("backup", "encryptto").contains(Section.name(key))
-                || Set.of("backup.directory", "backup.enabled", "directory").contains(key);
+        return new BackupSettings(enabled, named.orElse(usual), every, keep, keys);
     }
 
     private static Optional<Path> directory(Section backup, Path data) {
+        // A command beside the controller may lack its variables.
         if (backup.path("directory").filter(String::isBlank).isPresent()) {
-            backup.note("directory", "is empty: give it a value, or remove it");
             return Optional.empty();
         }
         return backup.parsed("directory", "a path outside the data directory", text -> outside(data, text));

@@ -10,20 +10,14 @@ import java.util.Optional;
  *
  * @param enabled empty if the config file does not say. Only {@code server} then makes backups
  * @param encryptTo age public keys
- * @param mistake why the backups may not be as the config file's author meant them
  */
 public record BackupSettings(
-        Optional<Boolean> enabled,
-        Path directory,
-        Duration every,
-        int keep,
-        List<String> encryptTo,
-        Optional<String> mistake) {
+        Optional<Boolean> enabled, Path directory, Duration every, int keep, List<String> encryptTo) {
     public static final Duration DEFAULT_EVERY = Duration.ofDays(1);
     public static final int DEFAULT_KEEP = 7;
     public static final String FOLDER = "backups";
-    public static final BackupSettings OFF = new BackupSettings(
-            Optional.of(false), Path.of(FOLDER), DEFAULT_EVERY, DEFAULT_KEEP, List.of(), Optional.empty());
+    public static final BackupSettings OFF =
+            new BackupSettings(Optional.of(false), Path.of(FOLDER), DEFAULT_EVERY, DEFAULT_KEEP, List.of());
 
     public BackupSettings {
         encryptTo = List.copyOf(encryptTo);
@@ -34,6 +28,6 @@ public record BackupSettings(
     }
 
     public BackupSettings onByDefault() {
-        return new BackupSettings(Optional.of(enabled.orElse(true)), directory, every, keep, encryptTo, mistake);
+        return new BackupSettings(Optional.of(enabled.orElse(true)), directory, every, keep, encryptTo);
     }
 }

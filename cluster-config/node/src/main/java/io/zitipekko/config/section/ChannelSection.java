@@ -17,7 +17,6 @@ public final class ChannelSection {
             return d;
         }
         Section o = section.get();
-        o.ignore("outQueueSize", "maxQueuedConnects", "maxOutstandingConnects", "writeTimeout");
         Optional<Duration> named = connectTimeout(o);
         if (named.isEmpty()) {
             return d;

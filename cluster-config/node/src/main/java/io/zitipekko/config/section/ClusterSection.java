@@ -1,7 +1,6 @@
 package io.zitipekko.config.section;
 
 import io.zitipekko.actors.controller.raft.RaftSettings.Timing;
-import io.zitipekko.config.ConfigException;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.SettingsDigests;
 import io.zitipekko.transport.address.TransportAddress;
@@ -9,6 +8,7 @@ import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.SpiffeId;
 import io.zitipekko.transport.identity.trust.UntrustedPeerException;
+import io.zitipekko.transport.text.GoDuration;
 import io.zitipekko.transport.text.ProgramName;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,21 +35,6 @@ public final class ClusterSection {
      */
     public static ControllerConfig.Cluster read(
             Optional<Section> found, Identity identity, String trustDomain, String nodeId, List<Path> certificates) {
-        found.ifPresent(cluster -> cluster.ignore(
-                "restartSelfOnSnapshot",
-                "leaderLeaseTimeout",
-                "commitTimeout",
-                "snapshotInterval",
-                "snapshotThreshold",
-                "trailingLogs",
-                "maxAppendEntries",
-                "logLevel",
-                "logFile",
-                "warnWhenLeaderlessFor",
-                "commandHandler",
-                "rateLimiter",
-                "dialer",
-                "nonMemberGrace"));
         Optional<Section> own = found.flatMap(cluster -> cluster.section("pekko"));
         if (own.isEmpty()) {
             found.ifPresent(cluster -> {
@@ -86,7 +71,7 @@ public final class ClusterSection {
 
     private static TransportAddress peer(Section own, String key, String text) {
         try {
-            return TransportAddress.parse(text);
+            return Section.transportAddress(text);
         } catch (IllegalArgumentException _) {
             throw own.wrong(key, text, "tls:HOST:PORT for each of the other controllers");
         }
@@ -103,11 +88,14 @@ public final class ClusterSection {
             named = e.getMessage();
         }
         if (!named.equals(expected.toString())) {
-            throw new ConfigException(cluster.at("pekko") + ": the certificate in identity.cert has " + named
-                    + " (expected: " + expected
-                    + ", which identifies this controller to the cluster): renew it with '" + ProgramName.typed()
-                    + " pki renew --spiffe-id " + expected
-                    + certificates.stream().map(file -> " " + file).collect(Collectors.joining()) + "'");
+            throw cluster.error(
+                    "pekko",
+                    ": the certificate in identity.cert has " + named
+                            + " (expected: " + expected
+                            + ", which identifies this controller to the cluster): renew it with '"
+                            + ProgramName.typed()
+                            + " pki renew --spiffe-id " + expected
+                            + certificates.stream().map(file -> " " + file).collect(Collectors.joining()) + "'");
         }
     }
 
@@ -118,6 +106,14 @@ public final class ClusterSection {
     private static Timing timing(Section cluster) {
         Timing usual = Timing.DEFAULT;
         Duration shortest = time(cluster, "heartbeatTimeout").orElse(usual.electionMin());
+        if (time(cluster, "electionTimeout")
+                .filter(time -> time.compareTo(shortest) < 0)
+                .isPresent()) {
+            throw cluster.wrong(
+                    "electionTimeout",
+                    cluster.text("electionTimeout").orElse(""),
+                    "at least the heartbeatTimeout, " + GoDuration.text(shortest));
+        }
         Duration longest = time(cluster, "electionTimeout")
                 .filter(time -> time.compareTo(shortest) > 0)
                 .orElse(shortest.multipliedBy(2));

@@ -38,7 +38,7 @@ public final class EventsSection {
     public List<EventOutputSettings> outputs() {
         List<EventOutputSettings> outputs = new ArrayList<>();
         for (String name : events.keys()) {
-            Optional<Section> entry = entry(name);
+            Optional<Section> entry = events.section(name);
             if (entry.isPresent()) {
                 output(name, entry.get()).ifPresent(outputs::add);
             }
@@ -49,16 +49,6 @@ public final class EventsSection {
     /** Entries and keys without effect. */
     public List<String> warnings() {
         return warnings;
-    }
-
-    /** Skips an entry that is no section, as OpenZiti does. */
-    private Optional<Section> entry(String name) {
-        try {
-            return events.section(name);
-        } catch (ConfigException notAMap) {
-            warnings.add(events.at(name) + " has no effect (expected: a section)");
-            return Optional.empty();
-        }
     }
 
     private Optional<EventOutputSettings> output(String name, Section entry) {
@@ -76,25 +66,21 @@ public final class EventsSection {
                     pattern(wanted, "metricFilter"),
                     wanted.bool("propagateAlways").orElse(false),
                     interval(wanted));
-            wanted.tolerate("includeParentEvents");
-            if (subscription.isPublished()) {
-                subscriptions.add(subscription);
-                checkKinds(wanted, subscription);
-            } else {
-                wanted.note(
-                        wanted.wrong(
-                                "type",
-                                subscription.type(),
-                                String.join(", ", new TreeSet<>(EventSubscription.published()))),
-                        "events of type '" + subscription.type() + "' are not supported");
+            if (!subscription.isPublished()) {
+                throw wanted.wrong(
+                        "type", subscription.type(), String.join(", ", new TreeSet<>(EventSubscription.published())));
             }
+            subscriptions.add(subscription);
+            checkKinds(wanted, subscription);
         }
         Optional<EventOutputSettings.Target> found = target(handler(entry));
         if (found.orElse(null) instanceof EventOutputSettings.LogFile file
                 && file.maxBackups() == 0
                 && subscriptions.stream().anyMatch(wanted -> wanted.type().equals(WebRequest.NAMESPACE))) {
-            throw new ConfigException(entry.at("handler") + " needs maxbackups for " + WebRequest.NAMESPACE
-                    + " events, because anybody can send requests and would fill the disk (expected: 1 or more)");
+            throw entry.error(
+                    "handler",
+                    " needs maxbackups for " + WebRequest.NAMESPACE
+                            + " events, because anybody can send requests and would fill the disk (expected: 1 or more)");
         }
         return found.map(target -> new EventOutputSettings(name, subscriptions, target));
     }
@@ -117,7 +103,7 @@ public final class EventsSection {
         try {
             return entry.requiredSection("handler");
         } catch (ConfigException quotesTheValue) {
-            throw new ConfigException(entry.at("handler") + " is a list or a string (expected: a section)");
+            throw entry.error("handler", " is a list or a string (expected: a section)");
         }
     }
 
@@ -141,7 +127,6 @@ public final class EventsSection {
 
     private Optional<EventOutputSettings.Target> target(Section handler) {
         String type = handler.requiredText("type");
-        handler.tolerate("bufferSize");
         switch (type) {
             case "file" -> {
                 requireJson(handler);

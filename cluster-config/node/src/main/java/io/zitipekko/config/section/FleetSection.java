@@ -2,7 +2,6 @@ package io.zitipekko.config.section;
 
 import io.zitipekko.actors.controller.settings.FleetSettings;
 import io.zitipekko.actors.fleet.FleetPort;
-import io.zitipekko.config.ConfigException;
 import java.util.Optional;
 
 /** Reads the section {@code fleet} of controllers' and routers' files: the port for the actor cluster of a fleet. */
@@ -29,9 +28,10 @@ public final class FleetSection {
             throw ctrl.wrong("join", join.get(), "cluster, or omit the key");
         }
         return Optional.of(port(root.section("fleet")
-                .orElseThrow(() -> new ConfigException(ctrl.at("join")
-                        + ": cluster needs a 'fleet' section with the host and port at which the other members"
-                        + " reach this router"))));
+                .orElseThrow(() -> ctrl.error(
+                        "join",
+                        ": cluster needs a 'fleet' section with the host and port at which the other members"
+                                + " reach this router"))));
     }
 
     private static FleetPort port(Section fleet) {

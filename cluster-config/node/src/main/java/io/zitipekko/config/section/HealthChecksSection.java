@@ -13,15 +13,8 @@ public final class HealthChecksSection {
     /** @param web the web servers of the same file */
     public static Monitoring read(Section root, List<WebServer> web) {
         int minLinks = root.section("healthChecks")
-                .flatMap(checks -> {
-                    // Each request runs the checks again, so there is no interval to set.
-                    checks.tolerate("ctrlPingCheck");
-                    return checks.section("linkCheck");
-                })
-                .flatMap(links -> {
-                    links.tolerate("interval", "initialDelay");
-                    return links.integer("minLinks", 0, 1_000_000);
-                })
+                .flatMap(checks -> checks.section("linkCheck"))
+                .flatMap(links -> links.integer("minLinks", 0, 1_000_000))
                 .orElse(0);
         return new Monitoring(web.stream().map(HealthChecksSection::server).toList(), minLinks);
     }

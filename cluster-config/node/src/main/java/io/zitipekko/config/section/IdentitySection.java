@@ -43,7 +43,7 @@ public final class IdentitySection {
         try {
             return Identity.load(config);
         } catch (InvalidIdentityException e) {
-            throw new ConfigException(path + ": " + e.getMessage(), e);
+            throw ConfigException.about(path, path + ": " + e.getMessage(), e);
         }
     }
 
@@ -60,10 +60,12 @@ public final class IdentitySection {
     /** @throws ConfigException when the router's certificates do not name the advertised host */
     public static void requireCovered(Identity identity, String host, String path) {
         if (!identity.coversHost(host)) {
-            throw new ConfigException(path + ": '" + host + "' (expected: a host in the router's certificate, one of "
-                    + serverHosts(identity)
-                    + "; to use another, add it to csr.sans, request a new token with 'edge re-enroll"
-                    + " edge-router', and enroll again)");
+            throw ConfigException.about(
+                    path,
+                    path + ": '" + host + "' (expected: a host in the router's certificate, one of "
+                            + serverHosts(identity)
+                            + "; to use another, add it to csr.sans, request a new token with 'edge re-enroll"
+                            + " edge-router', and enroll again)");
         }
     }
 

@@ -41,10 +41,7 @@ public final class KeyFetchSection {
                 section.integer("maxRedirects", 0, MOST_REDIRECTS).orElse(usual.maxRedirects()));
     }
 
-    /**
-     * Refuses all other words. {@link Section#bool} would read a misspelled {@code true} as false, and so allow private
-     * addresses.
-     */
+    /** For this key, OpenZiti has other words than those of {@link Section#bool}. */
     private static boolean yesOrNo(String text) {
         return switch (text.strip().toLowerCase(Locale.ROOT)) {
             case "true", "t", "1", "yes", "on" -> true;

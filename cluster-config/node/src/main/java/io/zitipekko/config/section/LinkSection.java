@@ -1,7 +1,6 @@
 package io.zitipekko.config.section;
 
 import io.zitipekko.actors.router.RouterSettings;
-import io.zitipekko.config.ConfigException;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.channel.ChannelOptions;
 import io.zitipekko.transport.dial.LocalInterface;
@@ -18,7 +17,7 @@ import java.util.Optional;
 
 /** Reads the section {@code link} of a router's file (protocol/07 section 12): listeners and dialers of links. */
 public final class LinkSection {
-    /** OpenZiti gives a link this time as well, even if the file has a shorter one. */
+    /** OpenZiti has the same minimum. */
     private static final Duration SHORTEST_UNRESPONSIVE = Duration.ofSeconds(30);
 
     private final Section link;
@@ -32,8 +31,7 @@ public final class LinkSection {
 
     public RouterSettings.Links links() {
         Duration unresponsive = link.section("heartbeats")
-                .flatMap(h -> h.duration("closeUnresponsiveTimeout"))
-                .map(time -> time.compareTo(SHORTEST_UNRESPONSIVE) < 0 ? SHORTEST_UNRESPONSIVE : time)
+                .flatMap(h -> h.duration("closeUnresponsiveTimeout", SHORTEST_UNRESPONSIVE))
                 .orElse(ChannelOptions.LINK.closeUnresponsive());
         List<RouterSettings.LinkListener> listeners = new ArrayList<>();
         for (Section s : link.sections("listeners")) {
@@ -94,7 +92,7 @@ public final class LinkSection {
     private static void requireTransport(Section s) {
         String binding = s.requiredText("binding");
         if (!binding.equals("transport")) {
-            throw new ConfigException(s.at("binding") + ": '" + binding + "' (expected: transport)");
+            throw s.error("binding", ": '" + binding + "' (expected: transport)");
         }
     }
 

@@ -14,19 +14,23 @@ final class LocalPath {
 
     private static final Pattern SEVERAL = Pattern.compile("[,;] *[/~]| /");
 
+    /** Former releases took the path as typed, and may have put data there. */
+    private static final String LITERAL = ". If a local folder of this name has the data already, put ./ before it";
+
     private LocalPath() {}
 
     /** The rest of a sentence about the path; empty for a plain one. */
     static Optional<String> doubt(String path) {
         if (HOME.matcher(path).lookingAt()) {
-            return Optional.of("is not expanded to a home directory: write the full path");
+            return Optional.of("is not expanded to a home directory: write the full path" + LITERAL);
         }
         if (REMOTE.matcher(path).lookingAt()
                 || !OperatingSystem.isWindows() && OF_WINDOWS.matcher(path).lookingAt()) {
-            return Optional.of("is not a path on this machine: mount that place, and write the path of its folder");
+            return Optional.of(
+                    "is not a path on this machine: mount that place, and write the path of its folder" + LITERAL);
         }
         return SEVERAL.matcher(path).find()
-                ? Optional.of("looks like several paths, but is read as one: keep one of them")
+                ? Optional.of("looks like several paths: keep one of them")
                 : Optional.empty();
     }
 }

@@ -1,6 +1,5 @@
 package io.zitipekko.config.section;
 
-import io.zitipekko.config.ConfigException;
 import io.zitipekko.config.ControllerConfig.MetricsOptions;
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.pem.Pem;
@@ -35,9 +34,8 @@ final class MetricsSection {
         try {
             return Pem.certificates(SavedText.readAscii(Path.of(path), MAX_PEM)).getFirst();
         } catch (IOException | InvalidPathException | InvalidIdentityException e) {
-            throw new ConfigException(
-                    options.at("scrapeCert") + ": no certificate can be read from '" + path + "': " + Explanation.of(e),
-                    e);
+            throw options.error(
+                    "scrapeCert", ": no certificate can be read from '" + path + "': " + Explanation.of(e), e);
         }
     }
 }

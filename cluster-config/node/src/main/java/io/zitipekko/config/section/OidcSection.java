@@ -12,20 +12,13 @@ public final class OidcSection {
 
     private OidcSection() {}
 
-    /** @param warnings receives a line for each default or zero that is too short and therefore replaced */
+    /** @param warnings receives a line for each default that is too short and therefore replaced */
     public static TokenDurations durations(Section edge, List<String> warnings) {
         Optional<Section> found = edge.section("oidc");
         if (found.isEmpty()) {
             return TokenDurations.DEFAULT;
         }
         Section oidc = found.get();
-        // These keys set the size and pace of OpenZiti's queues for revocations. Here revocations have no such queues.
-        oidc.ignore(
-                "revocationMinTokenLifetime",
-                "revocationBucketInterval",
-                "revocationBucketMaxSize",
-                "revocationMaxQueued",
-                "revocationEnforcerFrequency");
         Duration access = atLeast(SHORTEST, oidc, "accessTokenDuration", TokenDurations.DEFAULT.access(), warnings);
         Duration id = atLeast(SHORTEST, oidc, "idTokenDuration", TokenDurations.DEFAULT.id(), warnings);
         Duration refresh = atLeast(
@@ -38,11 +31,10 @@ public final class OidcSection {
         if (wanted.compareTo(least) >= 0) {
             return wanted;
         }
-        if (oidc.has(key) && wanted.compareTo(Duration.ZERO) > 0) {
+        if (oidc.has(key)) {
             throw FixedLimits.stricter(oidc, key, GoDuration.text(least) + " or more");
         }
-        warnings.add(oidc.at(key) + ": " + oidc.text(key).orElse(GoDuration.text(wanted)) + " is too short, using "
-                + GoDuration.text(least));
+        warnings.add(oidc.at(key) + ": " + GoDuration.text(wanted) + " is too short, using " + GoDuration.text(least));
         return least;
     }
 }

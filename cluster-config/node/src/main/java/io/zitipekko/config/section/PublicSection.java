@@ -37,7 +37,7 @@ public final class PublicSection {
             HostPort address = section.parsed("address", ADDRESS, PublicSection::address)
                     .orElseThrow(() -> section.missing("address"));
             ControllerConfig.WebServer served = ControllerConfig.ofPublicName(web)
-                    .orElseThrow(() -> new ConfigException("public needs a web server with the binding edge-client"));
+                    .orElseThrow(() -> root.error("public", " needs a web server with the binding edge-client"));
             List<ControllerConfig.BindPoint> points =
                     web.stream().flatMap(server -> server.bindPoints().stream()).toList();
             HostPort bind = section.parsed("interface", "host:port", HostPort::parse)
@@ -99,15 +99,17 @@ public final class PublicSection {
     /** @param own a name by which the network's members reach the same socket */
     public static void requireOtherHost(HostPort address, String own) {
         if (own.equalsIgnoreCase(address.host())) {
-            throw new ConfigException("the public name " + address + " is also the network's own address, where"
-                    + " identities trust only the network's CAs: choose another name, and point both at this machine");
+            throw ConfigException.about(
+                    "public.address",
+                    "the public name " + address + " is also the network's own address, where"
+                            + " identities trust only the network's CAs: choose another name, and point both at this machine");
         }
     }
 
     private static PublicName.Source source(Section section) {
         Optional<Section> acme = section.section("acme");
         if (acme.isPresent() == (section.has("cert") || section.has("key"))) {
-            throw new ConfigException("public needs either 'acme: {}', or cert and key");
+            throw ConfigException.about("public", "public needs either 'acme: {}', or cert and key");
         }
         return acme.<PublicName.Source>map(options -> new PublicName.Acme(
                         options.parsed("directory", DIRECTORY, PublicSection::directory)

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,10 @@ public final class Section {
     /** A comma, or the dash of an entry that lacks the space after it. */
     private static final Pattern SEVERAL = Pattern.compile(",|\\s-");
 
+    /** Those of OpenZiti, and of its former releases. */
+    private static final Set<String> ADDRESS_TYPES =
+            Set.of("tls", "dtls", "tcp", "udp", "ws", "wss", "quic", "transwarp", "transwarptls");
+
     private static final Pattern ZEROS_BEFORE = Pattern.compile("[+-]?0+[0-9]");
 
     private final String path;
@@ -38,26 +43,35 @@ public final class Section {
     private final Set<String> ignored = new LinkedHashSet<>();
     private final List<Section> children = new ArrayList<>();
 
-    // Both are shared by all sections of a file.
-    private final Set<Mistake> mistakes;
-    private final Set<String> requested;
+    private final Shared file;
 
-    /** @param mistakes those that the parser has found, such as keys that occur twice */
-    public Section(String path, Map<?, ?> values, List<Mistake> mistakes) {
-        this(path, values, new LinkedHashSet<>(mistakes), new LinkedHashSet<>());
+    /** What all sections of a file have in common. */
+    private record Shared(Set<String> notes, Set<String> requested, Predicate<String> isIgnored) {}
+
+    /**
+     * The top of a file.
+     *
+     * @param notes the parser's warnings
+     * @param isIgnored whether the key at a path is one of OpenZiti's that need no warning
+     */
+    public Section(Map<?, ?> values, List<String> notes, Predicate<String> isIgnored) {
+        this("", values, new Shared(new LinkedHashSet<>(notes), new LinkedHashSet<>(), isIgnored));
     }
 
-    private Section(String path, Map<?, ?> values, Set<Mistake> mistakes, Set<String> requested) {
+    public Section(Map<?, ?> values) {
+        this(values, List.of(), _ -> false);
+    }
+
+    private Section(String path, Map<?, ?> values, Shared file) {
         this.path = path;
-        this.requested = requested;
-        this.mistakes = mistakes;
+        this.file = file;
         Map<String, Object> byName = new LinkedHashMap<>();
         values.forEach((k, v) -> byName.put(String.valueOf(k), v));
         this.values = byName;
     }
 
     private Section child(String path, Map<?, ?> values) {
-        return new Section(path, values, mistakes, requested);
+        return new Section(path, values, file);
     }
 
     /** The path of a key for messages, e.g. {@code edge.api.address}. */
@@ -78,7 +92,7 @@ public final class Section {
         read.addAll(List.of(keys));
     }
 
-    /** Marks OpenZiti keys that have no effect here. {@link #withoutEffect} lists those that are present. */
+    /** Marks keys that the file's other settings leave without effect. {@link #withoutEffect} lists those that are present. */
     public void ignore(String... keys) {
         tolerate(keys);
         ignored.addAll(List.of(keys));
@@ -86,20 +100,15 @@ public final class Section {
 
     /** @param text the rest of a sentence that begins with the key */
     public void note(String key, String text) {
-        mistakes.add(new Mistake(at(key), at(key) + " " + text));
+        file.notes.add(at(key) + " " + text);
     }
 
-    /** For a value that OpenZiti's nodes take, and that has no effect here. */
-    public void note(ConfigException wrong, String consequence) {
-        mistakes.add(new Mistake(List.of(), wrong.getMessage() + "; " + consequence));
-    }
-
-    /** The text of a key that names a file or a folder. It stays as typed, because an earlier start may have put data there. */
+    /** The text of a key that names a file or a folder. */
     public Optional<String> path(String key) {
         Optional<String> text = text(key);
-        text.flatMap(LocalPath::doubt)
-                .ifPresent(doubt ->
-                        note(key, "'" + abbreviate(text.get().replaceFirst("//[^/]*@", "//")) + "' " + doubt));
+        text.flatMap(LocalPath::doubt).ifPresent(doubt -> {
+            throw error(key, ": '" + abbreviate(text.get().replaceFirst("//[^/]*@", "//")) + "' " + doubt);
+        });
         return text;
     }
 
@@ -108,7 +117,7 @@ public final class Section {
     }
 
     public Optional<String> text(String key) {
-        Object v = setting(key);
+        Object v = value(key);
         if (v == null) {
             return Optional.empty();
         }
@@ -124,7 +133,7 @@ public final class Section {
 
     /** An integer. It may be written as text, so that environment variables can provide it. */
     public Optional<Integer> integer(String key, int min, int max) {
-        Object v = setting(key);
+        Object v = value(key);
         if (v == null) {
             return Optional.empty();
         }
@@ -145,7 +154,7 @@ public final class Section {
     }
 
     public Optional<Double> decimal(String key, double min, double max) {
-        Object v = setting(key);
+        Object v = value(key);
         if (v == null) {
             return Optional.empty();
         }
@@ -160,20 +169,43 @@ public final class Section {
         throw wrong(key, v, "a number from " + min + " to " + max);
     }
 
-    /** True for YAML 1.1's words for true, in any letter case. Everything else is false, as in OpenZiti. */
+    /** YAML 1.1's words, in any letter case. A 1 is refused, because OpenZiti reads it as false. */
     public Optional<Boolean> bool(String key) {
-        Optional<String> word = text(key).map(s -> s.strip().toLowerCase(Locale.ROOT));
-        word.filter(s -> !TRUE.contains(s) && !FALSE.contains(s))
-                .ifPresent(s -> note(key, "is '" + abbreviate(s) + "', which counts as false: write true or false"));
-        return word.map(TRUE::contains);
+        return parsed(key, "true or false", text -> {
+            String word = text.toLowerCase(Locale.ROOT);
+            if (!TRUE.contains(word) && !FALSE.contains(word)) {
+                throw new IllegalArgumentException("neither true nor false");
+            }
+            return TRUE.contains(word);
+        });
     }
 
     public Optional<Duration> duration(String key) {
-        return parsed(key, "a duration such as 30s or 500ms", GoDuration::parse);
+        return duration(key, Duration.ZERO, "a duration such as 30s or 500ms");
+    }
+
+    public Optional<Duration> duration(String key, Duration min) {
+        return duration(key, min, "a duration of at least " + GoDuration.text(min));
+    }
+
+    private Optional<Duration> duration(String key, Duration min, String expected) {
+        return parsed(
+                key,
+                expected,
+                text -> Optional.of(GoDuration.parse(text))
+                        .filter(duration -> duration.compareTo(min) >= 0)
+                        .orElseThrow(IllegalArgumentException::new));
     }
 
     public Optional<TransportAddress> address(String key) {
-        return parsed(key, "type:host:port", s -> TransportAddress.parse(s.replaceFirst("/+$", "")));
+        return parsed(key, "type:host:port, such as tls:ziti.example.com:1280", Section::transportAddress);
+    }
+
+    /** @throws IllegalArgumentException unless the text is an address of a type that OpenZiti has */
+    public static TransportAddress transportAddress(String text) {
+        return Optional.of(TransportAddress.parse(text.replaceFirst("/+$", "")))
+                .filter(address -> ADDRESS_TYPES.contains(address.type()))
+                .orElseThrow(IllegalArgumentException::new);
     }
 
     public TransportAddress requiredAddress(String key) {
@@ -185,7 +217,7 @@ public final class Section {
             try {
                 return parse.apply(s.strip());
             } catch (IllegalArgumentException e) {
-                throw new ConfigException(at(key) + ": '" + s + "' (expected: " + expected + ")", e);
+                throw error(key, ": '" + s + "' (expected: " + expected + ")", e);
             }
         });
     }
@@ -220,6 +252,10 @@ public final class Section {
         return found;
     }
 
+    public Section sectionOrEmpty(String key) {
+        return section(key).orElseGet(() -> child(at(key), Map.of()));
+    }
+
     public Section requiredSection(String key) {
         return section(key).orElseThrow(() -> missing(key));
     }
@@ -247,16 +283,13 @@ public final class Section {
 
     /** A list of texts. A single text counts as a list with one element. */
     public List<String> texts(String key) {
-        Object v = setting(key);
+        Object v = value(key);
         if (v == null) {
             return List.of();
         }
         if (v instanceof List<?> list) {
             if (list.stream().anyMatch(entry -> entry instanceof Map || entry instanceof List)) {
-                note(key, "has an entry that is not plain text: put it in quotes, and check its indentation");
-            }
-            if (list.contains("")) {
-                note(key, "has an empty entry: give it a value, or remove it");
+                throw error(key, " has an entry that is not plain text: put it in quotes, and check its indentation");
             }
             return list.stream().map(String::valueOf).toList();
         }
@@ -264,53 +297,23 @@ public final class Section {
             throw wrong(key, v, "a list of strings");
         }
         if (!key.equals("url") && SEVERAL.matcher(String.valueOf(v)).find()) {
-            note(key, "is one text, not a list: write [first, second]");
+            throw error(key, " is one text, not a list: write [first, second]");
         }
         return List.of(String.valueOf(v));
     }
 
-    /** The file's mistakes so far, and all keys below here that no code has read. */
-    public List<Mistake> mistakes() {
-        return Stream.concat(
-                        mistakes.stream(),
-                        unread().stream().map(key -> new Mistake(key, key + " has no effect" + meant(key))))
+    /** The file's notes so far, and all keys below here that no code has read. */
+    public List<String> warnings() {
+        return Stream.concat(file.notes.stream(), unread().stream().map(key -> key + " has no effect"))
                 .distinct()
                 .toList();
-    }
-
-    public List<String> warnings() {
-        return mistakes().stream().map(Mistake::text).toList();
-    }
-
-    /** Names the known key that differs only in its spelling, or else the only one that differs in its indentation. */
-    private String meant(String unknown) {
-        Optional<String> spelled = requested.stream()
-                .filter(known -> !known.equals(unknown) && plain(known).equals(plain(unknown)))
-                .findFirst();
-        List<String> elsewhere = requested.stream()
-                .filter(known -> !known.equals(unknown) && name(known).equals(name(unknown)))
-                .toList();
-        return spelled.map(known -> ": did you mean " + known + "?")
-                .orElse(
-                        elsewhere.size() == 1
-                                ? ": did you mean " + elsewhere.getFirst() + "? Check its indentation"
-                                : "");
-    }
-
-    /** The last key of a path, without the differences that people's spellings have. */
-    static String name(String path) {
-        return plain(path.substring(path.lastIndexOf('.') + 1));
-    }
-
-    private static String plain(String path) {
-        return path.toLowerCase(Locale.ROOT).replaceAll("[-_ ]|s$", "");
     }
 
     /** The paths of all keys below here that no code has read. */
     public List<String> unread() {
         List<String> out = new ArrayList<>();
         for (String key : values.keySet()) {
-            if (!read.contains(key)) {
+            if (!read.contains(key) && !file.isIgnored.test(at(key))) {
                 out.add(at(key));
             }
         }
@@ -322,7 +325,7 @@ public final class Section {
     public List<String> withoutEffect() {
         List<String> out = new ArrayList<>();
         for (String key : values.keySet()) {
-            if (ignored.contains(key)) {
+            if (ignored.contains(key) || (!read.contains(key) && file.isIgnored.test(at(key)))) {
                 out.add(at(key));
             }
         }
@@ -332,30 +335,29 @@ public final class Section {
 
     /** The paths of all keys that readers have asked this file for, present or not. The manual must list exactly these. */
     public Set<String> requested() {
-        return Set.copyOf(requested);
+        return Set.copyOf(file.requested);
     }
 
     public ConfigException missing(String key) {
-        return new ConfigException(at(key) + " is missing: add it ('" + ProgramName.typed()
-                + " create config' generates a complete file)");
+        return error(
+                key, " is missing: add it ('" + ProgramName.typed() + " create config' generates a complete file)");
     }
 
     public ConfigException wrong(String key, Object value, String expected) {
-        return new ConfigException(
-                at(key) + ": '" + abbreviate(String.valueOf(value)) + "' (expected: " + expected + ")");
+        return error(key, ": '" + abbreviate(String.valueOf(value)) + "' (expected: " + expected + ")");
+    }
+
+    /** @param text what follows the key's path in the message */
+    public ConfigException error(String key, String text) {
+        return ConfigException.about(at(key), at(key) + text);
+    }
+
+    public ConfigException error(String key, String text, Throwable cause) {
+        return ConfigException.about(at(key), at(key) + text, cause);
     }
 
     private static String abbreviate(String s) {
         return s.length() <= 80 ? s : s.substring(0, 77) + "...";
-    }
-
-    /** Whoever writes a key wants to set it. An empty section is no mistake, because its keys may all be comments. */
-    private @Nullable Object setting(String key) {
-        Object value = value(key);
-        if (value == null && values.containsKey(key)) {
-            note(key, "is empty: give it a value, or remove it");
-        }
-        return value;
     }
 
     private @Nullable Object value(String key) {
@@ -364,7 +366,7 @@ public final class Section {
     }
 
     private @Nullable Object lookUp(String key) {
-        requested.add(at(key));
+        file.requested.add(at(key));
         return values.get(key);
     }
 }

@@ -7,6 +7,7 @@ import io.zitipekko.config.ConfigException;
 import io.zitipekko.transport.text.Cause;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,11 +23,9 @@ public final class TunnelSection {
      * @param warnings get a hint for each option that has no effect
      */
     public static Tunnel read(Section options, Path addressFile, List<String> warnings) {
-        options.ignore("svcPollRate", "udpCheckInterval");
         String mode = options.text("mode").orElse("tproxy");
-        Duration udpIdle = options.duration("udpIdleTimeout")
-                .filter(idle -> idle.toSeconds() >= 5)
-                .orElse(Tunnel.HOST.udpIdle());
+        Duration udpIdle =
+                options.duration("udpIdleTimeout", Duration.ofSeconds(5)).orElse(Tunnel.HOST.udpIdle());
         List<Forward> ports = List.of();
         Optional<InterceptionSettings> interception = Optional.empty();
         if (mode.equals("proxy")) {
@@ -39,12 +38,7 @@ public final class TunnelSection {
                     options.at("mode")
                             + ": this router only hosts, because it writes no hosts file: use a resolver such as udp://127.0.0.1:53");
         } else if (mode.equals("tproxy")) {
-            try {
-                interception =
-                        Optional.of(InterceptionSettings.parse(options::texts, Optional.of(addressFile), udpIdle));
-            } catch (IllegalArgumentException e) {
-                throw new ConfigException(options.at(Cause.text(e)), e);
-            }
+            interception = Optional.of(interception(options, addressFile, udpIdle));
         } else if (mode.startsWith("tproxy:")) {
             warnings.add(options.at("mode") + ": this router only hosts, because it runs no diverter: use mode: tproxy"
                     + " to intercept with nftables");
@@ -70,9 +64,25 @@ public final class TunnelSection {
         return new Tunnel(mode.equals("proxy"), ports, XgressSection.read(options), udpIdle, interception);
     }
 
+    private static InterceptionSettings interception(Section options, Path addressFile, Duration udpIdle) {
+        List<String> asked = new ArrayList<>();
+        try {
+            return InterceptionSettings.parse(
+                    key -> {
+                        asked.add(key);
+                        return options.texts(key);
+                    },
+                    Optional.of(addressFile),
+                    udpIdle);
+        } catch (IllegalArgumentException e) {
+            throw ConfigException.about(options.at(asked.getLast()), options.at(Cause.text(e)), e);
+        }
+    }
+
     private static Forward port(String key, String text) {
         return Forward.parse(text.strip(), "0.0.0.0")
                 .filter(port -> port.bind().port() > 0)
-                .orElseThrow(() -> new ConfigException(key + ": '" + text + "' (expected: " + Forward.FORMS + ")"));
+                .orElseThrow(
+                        () -> ConfigException.about(key, key + ": '" + text + "' (expected: " + Forward.FORMS + ")"));
     }
 }

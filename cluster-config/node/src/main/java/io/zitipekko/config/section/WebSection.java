@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -45,6 +46,10 @@ public final class WebSection {
 
     private static final Set<String> SERVED =
             Set.of("edge-client", "edge-management", "fabric", "health-checks", METRICS, OIDC, SPA, ZAC);
+
+    /** The options that restrict an API. Under another binding, they would restrict nothing. */
+    private static final Map<String, String> BINDING_OF_OPTION =
+            Map.of("scrapeCert", METRICS, "redirectURIs", OIDC, "postLogoutURIs", OIDC, "allowedHostnames", OIDC);
 
     private final Path file;
     private final List<String> warnings;
@@ -107,7 +112,7 @@ public final class WebSection {
             Identity certificates = own.map(config -> IdentitySection.load(config, w.at("identity.cert")))
                     .orElse(identity);
             if (own.isPresent() && certificates.serverChains().isEmpty()) {
-                wrong(w.at("identity.server_cert") + " is missing (expected: the server certificate)");
+                wrong(w.at("identity.server_cert"), " is missing (expected: the server certificate)");
                 continue;
             }
             List<BindPoint> points = new ArrayList<>();
@@ -172,15 +177,17 @@ public final class WebSection {
 
     /** Health checks of a router serve programs that often do not check its name. A controller's clients always do. */
     private void uncovered(String key, String address, Identity certificates) {
-        wrong(key + ": '" + address + "' (expected: a host in the server certificate, one of "
-                + IdentitySection.serverHosts(certificates) + ")");
+        wrong(
+                key,
+                ": '" + address + "' (expected: a host in the server certificate, one of "
+                        + IdentitySection.serverHosts(certificates) + ")");
     }
 
-    private void wrong(String text) {
+    private void wrong(String key, String text) {
         if (served.contains("edge-client")) {
-            throw new ConfigException(text);
+            throw ConfigException.about(key, key + text);
         }
-        warnings.add(file + ": " + text);
+        warnings.add(file + ": " + key + text);
     }
 
     private OidcOptions oidc(List<Section> apis, Identity certificates) {
@@ -192,8 +199,6 @@ public final class WebSection {
             return OidcOptions.NONE;
         }
         Section o = options.get();
-        // OpenZiti's provider encrypts its values with this key. Ours uses a key of the process.
-        o.tolerate("secret");
         List<String> hostnames = o.texts("allowedHostnames");
         for (String hostname : hostnames) {
             if (hostname.contains("*")) {
@@ -219,7 +224,11 @@ public final class WebSection {
         for (Section a : apis) {
             String binding = a.requiredText("binding").replaceFirst("^edge$", "edge-client");
             if (!SERVED.contains(binding)) {
-                throw new ConfigException(a.at("binding") + ": '" + binding + "' (expected: one of " + SERVED + ")");
+                throw a.error("binding", ": '" + binding + "' (expected: one of " + SERVED + ")");
+            }
+            requireOwnOptions(a, binding);
+            if (BINDING_OF_OPTION.containsValue(binding) && out.contains(binding)) {
+                throw a.error("binding", ": this web server has " + binding + " twice: remove one of them");
             }
             if (served.contains(binding) && (binding.equals(SPA) || binding.equals(ZAC))) {
                 pages.read(a, binding.equals(ZAC));
@@ -237,9 +246,20 @@ public final class WebSection {
             }
         }
         if (!w.has("apis")) {
-            throw new ConfigException(w.at("apis") + " is missing (expected: at least one of " + served + ")");
+            throw w.error("apis", " is missing (expected: at least one of " + served + ")");
         }
         return out;
+    }
+
+    private static void requireOwnOptions(Section api, String binding) {
+        for (Section options : api.peek("options")) {
+            for (String key : options.keys()) {
+                String owner = BINDING_OF_OPTION.getOrDefault(key, binding);
+                if (!owner.equals(binding)) {
+                    throw options.error(key, " is no option of " + binding + ": move it to the binding " + owner);
+                }
+            }
+        }
     }
 
     private TlsVersions tlsVersions(Section options) {

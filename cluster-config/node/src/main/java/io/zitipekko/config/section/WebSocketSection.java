@@ -21,8 +21,6 @@ public final class WebSocketSection {
             return new BrowserAccess(router, WebSocketOptions.DEFAULT);
         }
         Section section = wss.get();
-        section.ignore(
-                "writeTimeout", "readTimeout", "idleTimeout", "readBufferSize", "writeBufferSize", "enableCompression");
         WebSocketOptions usual = WebSocketOptions.DEFAULT;
         Duration ping = seconds(section, "pingInterval", usual.pingInterval());
         Duration pong = seconds(section, "pongTimeout", usual.pongTimeout());

@@ -46,14 +46,14 @@ final class WebhookSection {
         List<String> words = words(handler, "url");
         HttpUrl url = words.size() == 1 ? HttpUrl.parse(words.getFirst()) : null;
         if (url == null || !url.username().isEmpty() || !url.password().isEmpty()) {
-            throw new ConfigException(
-                    handler.at("url")
-                            + " is missing or invalid (expected: one https or http URL without a user name, here or in urlFile)");
+            throw handler.error(
+                    "url",
+                    " is missing or invalid (expected: one https or http URL without a user name, here or in urlFile)");
         }
         try {
             guard.check(url);
         } catch (AddressGuard.RefusedAddressException e) {
-            throw new ConfigException(handler.at("url") + ": " + e.getMessage(), e);
+            throw handler.error("url", ": " + e.getMessage(), e);
         }
         return url;
     }
@@ -67,9 +67,10 @@ final class WebhookSection {
         if (secrets.size() != words.size()
                 || secrets.size() > 2
                 || (secrets.isEmpty() && format == WebhookFormat.JSON)) {
-            throw new ConfigException(handler.at("secret")
-                    + " is missing or invalid (expected: one or two secrets, here or in secretFile, each "
-                    + WebhookSecret.EXPECTED + ")");
+            throw handler.error(
+                    "secret",
+                    " is missing or invalid (expected: one or two secrets, here or in secretFile, each "
+                            + WebhookSecret.EXPECTED + ")");
         }
         return secrets;
     }
@@ -84,7 +85,7 @@ final class WebhookSection {
         }
         if (file != null) {
             if (!texts.isEmpty()) {
-                throw new ConfigException(handler.at(key) + " and " + fileKey + " are both set: remove one");
+                throw handler.error(key, " and " + fileKey + " are both set: remove one");
             }
             try {
                 texts = List.of(SavedText.read(Path.of(file), MAX_FILE_BYTES));
@@ -111,7 +112,7 @@ final class WebhookSection {
         try {
             return handler.texts(key);
         } catch (ConfigException quotesTheValue) {
-            throw new ConfigException(handler.at(key) + " is a section (expected: a string)");
+            throw handler.error(key, " is a section (expected: a string)");
         }
     }
 

@@ -21,21 +21,6 @@ public final class XgressSection {
                 Math.min(
                         d.windowStart(),
                         o.integer("txPortalStartSize", 1, Integer.MAX_VALUE).orElse(d.windowStart())));
-        o.ignore(
-                "txPortalIncreaseThresh",
-                "txPortalIncreaseScale",
-                "txPortalRetxThresh",
-                "txPortalRetxScale",
-                "txPortalDupAckThresh",
-                "txPortalDupAckScale",
-                "txQueueSize",
-                "retxScale",
-                "retxAddMs",
-                "maxRttScale",
-                "getCircuitTimeout",
-                "mtu",
-                "randomDrops",
-                "drop1InN");
         Duration retransmitMax = o.integer("retxMaxMs", 0, Integer.MAX_VALUE)
                 .filter(n -> n > 0)
                 .map(Duration::ofMillis)

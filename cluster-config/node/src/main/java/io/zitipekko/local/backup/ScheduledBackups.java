@@ -37,7 +37,7 @@ public final class ScheduledBackups {
     private final Path controllerFile;
     private final Path data;
     private final Optional<BackupSettings> writtenAtStart;
-    private volatile boolean edited;
+    private volatile Optional<String> deviation = Optional.empty();
     private volatile boolean sameDisk = true;
     private volatile Instant notBefore;
     private volatile Instant looked;
@@ -50,7 +50,7 @@ public final class ScheduledBackups {
         this.clock = clock;
         this.controllerFile = controllerFile;
         this.data = config.dataDir();
-        this.writtenAtStart = written();
+        this.writtenAtStart = writtenAtStart();
         this.looked = clock.instant();
         this.notBefore = looked.plus(FIRST_AFTER);
     }
@@ -72,7 +72,7 @@ public final class ScheduledBackups {
         // A clock that is set back must not put off the next attempt.
         boolean waits = now.isBefore(notBefore)
                 && notBefore.isBefore(now.plus(RETRY_AFTER).plusSeconds(1));
-        edited = !written().equals(writtenAtStart);
+        deviation = deviation();
         try {
             sameDisk = folder.isOnDiskOfData();
             latest = folder.archives(now).descendingKeySet().stream().findFirst();
@@ -100,26 +100,31 @@ public final class ScheduledBackups {
         looked = clock.instant();
     }
 
-    /** What the config file says now; empty if it is invalid. */
+    /** What the config file says now. Empty for a pipe, which can be read only once. */
     private Optional<BackupSettings> written() {
+        return Optional.of(controllerFile)
+                .filter(Files::isRegularFile)
+                .map(file -> ControllerConfigReader.readBackups(file, data));
+    }
+
+    private Optional<BackupSettings> writtenAtStart() {
         try {
-            // A pipe can be read only once.
-            return Optional.of(controllerFile)
-                    .filter(Files::isRegularFile)
-                    .map(file -> ControllerConfigReader.readBackups(file, data));
-        } catch (ConfigException reportedAsEdit) {
+            return written();
+        } catch (ConfigException reportedAsDeviation) {
             return Optional.empty();
         }
     }
 
     /** Why the backups are not what the config file asks for. */
     private Optional<String> deviation() {
-        String made = "makes " + (settings.encryptTo().isEmpty() ? "unencrypted" : "encrypted") + " backups in "
+        String made = "still makes " + (settings.encryptTo().isEmpty() ? "unencrypted" : "encrypted") + " backups in "
                 + settings.directory();
-        return edited
-                ? Optional.of("still " + made + ", although " + controllerFile + " has changed: restart it")
-                : settings.mistake()
-                        .map(mistake -> made + ", because of a mistake in " + controllerFile + ": " + mistake);
+        try {
+            return Optional.of(made + ", although " + controllerFile + " has changed: restart it")
+                    .filter(_ -> !written().equals(writtenAtStart));
+        } catch (ConfigException e) {
+            return Optional.of(made + ", but would not start again: " + e.getMessage());
+        }
     }
 
     BackupsBody state() {
@@ -133,7 +138,7 @@ public final class ScheduledBackups {
                 !settings.encryptTo().isEmpty(),
                 latest,
                 problem.map(reason -> "has no recent backup in " + settings.directory() + ": " + reason)
-                        .or(this::deviation),
+                        .or(() -> deviation),
                 Optional.of(new BackupsBody.Schedule(next.truncatedTo(ChronoUnit.SECONDS), settings.keep(), sameDisk)));
     }
 }

@@ -58,7 +58,7 @@ public final class NetworkBackup {
     private boolean withHistory;
 
     public NetworkBackup(Path controllerFile) {
-        data = absolute(ControllerConfigReader.readOnce(controllerFile).dataDir());
+        data = absolute(ControllerConfigReader.readDataDir(controllerFile));
         configs.put(CONTROLLER_FILE, ConfigPaths.moved(controllerFile, this::include, this::nameOfLog));
         configFiles.add(controllerFile);
     }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 final class HistorySectionTest {
     private static HistorySettings read(Map<String, Object> history) {
-        return HistorySection.read(new Section("", Map.of("history", history), List.of()), Path.of("data"));
+        return HistorySection.read(new Section(Map.of("history", history)), Path.of("data"));
     }
 
     @Test

@@ -11,16 +11,13 @@ import org.junit.jupiter.api.Test;
 final class IdentitySectionTest {
     @Test
     void anEmptyValueCountsAsAbsentExceptForTheAuthorities() {
-        IdentityConfig config = IdentitySection.read(new Section(
-                "identity",
-                Map.of(
+        IdentityConfig config = IdentitySection.read(new Section(Map.of(
                         "cert", "leaf.pem",
                         "key", "leaf.key",
                         "server_cert", "",
                         "server_key", " ",
                         "ca", "",
-                        "alt_server_certs", List.of(Map.of("server_cert", "other.pem", "server_key", ""))),
-                List.of()));
+                        "alt_server_certs", List.of(Map.of("server_cert", "other.pem", "server_key", "")))));
 
         assertThat(config.ca()).isEmpty();
         assertThat(config.altServerCerts().get(0).serverKey()).isNull();

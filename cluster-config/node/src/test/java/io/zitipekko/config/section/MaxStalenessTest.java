@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 final class MaxStalenessTest {
     private static Optional<Duration> read(Map<String, Object> file) {
-        return MaxStaleness.read(new Section("", file, List.of()));
+        return MaxStaleness.read(new Section(file));
     }
 
     @Test

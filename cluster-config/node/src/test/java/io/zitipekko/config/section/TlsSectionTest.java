@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.zitipekko.config.ConfigException;
 import io.zitipekko.transport.tls.engine.NativeTls;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -19,7 +18,7 @@ class TlsSectionTest {
     }
 
     private static void apply(Object value) {
-        TlsSection.apply(new Section("", Map.of("tls", Map.of("postQuantum", value)), List.of()));
+        TlsSection.apply(new Section(Map.of("tls", Map.of("postQuantum", value))));
     }
 
     @Test
