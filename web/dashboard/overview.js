@@ -93,6 +93,7 @@ function guide() {
 const GAPS = {
   admin: ['An administrator can log in with a password alone, past your provider.', 'settings'],
   local: ['A local group alone admits somebody or makes them an administrator.', 'people'],
+  approval: ['Somebody’s browsers and new devices need your approval.', 'people'],
   unclaimed: ['A prepared person may never be claimed by their login.', 'people'],
   empty: ['A rule names a group that nobody has.', 'groups'],
   passwords: ['Passwords may be shorter than 15 characters.'],

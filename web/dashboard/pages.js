@@ -1,6 +1,7 @@
 // Which page an address names.
 import { el, label, link, muted, time } from '../shared/dom.js';
 import { grants } from './access.js';
+import { approvePerson } from './approve.js';
 import { to } from './cells.js';
 import { connections } from './connections.js';
 import { cutOut, narrow } from './destinations.js';
@@ -81,6 +82,7 @@ export function page(name, parameters) {
     case 'extend': return extend(who, service);
     case 'end': return end(who, service);
     case 'approve': case 'deny': return decide(name, id);
+    case 'approve-person': return approvePerson(who, title);
     case 'revoke': case 'restore': return revoke(who, name === 'restore', title);
     case 'refusals': return { title: 'Refusals', tab: name, parts: [question(), refusals(), { element: el('p', {}, link('The refusals at all controllers, with those of company logins', 'activity', { result: 'refused,failed' })) }] };
     case 'explain': return { title: 'Explain', tab: 'refusals', parts: [question(identity, service), ...(identity ? [answer(identity, service)] : [])] };

@@ -43,7 +43,7 @@ const rights = ({ admin, localRights }) => [admin ? 'Administrator' : '', localR
  */
 export function people(limit, group) {
   /** @type {Column<Person>[]} */
-  const columns = [['Name', (row) => lines(to('person', row.name), row.displayName && named(row.displayName), rights(row), row.lacksSetup ? 'Has not set up their account' : '')], ...PERSON];
+  const columns = [['Name', (row) => lines(to('person', row.name), row.displayName && named(row.displayName), rights(row), row.lacksSetup ? 'Has not set up their account' : '', row.needsApproval ? 'Needs an approval' : '')], ...PERSON];
   const empty = group ? 'No members.' : 'No people yet. Invite them, or connect your company’s login under Settings.';
   return table({ title: 'People', source: 'people', nouns: group ? ['member', 'members'] : ['person', 'people'], parameters: group ? { group } : {}, limit, hint: 'Search by name or group', empty, columns });
 }
@@ -62,7 +62,7 @@ export function onePerson(person) {
   /** @type {Column<Person>[]} */
   const about = [
     ...PERSON,
-    ['Joins by', (row) => (row.provider ? lines(row.account ? 'Account' : 'SSO', named(row.provider), row.lacksSetup ? 'Not set up yet' : '') : 'Invitation')],
+    ['Joins by', (row) => (row.provider ? lines(row.account ? 'Account' : 'SSO', named(row.provider), row.lacksSetup ? 'Not set up yet' : '', row.needsApproval ? 'Browsers and new devices need an approval' : '') : 'Invitation')],
     ['Rights', rights],
     ['Full name', (row) => row.displayName && named(row.displayName)],
     ['E-mail', (row) => (row.email && row.email !== row.name ? named(row.email) : '')],
@@ -73,9 +73,11 @@ export function onePerson(person) {
     const own = { who: `person:${row.id}`, name: person };
     /** @type {Parameters<typeof actions>[0]} */
     const reset = ['Reset the account', 'account', { name: person, reset: 'true' }];
+    /** @type {Parameters<typeof actions>} */
+    const approve = row.needsApproval ? [['Approve logins', 'approve-person', own]] : [];
     return row.state === 'revoked'
       ? actions(['Undo the revocation', 'restore', own], ['Revoke again', 'revoke', own])
-      : actions(['Grant access', 'grant', { who: row.who }], ['Change groups', 'edit-groups', { name: person }], ['Invite a device', 'invite-person', { name: person }], ...(row.account ? [reset] : []), ['Revoke', 'revoke', own]);
+      : actions(...approve, ['Grant access', 'grant', { who: row.who }], ['Change groups', 'edit-groups', { name: person }], ['Invite a device', 'invite-person', { name: person }], ...(row.account ? [reset] : []), ['Revoke', 'revoke', own]);
   };
   const { dial, bind } = accessOf({ person });
   const byId = { person };

@@ -5,7 +5,7 @@ import { change, command, p } from './form.js';
 import { item, own, previewOf, section } from './preview.js';
 
 /** @typedef {Api.RevocationReceiptNode} Confirmation */
-/** @typedef {Api.RevocationReceipt & Partial<Pick<Api.IdentitySummary, 'person' | 'freshLogin'>> & {provider?: string | null, twins?: Api.LikelyTwin[]}} Receipt */
+/** @typedef {Api.RevocationReceipt & Partial<Pick<Api.IdentitySummary, 'person' | 'freshLogin' | 'needsApproval'>> & {provider?: string | null, twins?: Api.LikelyTwin[]}} Receipt */
 
 const MOST_CONNECTIONS = 100;
 const MOST_CREDENTIALS = 30;
@@ -28,8 +28,11 @@ const twinSection = (title, twins, undo) => (twins.length === 0 ? [] : [
   ...(twins.length > MOST_TWINS ? [p(`And ${twins.length - MOST_TWINS} more.`)] : []),
 ]);
 
+/** @type {(who: string, name: string) => import('../shared/dom.js').Child[]} */
+const approval = (who, name) => ['The provider cannot prove a fresh login, so the browsers and new devices of ', own(name), ' need ', link('your approval', 'approve-person', { who, name }), '. '];
+
 /** @param {Receipt} receipt */
-const shown = ({ complete, connections, routers, controllers, sshHosts = [], provider, person, freshLogin, twins = [] }) => [
+const shown = ({ complete, connections, routers, controllers, sshHosts = [], provider, person, freshLogin, needsApproval, twins = [] }) => [
   p(complete ? 'The revocation is in force.' : 'The revocation is stored, but unconfirmed nodes may not apply it until they catch up. Repair or stop them, then revoke again.'),
   ...twinSection('Not revoked', twins.filter(({ state }) => state !== 'revoked'), false),
   ...section('Receipt', [...nodes('Routers', routers), ...nodes('Controllers', controllers), ...nodes('SSH hosts', sshHosts)]),
@@ -39,9 +42,9 @@ const shown = ({ complete, connections, routers, controllers, sshHosts = [], pro
     ...(connections.length > MOST_CONNECTIONS ? [item('idle', `And ${connections.length - MOST_CONNECTIONS} more`)] : []),
   ], 'None was open.'),
   ...(provider && person
-    ? [p(...(freshLogin
-          ? ['Joining now needs a fresh login at ', own(provider), '. If the device was stolen, this is not enough: the thief may know the password, or have added a device. ']
-          : ['If the device was stolen, this is not enough: a browser that is logged in at ', own(provider), ' can join again. ']),
+    ? [p(...(freshLogin ? ['Joining now needs a fresh login at ', own(provider), '. '] : []),
+        ...(needsApproval ? approval(`person:${person}`, person) : []),
+        'If the device was stolen, this is not enough: the thief may know the password, or have added a device. ',
         link('Revoke its owner', 'revoke', { who: `person:${person}` }),
         ', and end their sessions at the provider.')]
     : []),
@@ -67,8 +70,9 @@ export const revoke = (who, undo, name) => ({
       command: command('revoke', [report.who], { undo }),
       urgent: !undo,
       verb: undo ? 'Undo the revocation' : 'Revoke',
-      make: () => (undo ? restore({}).then(({ twins = [] }) => [
+      make: () => (undo ? restore({}).then(({ twins = [], ...rest }) => [
         p('It is undone. Devices that were revoked by themselves stay so, and grants that the revocation has ended do not come back.'),
+        ...('waitingPeople' in rest && rest.waitingPeople > 0 ? [p(...approval(report.who, name || report.who))] : []),
         ...twinSection('Still revoked', twins.filter(({ state }) => state === 'revoked'), true),
       ]) : disable().then(shown))
         .then((result) => [...result, p(link('Overview', ''))]),

@@ -72,7 +72,7 @@ export function device(id) {
   const outcome = changes();
   const about = el('dl', { class: 'card facts' });
   const renew = el('div', { class: 'card bar', hidden: '' });
-  const question = el('p', { tabindex: '-1' }, 'Its connections close at once. If it is lost, you must log in again, and should also end your sessions at your company’s login. '
+  const question = el('p', { tabindex: '-1' }, 'Its connections close at once. If it is lost, end your sessions at your company’s login too. You must then log in again, which may need an administrator’s approval. '
     + 'If it has joined with OpenZiti’s tunneler, delete the identity there too.');
   /** @type {(text: string, unused: boolean) => HTMLElement} */
   const removal = (text, unused) => danger(outcome.button(text, async () => {

@@ -10,6 +10,9 @@ const WORDS = {
   NOT_ADMINISTRATOR: () => "you are not in the administrators' group. Your services and devices are in the portal.",
   NOT_PROVISIONED: () =>
     'your account has no access to this network yet. Ask an administrator to assign you to it at the login provider.',
+  APPROVAL_NEEDED: () =>
+    'this browser needs an administrator’s approval, because a device of yours was removed or you were logged out. ' +
+    'Ask an administrator to end your sessions at the login provider and to approve you, and then log in again.',
   UNKNOWN_IDENTITY: ({ name, similar }) => `no machine, person or group is named '${name}'${similar}`,
   UNKNOWN_NAME: ({ name, similar }) => `no machine, person or group is named '${name}'${similar}`,
   UNKNOWN_PERSON: ({ name, similar }) =>

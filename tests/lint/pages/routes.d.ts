@@ -99,6 +99,7 @@ interface ManagementRoutes {
   'POST enrollments': [Api.Created, Api.EnrollmentCreate];
   'POST sso-providers': [Api.Created, Api.SsoProviderPatch];
   'POST sso-providers/trial': [Api.SsoTrial, Api.SsoProviderPatch];
+  'POST people/approve': [Api.PeopleSummaryApproved, Api.Who];
   'POST people/revoke': [Api.PeopleSummaryRevoked, Api.Who];
   'POST people/undo-revocation': [Api.PeopleSummaryRestored, Api.RestorationOfPeople];
   [route: `GET people/${string}`]: [Api.Person];

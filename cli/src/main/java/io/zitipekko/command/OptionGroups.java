@@ -47,7 +47,7 @@ public final class OptionGroups {
               Common options: issuer client-id domain group anyone admin-group
               Accounts on this server: built-in admin
               Provider: preset client-secret-file groups-claim trust-claims scopes replaces force
-              Logins: login-period bound-only device-codes auth-policy shared-totp fresh-login keep-local-groups
+              Logins: login-period bound-only device-codes auth-policy
               OpenZiti's tunnelers: apps app-grants
               Trial login: device no-trial
             expose

@@ -104,9 +104,7 @@ final class SsoRoutes {
                 .put("hasClientSecret", provider.clientSecret() != null)
                 .put("hasAdminGroup", provider.adminGroup() != null);
         // Google does not document max_age.
-        return provider.oldLoginsAllowed() || provider.preset() == SsoProvider.Preset.GOOGLE
-                ? sso
-                : sso.put("maxAge", MAX_AGE.toSeconds());
+        return provider.preset() == SsoProvider.Preset.GOOGLE ? sso : sso.put("maxAge", MAX_AGE.toSeconds());
     }
 
     /** A token endpoint that adds the client secret and the claims of UserInfo. */

@@ -18,6 +18,7 @@ import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.people.Accounts;
 import io.zitipekko.actors.model.type.people.DeviceNames;
 import io.zitipekko.actors.model.type.people.Devices;
+import io.zitipekko.actors.model.type.people.FreshLogins;
 import io.zitipekko.actors.model.type.people.Groups;
 import io.zitipekko.actors.model.type.people.LocalGroups;
 import io.zitipekko.actors.model.type.people.LoginPeriods;
@@ -61,6 +62,7 @@ record PeopleTables(Snapshot network, Contacts contacts, Instant now) {
             String provider,
             boolean account,
             boolean lacksSetup,
+            boolean needsApproval,
             boolean admin,
             String localRights,
             String state,
@@ -166,6 +168,7 @@ record PeopleTables(Snapshot network, Contacts contacts, Instant now) {
                 SsoProviders.of(network.view, person).map(SsoProvider::name).orElse(""),
                 Accounts.serves(network.view, person),
                 Accounts.serves(network.view, person) && !Accounts.isSetUp(network.view, person),
+                FreshLogins.isWaiting(network.view, person),
                 new Settings(network.view, now).administers(person),
                 LocalGroups.rights(network.view, person).map(LocalRights::text).orElse(""),
                 network.state(owner, now),

@@ -13,6 +13,7 @@ import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.people.ClaimTrust;
+import io.zitipekko.actors.model.type.people.DefaultPassword;
 import io.zitipekko.actors.model.type.people.LocalGroups;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.ScimTokens;
@@ -130,7 +131,8 @@ record Settings(ModelView view, Instant now) {
         if (!arePasswords.contains(true)) {
             return "other";
         }
-        if (view.get(AuthPolicies.TYPE, identity.authPolicyId()).orElseThrow().updbAllowed()) {
+        if (view.get(AuthPolicies.TYPE, identity.authPolicyId()).orElseThrow().updbAllowed()
+                && !DefaultPassword.isRefused(view, identity, now)) {
             return "password";
         }
         return arePasswords.contains(false) || identity.externalId() != null ? "other" : "refused";

@@ -87,6 +87,8 @@ final class AccessCast {
         boolean revoked;
         /** Whether they have the device that all their browsers share. */
         boolean browsed;
+
+        boolean needsApproval;
         /** The controller chooses the id and the name. */
         String id = "";
 

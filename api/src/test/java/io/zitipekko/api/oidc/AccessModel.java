@@ -106,6 +106,11 @@ final class AccessModel {
                 .map(login -> login.owner);
     }
 
+    /** These providers cannot prove a fresh login, so after a theft only a device with a key logs in. */
+    boolean admits(Login login) {
+        return admits(login.owner) && (!login.owner.needsApproval || logins.contains(login));
+    }
+
     boolean admits(Person person) {
         return !person.blocked() && (person.linked() || !person.provider.scim);
     }
@@ -140,7 +145,7 @@ final class AccessModel {
 
     /** The subject can come back, but with nothing that it had. Only its revocation stays, if a provider knows it. */
     void delete(Person person) {
-        person.known = person.deactivated = person.browsed = false;
+        person.known = person.deactivated = person.browsed = person.needsApproval = false;
         person.revoked &= !person.provider.name.isEmpty();
         person.id = person.name = person.address = person.userName = "";
         person.groups.clear();
@@ -153,6 +158,7 @@ final class AccessModel {
 
     /** The device may be stolen, so its owner's sessions in browsers end with it. */
     void deleteDevice(Login device) {
+        device.owner.needsApproval = !device.owner.provider.name.isEmpty();
         logins.stream()
                 .filter(login -> login == device || login.owner == device.owner && login.purpose != Purpose.DEVICE)
                 .forEach(login -> login.ended = true);

@@ -123,7 +123,7 @@ final class AccessPredictions {
                     () -> "explain lets " + device + " dial " + service);
         }
         boolean may = devices.isEmpty()
-                ? !person.blocked() && model.reaches(person, service)
+                ? !person.blocked() && !person.needsApproval && model.reaches(person, service)
                 : devices.stream().anyMatch(device -> model.mayDial(device, service));
         story.compare(
                 AccessTopic.EXPLAIN,

@@ -43,7 +43,8 @@ final class AccessRun implements SeededRuns.Run<AccessTopic> {
         kind(7, logins::changeLoginPeriod);
         kind(2, logins::addProviderAgain);
         kind(3, logins::invite);
-        kind(1, logins::deleteDevice);
+        kind(2, logins::deleteDevice);
+        kind(3, logins::approve);
         kind(3, logins::deletePerson);
         kind(1, logins::replaceProviders);
         kind(5, scim::turnOn);

@@ -4,6 +4,13 @@ import static io.zitipekko.api.oidc.SsoNetwork.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.SsoProvider;
+import io.zitipekko.actors.model.id.SsoProviderId;
+import io.zitipekko.actors.model.type.people.ProviderUpgrade;
+import io.zitipekko.actors.model.type.people.SsoProviders;
+import io.zitipekko.api.http.Json;
 import io.zitipekko.api.oidc.LoginClient.Answer;
 import io.zitipekko.api.oidc.SsoNetwork.Provider;
 import io.zitipekko.provider.Account;
@@ -16,7 +23,9 @@ import io.zitipekko.transport.pki.KeyPairs;
 import java.security.KeyPair;
 import java.security.PublicKey;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -121,6 +130,43 @@ final class BoundLoginsTest {
 
         assertThat(refusal(net.administer(company.token("ziti1.administer." + network + "..random"))))
                 .isEmpty();
+    }
+
+    @Test
+    void anUnboundProviderIsBoundAtTheUpgradeUnlessAnAdministratorHasChosenThat() {
+        SsoProvider chosen = stored(company(false));
+        SsoProvider older = chosen.withMeta(Entity.Meta.created(chosen.meta().createdAt(), Map.of()));
+
+        assertThat(upgrade(chosen)).isEmpty();
+        assertThat(upgrade(older.withDeviceCodes(true))).isEmpty();
+        assertThat(upgrade(older).orElseThrow().changes())
+                .singleElement()
+                .matches(change -> change instanceof Change.Put<?> put
+                        && put.entity() instanceof SsoProvider provider
+                        && provider.boundOnly());
+    }
+
+    @Test
+    void loginsAreBoundAgainWhenTheDeviceCodesGo() {
+        Provider company = company(true);
+
+        net.manage("PATCH", "/" + company.id, Json.object().put("deviceCodes", true));
+        assertThat(stored(company).boundOnly()).isFalse();
+
+        net.manage("PATCH", "/" + company.id, Json.object().put("deviceCodes", false));
+        assertThat(stored(company).boundOnly()).isTrue();
+    }
+
+    private SsoProvider stored(Provider company) {
+        return net.world
+                .model
+                .view()
+                .get(SsoProviders.TYPE, new SsoProviderId(company.id))
+                .orElseThrow();
+    }
+
+    private Optional<ProviderUpgrade> upgrade(SsoProvider provider) {
+        return ProviderUpgrade.of(net.world.model.view(), provider, List.of(), Instant.now());
     }
 
     @Test

@@ -161,6 +161,7 @@ final class LastingRevocationsTest {
         Provider company = net.add(anyone());
         Laptop laptop = new Laptop(net, company, "gus");
         administer("POST", "identities/" + laptop.id + "/disable", Json.object().put("durationMinutes", 0));
+        company.approve("gus");
         String session = logIn(company, "gus").json().at("/data/token").asText();
 
         Answer removed = net.nobody.call(

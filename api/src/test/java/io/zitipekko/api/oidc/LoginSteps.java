@@ -217,7 +217,7 @@ final class LoginSteps {
                         ? Optional.empty()
                         : Optional.of(groups.stream().map(Group::inTokens).toList()));
 
-        boolean admitted = model.admits(person);
+        boolean admitted = model.admits(login);
         boolean wasMember = login.purpose != Purpose.ADMINISTRATOR || model.administers(person);
         // A login that is refused for its purpose counts only if it changes the groups.
         if (admitted && (wasMember || !person.groups.equals(Set.copyOf(groups)))) {
@@ -288,6 +288,13 @@ final class LoginSteps {
         story.step("delete " + device);
         succeeded(network.manage("DELETE", "identities/" + device.id, ""));
         model.deleteDevice(device);
+    }
+
+    void approve(Dice dice) {
+        Person person = dice.oneOf(accounts().filter(each -> each.needsApproval && !each.blocked()));
+        story.step("approve the logins of " + person);
+        succeeded(network.manage("POST", "people/approve", "{'who':'person:" + person.id + "'}"));
+        person.needsApproval = false;
     }
 
     void deletePerson(Dice dice) {

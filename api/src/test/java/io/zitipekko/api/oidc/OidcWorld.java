@@ -286,8 +286,8 @@ final class OidcWorld implements AutoCloseable {
                 .join();
     }
 
-    void change(Change change) {
-        model.propose(new Proposal(List.of(change), Proposal.Author.CONTROLLER))
+    void change(Change... changes) {
+        model.propose(new Proposal(List.of(changes), Proposal.Author.CONTROLLER))
                 .toCompletableFuture()
                 .join();
     }

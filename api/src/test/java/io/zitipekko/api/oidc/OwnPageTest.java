@@ -382,6 +382,7 @@ final class OwnPageTest {
 
         Identity identity = view().get(Identities.TYPE, second.id()).orElseThrow();
         Devices.disable(identity, Instant.now(), null, view()).forEach(net.world::change);
+        company.approve("paul");
         assertThat(refusal(new Tab("paul").send("POST", second.path() + "/name", "{'name':'harmless'}")))
                 .contains("revoked");
     }
@@ -598,6 +599,7 @@ final class OwnPageTest {
         Identity identity = view().get(Identities.TYPE, app.id()).orElseThrow();
         Devices.disable(identity, Instant.now(), null, view()).forEach(net.world::change);
 
+        company.approve("rolf");
         assertThat(refusal(new Tab("rolf").send("POST", app.path() + "/renew", "{}")))
                 .contains("this device is revoked");
     }

@@ -61,6 +61,7 @@ final class OwnWebAppsTest {
         ModelView view = net.world.model.view();
         Identity browser = Subject.of(view, company.person("ann")).browserDevice(view);
         Devices.disable(browser, Instant.now(), null, view).forEach(net.world::change);
+        company.approve("ann");
         session = AccessNetwork.data(net.openPortal(company.token(Purpose.PORTAL)))
                 .path("token")
                 .asText();

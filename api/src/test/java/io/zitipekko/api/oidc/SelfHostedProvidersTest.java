@@ -16,16 +16,19 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.entity.SsoProvider.Preset;
+import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.SsoProviderId;
+import io.zitipekko.actors.model.policy.verdict.EndCause;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.PersonRoles;
 import io.zitipekko.actors.model.type.people.ClaimTrust;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.GroupNames;
-import io.zitipekko.actors.model.type.people.LocalGroups;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.PersonNames;
+import io.zitipekko.actors.model.type.people.ProviderUpgrade;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.people.Twins;
 import io.zitipekko.actors.model.type.people.Written;
@@ -44,6 +47,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -283,23 +287,36 @@ final class SelfHostedProvidersTest {
                 .isNotEmpty();
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "trustClaims, true, claims",
-        "sharedTotp, false, totp",
-        "freshLogin, false, stolen",
-        "keepLocalGroups, true, kept"
-    })
-    void statusNamesEachSwitchThatWeakensAProvider(String setting, boolean weak, String gap) {
+    @Test
+    void statusNamesAProviderWhoseClaimsAreTrusted() {
         try (SsoNetwork own = new SsoNetwork()) {
             own.idp.product = Optional.of(SelfHosted.GITEA);
             Provider company = own.add(own.settings().setAll(json(TEAMS)));
-            assertThat(gap(own, gap)).isEmpty();
+            assertThat(gap(own, "claims")).isEmpty();
 
-            own.manage("PATCH", "/" + company.id, Json.object().put(setting, weak));
+            own.manage("PATCH", "/" + company.id, Json.object().put("trustClaims", true));
 
-            assertThat(gap(own, gap)).contains("sso update NAME");
+            assertThat(gap(own, "claims")).contains("sso update NAME");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "sharedTotp, false, people/ID/mfa",
+        "freshLogin, false, sso approve",
+        "keepLocalGroups, true, use a group"
+    })
+    void aFormerSwitchIsRefusedWithWhatToDoInstead(String setting, boolean unsafe, String advice) {
+        ObjectNode settings = settings(SelfHosted.GITEA, TEAMS);
+        assertThat(refusal(net.manage("POST", "", settings.deepCopy().put(setting, unsafe))))
+                .startsWith("400")
+                .contains(setting, advice);
+
+        Provider company = net.add(settings.put(setting, !unsafe));
+
+        assertThat(change(company, "'" + setting + "':" + unsafe))
+                .startsWith("400")
+                .contains(setting, advice);
     }
 
     @Test
@@ -386,24 +403,18 @@ final class SelfHostedProvidersTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void onlyWithTheSwitchDoesALocalGroupOutlastTheProviders(boolean keep) {
-        Provider company = net.add(
-                settings(SelfHosted.DEX, "'anyone':true,'adminGroup':'admins'").put("keepLocalGroups", keep));
+    @Test
+    void aLocalGroupEndsWithTheProviders() {
+        Provider company = net.add(settings(SelfHosted.DEX, "'anyone':true,'adminGroup':'admins'"));
         assertThat(join(company, groups())).isEmpty();
         String admins = GroupNames.atLogin(net.world.model.view(), stored(company), "admins");
         String erin = "people/" + company.person("erin").id();
         net.administer("PATCH", erin, json("'localGroups':['" + admins + "']"));
         assertThat(join(company, groups("admins"))).isEmpty();
         assertThat(net.administer("GET", erin, Json.object()).json().at("/data/localGroups"))
-                .hasSize(keep ? 1 : 0);
+                .isEmpty();
 
-        assertThat(administer(company, groups()).isEmpty()).isEqualTo(keep);
-
-        assertThat(LocalGroups.rights(net.world.model.view(), company.person("erin"))
-                        .isPresent())
-                .isEqualTo(keep);
+        assertThat(administer(company, groups())).contains("not in the administrators' group");
     }
 
     private String gap(String name) {
@@ -456,54 +467,152 @@ final class SelfHostedProvidersTest {
         assertThat(change(company, "'trustClaims':false")).contains("ORG:TEAM");
     }
 
-    @Test
-    void aProviderOfAnOlderReleaseWorksAndIsReportedUntilItsRuleIsSafe() {
-        Provider company = ofOlderRelease(README);
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "GITEA | " + README + " | admins",
+                "GITEA | 'anyone':true,'adminGroup':'acme:admins' | evil:admins",
+                "GITEA | 'joinGroups':['admins'],'adminGroup':'admins' | admins",
+                "GITLAB | " + README + " | admins",
+                "ZITADEL | " + README + " | admins"
+            })
+    void aStrangerGetsNothingFromTheRuleOfAnOlderRelease(SelfHosted product, String rule, String made) {
+        Provider company = storedAsByAnOlderRelease(trusting(product, rule));
+        // Zitadel's users cannot make a role.
+        Map<String, Object> claims = product == SelfHosted.ZITADEL ? groups() : groups(made);
 
-        assertThat(administer(company, groups("admins"))).isEmpty();
-        assertThat(problems(company)).singleElement().asString().contains("may admit strangers", "ORG:TEAM");
+        assertThat(join(company, claims)).contains("no group that may join");
+        assertThat(administer(company, claims)).contains("no group that may join");
+    }
+
+    @Test
+    void theUpgradeEndsWhatAStrangerHasAndASafeRuleLetsAColleagueBackIn() {
+        Provider company = trusting(SelfHosted.GITEA, README);
+        assertThat(join(company, groups("admins"))).isEmpty();
+        String session = net.administer(
+                        token(company.issuer, net.world.nonce(Purpose.ADMINISTER, Optional.empty()), groups("admins")))
+                .json()
+                .at("/data/token")
+                .asText();
+        assertThat(administers(session)).isTrue();
+
+        String notices = upgrade(company);
+
+        assertThat(notices)
+                .containsPattern("administrators: '[^']*erin@example.com'")
+                .containsPattern("out: '[^']*erin@example.com'");
+        assertThat(administers(session)).isFalse();
+        assertThat(Devices.of(net.world.model.view(), company.person("erin").id()))
+                .singleElement()
+                .satisfies(device -> assertThat(Verdicts.ofNextLogin(net.world.model.view(), device.id(), Instant.now())
+                                .cause())
+                        .contains(EndCause.MAY_NOT_JOIN));
+        assertThat(problems(company))
+                .singleElement()
+                .asString()
+                .contains("ORG:TEAM", "erin@example.com", "--trust-claims");
         assertThat(change(company, "'loginPeriodSeconds':3600," + README)).isEmpty();
         assertThat(change(company, "'adminGroup':'root'")).contains("ORG:TEAM");
 
         assertThat(change(company, "'domains':[]," + TEAMS)).isEmpty();
         assertThat(problems(company)).isEmpty();
         assertThat(join(company, groups("admins"))).isNotEmpty();
+        assertThat(administer(company, groups("acme:staff", "acme:admins"))).isEmpty();
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void anAdministratorsWordEndsTheReportOnAnOlderProviderAndCountsAtOnce(boolean trust) {
-        Provider company = ofOlderRelease(TEAMS);
-        assertThat(problems(company)).singleElement().asString().contains("--no-trust-claims", "add --trust-claims");
+    private boolean administers(String session) {
+        return net.nobody
+                        .get("/edge/management/v1/identities", "zt-session", session)
+                        .status()
+                == 200;
+    }
 
-        assertThat(join(company, groups("acme:staff", "oncall"))).isEmpty();
+    @Test
+    void aMemberOfTheOrganizationStaysInUnderAnUnsafeRuleWhoseDomainStillNarrows() {
+        Provider company = trusting(SelfHosted.GITEA, "'domains':['example.com'],'adminGroup':'acme:admins'");
+        assertThat(join(company, groups("acme:admins", "oncall"))).isEmpty();
 
-        assertThat(change(company, "'trustClaims':" + trust)).isEmpty();
+        assertThat(upgrade(company)).doesNotContain("erin");
 
-        assertThat(problems(company)).isEmpty();
         Person erin = company.person("erin");
-        assertThat(erin.groups()).hasSize(trust ? 2 : 1);
-        assertThat(erin.email()).isEqualTo(trust ? "erin@example.com" : null);
+        assertThat(erin.email()).isNull();
+        IdentityId device =
+                Devices.of(net.world.model.view(), erin.id()).getFirst().id();
+        assertThat(Verdicts.ofNextLogin(net.world.model.view(), device, Instant.now())
+                        .holds())
+                .isTrue();
         assertThat(net.world
                         .model
                         .view()
-                        .get(
-                                Identities.TYPE,
-                                Devices.of(net.world.model.view(), erin.id())
-                                        .get(0)
-                                        .id())
+                        .get(Identities.TYPE, device)
                         .orElseThrow()
                         .roleAttributes())
-                .filteredOn(attribute -> attribute.endsWith("oncall"))
-                .hasSize(trust ? 1 : 0);
+                .anyMatch(attribute -> attribute.endsWith("admins"))
+                .noneMatch(attribute -> attribute.endsWith("oncall"));
+        assertThat(administer(company, groups("acme:admins"))).isEmpty();
+        assertThat(join(company, Map.of("groups", List.of("acme:admins"), "email", "erin@example.org")))
+                .contains("may not join");
     }
 
-    /** Gitea, as release 0.6.0 has stored it. */
-    private Provider ofOlderRelease(String rule) {
-        Provider company = net.add(
-                settings(SelfHosted.GITEA, rule).put("preset", "generic").put("trustClaims", true));
+    @Test
+    void whoeverMayHaveClaimedAPreparedPersonLosesItsRightsUntilTheyAreGivenAgain() {
+        Provider company = trusting(SelfHosted.GITEA, TEAMS);
+        ObjectNode local = Json.object();
+        Stream.of("acme:staff", "acme:admins")
+                .map(group -> GroupNames.atLogin(net.world.model.view(), stored(company), group))
+                .forEach(local.putArray("localGroups")::add);
+        ObjectNode prepared = local.deepCopy()
+                .put("name", "boss@example.com")
+                .put("provider", stored(company).name());
+        assertThat(refusal(net.administer("POST", "people/prepare", prepared))).isEmpty();
+        assertThat(administer(company, Map.of("email", "boss@example.com", "groups", List.of())))
+                .isEmpty();
+
+        assertThat(upgrade(company)).contains("boss@example.com", "update person");
+
+        assertThat(administer(company, groups())).isNotEmpty();
+        net.administer("PATCH", "people/" + company.person("erin").id(), local);
+        assertThat(administer(company, groups())).isEmpty();
+    }
+
+    @Test
+    void trustingTheClaimsAfterTheUpgradeLetsEverybodyLogInAgain() {
+        Provider company = trusting(SelfHosted.GITEA, README);
+        assertThat(administer(company, groups("admins"))).isEmpty();
+        upgrade(company);
+
+        assertThat(change(company, "'trustClaims':true")).isEmpty();
+
+        assertThat(problems(company)).isEmpty();
+        assertThat(administer(company, groups("admins"))).isEmpty();
+        assertThat(ProviderUpgrade.of(net.world.model.view(), stored(company), List.of(), Instant.now()))
+                .isEmpty();
+    }
+
+    /** It believes all claims, as release 0.6.0 did. */
+    private Provider trusting(SelfHosted product, String rule) {
+        return net.add(settings(product, rule).put("preset", "generic").put("trustClaims", true));
+    }
+
+    private Provider storedAsByAnOlderRelease(Provider company) {
         net.world.change(new Change.Put<>(SsoProviders.TYPE, stored(company).withTrustClaims(false), stored(company)));
         return company;
+    }
+
+    /** Returns the notices. */
+    private String upgrade(Provider company) {
+        SsoProvider trusting = stored(company);
+        ProviderUpgrade upgrade = ProviderUpgrade.of(
+                        net.world.model.view(), trusting.withTrustClaims(false), List.of(), Instant.now())
+                .orElseThrow();
+        net.world.change(upgrade.changes().stream()
+                .map(change -> change instanceof Change.Put<?> put && put.entity() instanceof SsoProvider upgraded
+                        ? new Change.Put<>(SsoProviders.TYPE, upgraded, trusting)
+                        : change)
+                .toArray(Change[]::new));
+        return String.join("\n", upgrade.notices());
     }
 
     /** What {@code status} says about this provider. */

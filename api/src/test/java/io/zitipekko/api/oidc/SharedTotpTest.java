@@ -275,12 +275,12 @@ final class SharedTotpTest {
         TotpApp app = setUp(logIn(laptop));
 
         if (fate.startsWith("revoked")) {
-            update(Json.object().put("freshLogin", false));
             administer("POST", "identities/" + laptop.id + "/revoke");
         }
         if (fate.endsWith("deleted")) {
             administer("DELETE", "identities/" + laptop.id);
         }
+        company.approve(user);
         if (fate.endsWith("limit")) {
             administer("POST", "identities/" + laptop.id + "/logout");
             Laptop last = laptop;
@@ -309,7 +309,6 @@ final class SharedTotpTest {
 
     @Test
     void oneOfSeveralAppsGoesWithItsDeviceAndARevokedOneOpensNoDoor() {
-        update(Json.object().put("freshLogin", false));
         List<Laptop> laptops = List.of(join(), join(), join());
         TotpApp first = setUp(logIn(laptops.get(0)));
         TotpApp second = further(laptops.get(1), first);
@@ -325,6 +324,7 @@ final class SharedTotpTest {
 
         administer("POST", "identities/" + laptops.get(0).id + "/revoke");
         assertThat(logIn(other).gives(next(first))).isFalse();
+        company.approve(user);
         assertNoWayToAnotherApp();
 
         administer("DELETE", "identities/" + other.id + "/mfa");
@@ -409,7 +409,6 @@ final class SharedTotpTest {
 
     @Test
     void aPersonWhoseAppsAllBelongToRevokedDevicesIsNamedWithTheReset() {
-        update(Json.object().put("freshLogin", false));
         Laptop stolen = join();
         Laptop thiefs = join();
         further(thiefs, setUp(logIn(stolen)));
@@ -431,6 +430,7 @@ final class SharedTotpTest {
         assertThat(gaps()).contains(person.name());
 
         administer("DELETE", reset);
+        company.approve(user);
         assertThat(gaps()).doesNotContain(person.name());
     }
 
@@ -445,9 +445,8 @@ final class SharedTotpTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"person", "device", "device with its own app"})
+    @ValueSource(strings = {"person", "device"})
     void aResetEndsTheLoginsThatGaveACode(String target) {
-        update(Json.object().put("sharedTotp", !target.endsWith("own app")));
         Laptop laptop = join();
         Session legacy = logIn(laptop);
         TotpApp app = setUp(legacy);
@@ -472,24 +471,17 @@ final class SharedTotpTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aResetCanKeepTheLoginsThatGaveACode(boolean ofPerson) {
+    void aResetThatIsToKeepTheLoginsIsRefusedAndChangesNothing(boolean ofPerson) {
         Laptop laptop = join();
-        Session legacy = logIn(laptop);
-        TotpApp app = setUp(legacy);
-        String browser = portal(portalSession(), "POST", "totp", next(app))
-                .json()
-                .at("/data/token")
-                .asText();
+        setUp(logIn(laptop));
+        String owner = ofPerson ? "people/" + company.person(user).id() : "identities/" + laptop.id;
 
-        administer(
-                "DELETE",
-                (ofPerson ? "people/" + company.person(user).id() : "identities/" + laptop.id)
-                        + "/mfa?keepLogins=true");
+        assertThat(refusal(net.administer("DELETE", owner + "/mfa?keepLogins=true", Json.object())))
+                .startsWith("400")
+                .contains("keepLogins", "always ends the logins");
 
         assertThat(TotpApps.of(net.world.model.view(), company.person(user).id()))
-                .isEmpty();
-        assertThat(legacy.works()).isTrue();
-        assertThat(portal(browser, "POST", "totp/setup", "").status()).isNotEqualTo(401);
+                .hasSize(1);
     }
 
     @Test
@@ -502,19 +494,5 @@ final class SharedTotpTest {
         setUp(logIn(join()));
 
         assertThat(earlier.mayNotEnroll()).startsWith("401");
-    }
-
-    @Test
-    void withoutSharingEachDeviceSetsUpItsOwnAppAndKeepsItLater() {
-        update(Json.object().put("sharedTotp", false));
-        Laptop laptop = join();
-        TotpApp first = setUp(logIn(laptop));
-        TotpApp second = setUp(logIn(join()));
-        assertThat(logIn(laptop).gives(next(second))).isFalse();
-
-        update(Json.object().put("sharedTotp", true));
-
-        assertThat(logIn(laptop).gives(next(first))).isTrue();
-        assertThat(logIn(laptop).gives(next(second))).isTrue();
     }
 }

@@ -160,6 +160,17 @@ final class SsoNetwork implements AutoCloseable {
             return enroll(token(Purpose.JOIN, keys), keys);
         }
 
+        /** Lets the person in again after a theft, because the provider sends no auth_time. */
+        void approve(String subject) {
+            Answer approved = administer(
+                    "POST",
+                    "people/approve",
+                    Json.object().put("who", "person:" + person(subject).id()));
+            if (approved.status() != 200) {
+                throw new IllegalStateException(approved.response().body());
+            }
+        }
+
         Person person(String subject) {
             return People.bySubject(world.model.view(), id, subject).orElseThrow();
         }

@@ -169,6 +169,8 @@ final class StolenLaptopTest {
 
         assertThat(thiefs).noneMatch(Device::logsIn);
         assertThat(administers(savedLogin)).isFalse();
+        assertThat(join(idToken(user))).as("before the approval").isEmpty();
+        manage("POST", "people/approve", who);
         assertThat(join(keptToken)).isEmpty();
         assertThat(List.of(desktop, join(idToken(user)).orElseThrow())).allMatch(Device::logsIn);
         assertThat(administers(administratorsSession(user))).isTrue();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /** A text means one group before and after it has members, and a rule whose group nobody has is named. JSON has single quotes here. */
 class GroupSpellingsTest {
     private final ManagementWorld world = new ManagementWorld();
-    private final SsoProvider settings = SampleProviders.named("company").withAdminGroup("admins");
+    private final SsoProvider settings = SampleProviders.justAddedWithAdmins("company");
     private final ScimProvider company = new ScimProvider(world, settings);
 
     @BeforeEach

@@ -88,6 +88,8 @@ final class DeviceLogin {
         DeviceAuthorizationRequest.Builder request = new DeviceAuthorizationRequest.Builder(provider.client())
                 .scope(provider.scope())
                 .endpointURI(endpoint)
+                // A provider that puts it into the token binds the login, so that no other network can use it.
+                .customParameter("nonce", provider.nonce().fresh())
                 // Keycloak requires PKCE here, too, if the client's settings require it. Other providers ignore it.
                 .customParameter("code_challenge_method", CodeChallengeMethod.S256.getValue())
                 .customParameter(

@@ -12,6 +12,7 @@ import io.zitipekko.node.cluster.MemberCall;
 import io.zitipekko.node.controller.ControllerInit;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.text.Cause;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -67,10 +68,19 @@ final class ClusteredNetwork implements AutoCloseable, NetworkNodes {
     }
 
     @Override
-    public void startAgain(String user, String password) {
+    public boolean startAgain(String user, String password) {
         startControllers();
         awaitControllers();
-        api.login(user, password);
+        try {
+            api.login(user, password);
+            return true;
+        } catch (ManagementException e) {
+            // The user may have changed the password, or turned it off with a provider's admin group.
+            if (e.status() != HttpURLConnection.HTTP_UNAUTHORIZED) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     private void startControllers() {

@@ -383,7 +383,7 @@ public final class QuickstartCommand implements Callable<Integer> {
     private void start(LocalNetwork network, NetworkNodes nodes, Executor besides) {
         network.home().prepare();
         recallAdministrator(network.home());
-        nodes.startAgain(user, password);
+        boolean mayAsk = nodes.startAgain(user, password);
         List<CompletableFuture<Void>> starting = forEachRouter(besides, nodes::runRouter);
         sayControllers(network.home());
         for (int i = 0; i < routers; i++) {
@@ -392,6 +392,10 @@ public final class QuickstartCommand implements Callable<Integer> {
                     "router",
                     NetworkHome.routerName(i) + " listening on localhost:"
                             + network.home().routerPort(i));
+        }
+        if (!mayAsk) {
+            say("links", "not checked, because the first password of " + user + " no longer logs in");
+            return;
         }
         nodes.awaitMesh();
         say("links", "all routers linked in a full mesh");

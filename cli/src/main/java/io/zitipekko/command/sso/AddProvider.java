@@ -160,7 +160,9 @@ final class AddProvider implements Runnable {
         Invocation.out()
                 .println("Added the built-in provider " + name + ". Give each further person an account with:\n  "
                         + ProgramName.typed() + " sso account NAME --group GROUP");
-        SsoCommand.printApps(client.get(SsoCommand.PROVIDERS + "/" + id, SsoProviderBody.class));
+        SsoProviderBody added = client.get(SsoCommand.PROVIDERS + "/" + id, SsoProviderBody.class);
+        SsoCommand.printCaution(added);
+        SsoCommand.printApps(added);
         printJoin(login, client);
     }
 

@@ -37,6 +37,7 @@ import picocli.CommandLine.Parameters;
     ScimCommand.class,
     ColleagueCommands.Prepare.class,
     ColleagueCommands.Merge.class,
+    ApproveCommand.class,
     SsoCommand.Remove.class
 })
 public final class SsoCommand {
@@ -228,7 +229,7 @@ public final class SsoCommand {
                         .println("The period counts from each device's last login, also for its open connections."
                                 + " Expired devices stay expired until their owners log in.");
             }
-            if (options.boundOnly != null) {
+            if (options.boundOnly != null || options.deviceCodes != null) {
                 printUnbound(changed);
             }
             if (options.authPolicy != null) {

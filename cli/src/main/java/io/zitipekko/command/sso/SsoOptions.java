@@ -99,30 +99,6 @@ final class SsoOptions {
     Boolean appGrants;
 
     @Option(
-            names = "--shared-totp",
-            negatable = true,
-            description =
-                    "A person's devices take the codes of all their TOTP apps, and a further app needs a code. With"
-                            + " --no-shared-totp, each device sets up its own (default: yes).")
-    @Nullable
-    Boolean sharedTotp;
-
-    @Option(
-            names = "--fresh-login",
-            negatable = true,
-            description =
-                    "After a device is revoked or removed as stolen, refuse its owner's earlier logins at the provider (default: yes).")
-    @Nullable
-    Boolean freshLogin;
-
-    @Option(
-            names = "--keep-local-groups",
-            negatable = true,
-            description = "Let a local group outlast the provider's group of the same name (default: no).")
-    @Nullable
-    Boolean keepLocalGroups;
-
-    @Option(
             names = "--groups-claim",
             paramLabel = "CLAIM",
             description = "The claim with the groups, or 'none' (default: by preset).")
@@ -165,9 +141,6 @@ final class SsoOptions {
                 .boundOnly(Optional.ofNullable(boundOnly))
                 .allowsApps(Optional.ofNullable(apps))
                 .appGrants(Optional.ofNullable(appGrants))
-                .sharedTotp(Optional.ofNullable(sharedTotp))
-                .freshLogin(Optional.ofNullable(freshLogin))
-                .keepLocalGroups(Optional.ofNullable(keepLocalGroups))
                 .groupsClaim(Optional.ofNullable("none".equals(groupsClaim) ? "" : groupsClaim))
                 .authPolicyId(Optional.ofNullable(authPolicy).map(name -> client.resolve("auth-policies", name)))
                 .loginPeriodSeconds(Optional.ofNullable(period)

@@ -232,6 +232,15 @@ class ThirdPartyTokenTest {
     }
 
     @Test
+    void aDeviceCodeIsAskedForWithTheNonceThatWouldBindItsLogin() {
+        DeviceLogin.token(provider("ID"), _ -> {});
+
+        assertThat(idp.logins.authorizations)
+                .singleElement()
+                .satisfies(asked -> assertThat(asked.get("nonce")).startsWith("ziti1.trial..."));
+    }
+
+    @Test
     void aTypedCodeOutlivesAShortFailureOfTheProvider() throws Exception {
         idp.logins.failing.set(1);
 

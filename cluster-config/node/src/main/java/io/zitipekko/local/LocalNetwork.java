@@ -84,8 +84,9 @@ public final class LocalNetwork implements AutoCloseable, NetworkNodes {
     }
 
     @Override
-    public void startAgain(String user, String password) {
+    public boolean startAgain(String user, String password) {
         startController();
+        return true;
     }
 
     @Override

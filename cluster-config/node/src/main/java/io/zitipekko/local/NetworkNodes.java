@@ -5,8 +5,12 @@ public interface NetworkNodes {
     /** Starts new controllers and creates their administrator. */
     void startNew(String user, String password);
 
-    /** Starts controllers that have their data. */
-    void startAgain(String user, String password);
+    /**
+     * Starts controllers that have their data.
+     *
+     * @return false if {@link #awaitMesh} cannot be called, because it needs a password that no longer logs in
+     */
+    boolean startAgain(String user, String password);
 
     /** Starts a router that is enrolled. */
     void runRouter(int i);

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.ControllerContext;
 import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.model.ModelView;
@@ -58,6 +59,9 @@ import javax.net.ssl.SSLContext;
 final class Network implements AutoCloseable {
     static final String ROUTER = NetworkHome.routerName(0);
 
+    private static final String OPERATOR = "operator";
+    private static final String OPERATORS_PASSWORD = "the-password-of-the-operator";
+
     final FakeProvider provider = new FakeProvider();
     final List<WebServer> targets = new ArrayList<>();
     final MiniOverlay overlay;
@@ -90,6 +94,7 @@ final class Network implements AutoCloseable {
         trust = nodes.enrollIdentity("marker").trust();
         marker = overlay.identityId("marker");
         nobody = api(SslContexts.anonymousClient(trust));
+        addOperator();
         nodes.enrollRouter(0, true);
         nodes.startRouter(0);
     }
@@ -193,10 +198,30 @@ final class Network implements AutoCloseable {
         return plan.path("problems").toString() + plan.path("warnings");
     }
 
+    /** The default administrator's password ends with a provider's admin group. */
+    private void addOperator() {
+        ObjectNode identity = JsonNodeFactory.instance
+                .objectNode()
+                .put("name", OPERATOR)
+                .put("type", "Default")
+                .put("isAdmin", true);
+        ObjectNode password = JsonNodeFactory.instance
+                .objectNode()
+                .put("method", "updb")
+                .put(
+                        "identityId",
+                        overlay.management()
+                                .create("identities", identity)
+                                .path("id")
+                                .asText())
+                .put("username", OPERATOR)
+                .put("password", OPERATORS_PASSWORD);
+        overlay.management().create("authenticators", password);
+    }
+
     /** A jump of the clock and a restore end the administrator's session. */
     void logInAgain() {
-        run("edge login %s -u %s -p %s -y --no-oidc"
-                .formatted(nodes.home().apiUrl(), MiniOverlay.USER, MiniOverlay.PASSWORD));
+        run("edge login %s -u %s -p %s -y --no-oidc".formatted(nodes.home().apiUrl(), OPERATOR, OPERATORS_PASSWORD));
     }
 
     /** Stops the nodes, and starts them with this data directory in place of the controller's. */

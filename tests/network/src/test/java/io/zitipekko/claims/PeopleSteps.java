@@ -52,8 +52,7 @@ final class PeopleSteps {
     void addProvider(String name, Dice dice) {
         String rule = name.equals(Human.COMPANY) ? "--domain example.com --admin-group admins" : "--anyone";
         String line = "sso add %s --issuer %s --client-id ziti --no-trial --apps %s --auth-policy %s"
-                        .formatted(name, network.provider.issuer(name), rule, dice.oneIn(3) ? "totp" : "default")
-                + (dice.oneIn(4) ? " --keep-local-groups" : "");
+                .formatted(name, network.provider.issuer(name), rule, dice.oneIn(3) ? "totp" : "default");
         assertThat(world.command(line).code()).as(line).isZero();
     }
 
@@ -190,9 +189,7 @@ final class PeopleSteps {
     private void resetMfa(Dice dice) {
         Phone phone =
                 dice.oneOf(world.all(Phone.class).filter(each -> each.stored().isPresent()));
-        boolean keep = dice.oneIn(3);
-        world.story.step("an administrator removes " + phone + (keep ? ", and keeps the logins" : ""));
-        world.succeeded(network.administrator()
-                .delete(Api.MANAGEMENT + "identities/" + phone.identity + "/mfa?keepLogins=" + keep));
+        world.story.step("an administrator removes " + phone);
+        world.succeeded(network.administrator().delete(Api.MANAGEMENT + "identities/" + phone.identity + "/mfa"));
     }
 }

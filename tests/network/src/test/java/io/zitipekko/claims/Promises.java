@@ -2,7 +2,6 @@ package io.zitipekko.claims;
 
 import io.zitipekko.actors.model.entity.Ca;
 import io.zitipekko.actors.model.entity.Person;
-import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import java.util.HashSet;
 import java.util.Optional;
@@ -118,12 +117,8 @@ final class Promises {
         if (person == null || told == null) {
             return;
         }
-        boolean kept = world.provider(human.provider)
-                .filter(SsoProvider::keepLocalGroups)
-                .isPresent();
         human.confirmed.stream()
-                .filter(group ->
-                        !kept && !told.contains(group) && person.groups().contains(group))
+                .filter(group -> !told.contains(group) && person.groups().contains(group))
                 .forEach(group -> world.story.differs(
                         Topic.PROVIDERS_WORD, human + " stays in " + group + ", which the provider has taken away"));
         boolean administers = world.credentials.stream()

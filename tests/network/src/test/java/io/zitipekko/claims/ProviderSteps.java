@@ -2,6 +2,7 @@ package io.zitipekko.claims;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.zitipekko.actors.model.type.people.FreshLogins;
 import io.zitipekko.overlay.Commands;
 import io.zitipekko.transport.seeded.Dice;
 import java.time.Duration;
@@ -26,6 +27,7 @@ final class ProviderSteps {
         return Stream.of(
                 new Step("a laptop is stolen", 8, this::steal),
                 new Step("the provider ends sessions", 1, this::endSessions),
+                new Step("approve a person's logins", 10, this::approve),
                 new Step("the provider changes groups", 8, this::changeGroups),
                 new Step("the provider blocks an account", 7, dice -> setActive(dice, false)),
                 new Step("the provider unblocks an account", 10, dice -> setActive(dice, true)),
@@ -59,6 +61,16 @@ final class ProviderSteps {
         Human human = world.mostlyNewest(dice, world.staff.stream().filter(each -> each.stolenSession.isPresent()));
         world.story.step("the provider ends all sessions of " + human);
         human.stolenSession = Optional.empty();
+    }
+
+    /** As the manual says, the sessions at the provider end first. */
+    private void approve(Dice dice) {
+        Human human = dice.oneOf(world.staff.stream()
+                .filter(each -> world.person(each)
+                        .filter(person -> FreshLogins.isWaiting(world.network.view(), person))
+                        .isPresent()));
+        human.stolenSession = Optional.empty();
+        world.command("sso approve " + world.person(human).orElseThrow().id());
     }
 
     private void changeGroups(Dice dice) {

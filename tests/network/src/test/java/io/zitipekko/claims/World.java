@@ -130,7 +130,8 @@ final class World {
                 .claims(human.provider, subject(human), network.now())
                 .claim("email", human.address)
                 .claim("groups", List.copyOf(human.groups))
-                .claim("auth_time", loggedIn.getEpochSecond())
+                // The logins of every other colleague lack it, as at Google.
+                .claim("auth_time", staff.indexOf(human) % 2 == 0 ? loggedIn.getEpochSecond() : null)
                 .claim("nonce", network.nonce(purpose, key)));
     }
 

@@ -141,21 +141,15 @@ final class AccessEndsIT {
                 Set.of(IDENTITY_DELETED),
                 victim -> delete("identities", victim.device.value()));
         row(
-                "An identity is revoked, without SSO or with `--no-fresh-login`",
-                SSO_DEVICE,
+                "An identity without SSO is revoked",
+                MACHINE,
                 Set.of(IDENTITY_DISABLED),
-                victim -> {
-                    net.cli.run("sso", "update", victim.name, "--no-fresh-login");
-                    revokeAndUndo("id:" + victim.device);
-                });
+                victim -> revokeAndUndo("id:" + victim.device));
         row(
-                "An identity is deleted, without SSO or with `--no-fresh-login`",
-                SSO_DEVICE,
+                "An identity without SSO is deleted",
+                MACHINE,
                 Set.of(IDENTITY_DELETED),
-                victim -> {
-                    net.cli.run("sso", "update", victim.name, "--no-fresh-login");
-                    delete("identities", victim.device.value());
-                });
+                victim -> delete("identities", victim.device.value()));
         row(
                 "An identity is re-enrolled",
                 MACHINE,

@@ -506,8 +506,9 @@ final class GatewayIT {
         try (WebClient.Connection socket = net.webSocket(max, "wiki")) {
             net.data(max, "DELETE", "devices/" + net.device("max"), "", session);
             socket.awaitEnd();
-        }
-        net.visitor("wiki", "max");
+}
+assertThat(net.cli.run("sso", "approve", "max@example.com")).contains("Approved max@example.com");
+net.visitor("wiki", "max");
 
         assertThat(max.get(wiki + "/").status()).isEqualTo(401);
     }

@@ -147,7 +147,7 @@ public final class FakeProvider implements AutoCloseable {
             case "/keys", "/jwks.json", "/public_key.jwk" ->
                 reply(exchange, new Answer(200, new JWKSet(keys.all()).toJSONObject()));
             case "/auth" -> reply(exchange, logins.authorize(exchange, issuerAt(path)));
-            case "/device" -> reply(exchange, logins.deviceCode(issuerAt(path)));
+            case "/device" -> reply(exchange, logins.deviceCode(exchange, issuerAt(path)));
             case "/userinfo" -> reply(exchange, logins.userInfo(exchange));
             case "/token" -> logins.redeem(exchange);
             default -> reply(exchange, new Answer(404, Map.of()));

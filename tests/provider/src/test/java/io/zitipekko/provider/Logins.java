@@ -116,8 +116,9 @@ public final class Logins {
         return new Answer(302, Map.of());
     }
 
-    Answer deviceCode(String issuer) {
+    Answer deviceCode(HttpExchange exchange, String issuer) throws IOException {
         String code = UUID.randomUUID().toString();
+        authorizations.add(parameters(new String(exchange.getRequestBody().readAllBytes(), UTF_8)));
         codes.put(code, Map.of("iss", issuer));
         return new Answer(
                 200,

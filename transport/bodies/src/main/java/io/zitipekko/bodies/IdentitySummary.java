@@ -13,8 +13,11 @@ public record IdentitySummary(
         Optional<String> identityDisplayName,
         Optional<String> provider,
 
-        @Doc("Whether the owner's logins at the provider from before the device's revocation are refused.")
+        @Doc("Whether the owner must prove a login at the provider from after the device's revocation.")
         Optional<Boolean> freshLogin,
+
+        @Doc("Whether the owner's browsers and new devices need an approval, because their provider cannot prove that.")
+        Optional<Boolean> needsApproval,
 
         List<LikelyTwin> twins) {
     public record Revoked(

@@ -11,6 +11,10 @@ public record PeopleSummary(
         @Nullable String provider,
         int people,
         long blockedPeople,
+
+        @Doc("Those whose browsers and new devices need an approval.")
+        long waitingPeople,
+
         int devices,
         long disabledDevices,
         List<LikelyTwin> twins) {
@@ -21,6 +25,9 @@ public record PeopleSummary(
     public record LoggedOut(
             @JsonUnwrapped Revoked revoked,
             @Doc("Those that are left.") List<RestoredCredential> credentials) {}
+
+    public record Approved(
+            @Doc("The names of those who needed it.") List<String> people) {}
 
     public record Restored(@JsonUnwrapped PeopleSummary summary, List<RestoredCredential> credentials) {}
 }

@@ -24,7 +24,7 @@ public record SsoProviderBody(
         boolean anyone,
         boolean trustClaims,
 
-        @Doc("What an administrator must know or check about its claims.")
+        @Doc("What an administrator must know or check about its claims and its admin group.")
         Optional<String> caution,
 
         @Nullable String groupsClaim,
@@ -38,9 +38,6 @@ public record SsoProviderBody(
         @Doc("The network has trusted routers on, so those tunnelers disable no verification, and grants work on them.")
         boolean appsVouched,
 
-        boolean sharedTotp,
-        boolean freshLogin,
-        boolean keepLocalGroups,
         String authPolicyId,
         boolean hasClientSecret,
 
@@ -98,16 +95,6 @@ public record SsoProviderBody(
             @Doc(
                     "Lets a grant work on those tunnelers, by disabling automatic verification while it lasts. Trusted routers make it needless.")
             Optional<Boolean> appGrants,
-
-            @Doc(
-                    "A person's devices take the codes of all their TOTP apps, and a further app needs a code. Default: true.")
-            Optional<Boolean> sharedTotp,
-
-            @Doc("After the theft of a device, its owner must log in at the provider afresh. Default: true.")
-            Optional<Boolean> freshLogin,
-
-            @Doc("A local group outlasts the provider's group of the same name. Default: false.")
-            Optional<Boolean> keepLocalGroups,
 
             Optional<String> authPolicyId,
 

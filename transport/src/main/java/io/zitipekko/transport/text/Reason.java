@@ -27,6 +27,10 @@ public record Reason(Code code, Map<String, String> values) {
         PREDICATE("{text}", ""),
         WRONG_PASSWORD("wrong password for identity {id}", ""),
         PASSWORD_NOT_ALLOWED("the authentication policy of identity {id} does not allow password login", ""),
+        PASSWORD_OFF(
+                "the default administrator's password is off, because an SSO provider has an admin group",
+                ": use 'login --browser'. If no administrator can log in, 'controller edge reset-password' lets it work"
+                        + " for an hour"),
         LOGIN_ENDED("identity {id} may not log in: its {cause}", ""),
         NO_CERTIFICATE("no client certificate was presented", ""),
         UNTRUSTED_CERTIFICATE("the client certificate is not trusted: {cause}", ""),
@@ -38,6 +42,10 @@ public record Reason(Code code, Map<String, String> values) {
         ACCOUNT_REVOKED("'{name}' is revoked", ASK),
         ACCOUNT_DEACTIVATED("'{name}' is deactivated at the provider", ASK),
         DEVICE_REVOKED("the device '{name}' is revoked", ASK),
+        APPROVAL_NEEDED(
+                "'{name}' needs an administrator's approval, because a device was removed or they were logged out at"
+                        + " {time}, and the provider cannot prove a fresh login",
+                ": ask an administrator to end your sessions at the provider and to run 'sso approve {name}', and then" + " log in again. For one device, they can instead send you a token from 'invite --person {name}'"),
         NOT_PROVISIONED("the provider has provisioned no user with the externalId '{subject}'", ASK),
         NO_JOIN_GROUP("'{name}' is in no group that may join this network", ASK),
         NOT_ADMINISTRATOR("'{name}' is not in the administrators' group", ": to join with this device, use 'up URL'"),

@@ -63,8 +63,7 @@ final class ChangeWords {
                     encryptionRequired=end-to-end encryption, maxIdleTimeMillis=idle timeout, semantic=matching rule,
                     anyone=joining for anyone, trustClaims=trust in unverified claims, deviceCodes=login by device code,
                     boundOnly=mandatory bound logins, appsForbidden=the ban on OpenZiti’s tunnelers,
-                    appGrants=grants for OpenZiti’s tunnelers, totpPerDevice=TOTP for each device, oldLoginsAllowed=joining with an old login,
-                    keepLocalGroups=local groups, disabledUntil=end of the lockout, ziti-pekko-ephemeral=timeout after disconnecting""".split(",\\s+"))
+                    appGrants=grants for OpenZiti’s tunnelers, disabledUntil=end of the lockout, ziti-pekko-ephemeral=timeout after disconnecting""".split(",\\s+"))
             .collect(Collectors.toMap(pair -> pair.split("=", 2)[0], pair -> pair.split("=", 2)[1]));
 
     /** The abbreviations in the names of all other fields. */

@@ -23,6 +23,8 @@ public final class Reasons {
             case "ROUTER_ERR_GENERIC" -> text.isEmpty() ? "its host or a router refused the connection" : text;
             case "WRONG_PASSWORD" -> "wrong password";
             case "PASSWORD_NOT_ALLOWED" -> "the auth policy does not allow password login";
+            case "PASSWORD_OFF" -> "the password is off, because a provider has an admin group";
+            case "APPROVAL_NEEDED" -> "the account needs an administrator's approval";
             case "AUTH_POLICY" -> "the auth policy does not allow certificate login";
             case "IDENTITY_DISABLED" -> "the account is disabled";
             case "LOCKED_OUT" -> "the account has too many failed login attempts";

@@ -167,8 +167,8 @@ public final class IdentityActions {
                 owner.map(person -> PersonNames.unique(view, person)),
                 owner.map(_ -> DeviceNames.of(view, identity)),
                 owner.flatMap(person -> SsoProviders.of(view, person)).map(SsoProvider::name),
-                owner.flatMap(_ -> view.get(Identities.TYPE, identity.id()))
-                        .map(device -> FreshLogins.protects(view, device)),
+                owner.map(_ -> FreshLogins.protects(view, identity.id())),
+                owner.map(person -> FreshLogins.isWaiting(view, person)),
                 TwinNotices.of(view, identity));
     }
 
@@ -269,11 +269,15 @@ public final class IdentityActions {
                 .thenApply(_ -> ApiResponse.empty());
     }
 
-    /** The changes for a reset of these apps, as the request asks for it. */
+    /** The changes for a reset of these apps. A caller who counts on keeping the logins must learn that they end. */
     static List<Change> reset(ModelView view, List<Mfa> apps, RequestContext request) {
-        return request.parameter("keepLogins").filter("true"::equals).isPresent()
-                ? TotpApps.resetKeepingLogins(view, apps, request.now())
-                : TotpApps.reset(view, apps, request.now());
+        if (request.parameter("keepLogins").filter("true"::equals).isPresent()) {
+            throw ApiErrors.couldNotValidate(
+                    "keepLogins",
+                    "a reset always ends the logins that gave a code, because the app may be stolen: leave the parameter out",
+                    true);
+        }
+        return TotpApps.reset(view, apps, request.now());
     }
 
     private static List<Change> removingMfa(ModelView view, Identity identity, RequestContext request) {

@@ -8,6 +8,7 @@ import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.holdings.Holdings;
+import io.zitipekko.actors.model.type.people.FreshLogins;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.PersonNames;
 import io.zitipekko.actors.model.type.people.RevokedAccounts;
@@ -28,11 +29,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Revokes a person or the present members of a group, undoes that, or logs them out. The body's {@code who} names them. */
+/** Revokes a person or the present members of a group, undoes that, logs them out, or approves their logins. The body's {@code who} names them. */
 public final class PeopleActions {
 
     /** Names the group with which a person was revoked, so that undoing it leaves the others revoked. */
@@ -47,6 +49,7 @@ public final class PeopleActions {
     public void addTo(ApiRoutes.Builder routes) {
         routes.post(PersonResource.COLLECTION + "/revoke", Access.ADMIN, this::revoke)
                 .post(PersonResource.COLLECTION + "/logout", Access.ADMIN, this::logOut)
+                .post(PersonResource.COLLECTION + "/approve", Access.ADMIN, this::approve)
                 .post(PersonResource.COLLECTION + "/restore", Access.ADMIN, this::restore)
                 .post(PersonResource.COLLECTION + "/undo-revocation", Access.ADMIN, this::restore);
     }
@@ -127,6 +130,33 @@ public final class PeopleActions {
                 .toList();
     }
 
+    /** Not derived again after a conflict, because the change that came between may be another theft. */
+    private CompletionStage<ApiResponse> approve(RequestContext request) {
+        Selection who = selection(request, false);
+        ModelView view = context.model().view();
+        List<Person> people = who.people(view).stream()
+                .filter(person -> who instanceof Selection.OfPerson
+                        ? FreshLogins.isApprovable(view, person)
+                        : FreshLogins.isWaiting(view, person))
+                .toList();
+        if (people.stream().anyMatch(Person::blocked)) {
+            throw ApiErrors.couldNotValidate(
+                    "who",
+                    PlainText.of(who.described())
+                            + " is revoked or deactivated: let them in first, as with 'revoke --undo'",
+                    who(request));
+        }
+        ApiResponse answer = ApiResponse.ok(new PeopleSummary.Approved(
+                people.stream().map(Person::name).sorted().toList()));
+        List<Change> changes = people.stream()
+                .<Change>map(person ->
+                        new Change.Put<>(People.TYPE, FreshLogins.approved(view, person, request.now()), person))
+                .toList();
+        return changes.isEmpty()
+                ? CompletableFuture.completedStage(answer)
+                : context.writes().put(request.author(), changes).thenApply(_ -> answer);
+    }
+
     private static Holdings holdings(Selection who, ModelView view) {
         return Holdings.of(view, who.people(view));
     }
@@ -171,7 +201,9 @@ public final class PeopleActions {
                                                 .map(gone -> new Change.Delete(RevokedAccounts.TYPE, gone.id())),
                                         revokedAs(who, view)
                                                 .<Change>map(person -> new Change.Put<>(
-                                                        People.TYPE, restored(person, request.now()), person)))
+                                                        People.TYPE,
+                                                        restored(person, restoration, view, request.now()),
+                                                        person)))
                                 .toList())
                 .thenApply(credentials -> ApiResponse.ok(new PeopleSummary.Restored(summary(who), credentials)));
     }
@@ -193,11 +225,16 @@ public final class PeopleActions {
                         : person.blocked());
     }
 
-    private static Person restored(Person person, Instant now) {
+    /** An undo that leaves nothing out is the approval that its own logout would need, but not that of an earlier theft. */
+    private static Person restored(Person person, Restoration restoration, ModelView view, Instant now) {
         Map<String, Object> tags = new HashMap<>(person.meta().tags());
         tags.remove(REVOKED_WITH);
-        return People.loggedOut(
+        Person restored = People.loggedOut(
                 person.withMeta(person.meta().updated(now, tags)).withRevokedAt(null), now);
+        boolean approves = restoration.without().isEmpty()
+                && !FreshLogins.needsApproval(view, person)
+                && FreshLogins.needsApproval(view, restored);
+        return approves ? FreshLogins.approved(view, restored, now) : restored;
     }
 
     /** The state after the change. */
@@ -216,6 +253,9 @@ public final class PeopleActions {
                 provider,
                 people.size(),
                 people.stream().filter(Person::blocked).count(),
+                people.stream()
+                        .filter(person -> FreshLogins.isWaiting(view, person))
+                        .count(),
                 devices.size(),
                 devices.stream()
                         .flatMap(id -> view.get(Identities.TYPE, id).stream())

@@ -185,8 +185,7 @@ public final class PersonResource extends EntityResource<Person> {
                 .provisioned(person.provisioned())
                 .prepared(person.isPrepared())
                 .groups(List.copyOf(person.groups()))
-                .localGroups(
-                        List.copyOf(LocalGroups.handedOver(view, person, null).localGroups()))
+                .localGroups(List.copyOf(LocalGroups.handedOver(person, null).localGroups()))
                 .localRights(LocalGroups.rights(view, person))
                 .devices(Devices.ends(view, person.id()).stream()
                         .map(device -> body(device, person, reading))

@@ -18,10 +18,12 @@ import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.people.Accounts;
 import io.zitipekko.actors.model.type.people.Apps;
 import io.zitipekko.actors.model.type.people.ClaimTrust;
+import io.zitipekko.actors.model.type.people.DefaultPassword;
 import io.zitipekko.actors.model.type.people.GroupNames;
 import io.zitipekko.actors.model.type.people.GroupPrefixes;
 import io.zitipekko.actors.model.type.people.LocalGroups;
 import io.zitipekko.actors.model.type.people.People;
+import io.zitipekko.actors.model.type.people.ProviderUpgrade;
 import io.zitipekko.actors.model.type.people.RevokedAccounts;
 import io.zitipekko.actors.model.type.people.ScimTokens;
 import io.zitipekko.actors.model.type.people.SsoProviders;
@@ -56,6 +58,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -115,9 +118,11 @@ public final class SsoProviderResource extends EntityResource<SsoProvider> {
                 .anyone(provider.anyone())
                 .trustClaims(provider.trustClaims())
                 .caution(sentences(
-                        sentences(ClaimTrust.caution(provider), SsoProviders.misspelling(provider)),
+                        ClaimTrust.caution(provider),
+                        SsoProviders.misspelling(provider),
                         LocalGroups.decisions(view, view.findAll(People.TYPE, People.BY_PROVIDER, provider.id()))
-                                .map(what -> "Local groups alone decide " + what + ".")))
+                                .map(what -> "Local groups alone decide " + what + "."),
+                        DefaultPassword.notice(view, provider)))
                 .groupsClaim(provider.groupsClaim())
                 .groupPrefix(provider.groupPrefix())
                 .heldBack(GroupPrefixes.heldBack(view, "").orElse(null))
@@ -128,9 +133,6 @@ public final class SsoProviderResource extends EntityResource<SsoProvider> {
                 .allowsApps(provider.allowsApps())
                 .appGrants(provider.appGrants())
                 .appsVouched(VouchingModes.isOn(view))
-                .sharedTotp(!provider.totpPerDevice())
-                .freshLogin(!provider.oldLoginsAllowed())
-                .keepLocalGroups(provider.keepLocalGroups())
                 .authPolicyId(provider.authPolicyId().value())
                 .appDevices(Apps.count(view, provider))
                 .people(people(provider, view))
@@ -145,6 +147,7 @@ public final class SsoProviderResource extends EntityResource<SsoProvider> {
     /** Without what the discovery document says. */
     @Override
     protected SsoProvider read(Fields<SsoProvider> fields, String id, Instant now) {
+        refuseFormerSwitches(fields);
         SsoProviderBody.Patch body = fields.as(SsoProviderBody.Patch.class);
         SsoProvider before = fields.before();
         String name = fields.required("name", body.name(), SsoProvider::name);
@@ -195,15 +198,14 @@ public final class SsoProviderResource extends EntityResource<SsoProvider> {
                 .loginPeriodSeconds(fields.kept(body.loginPeriodSeconds(), SsoProvider::loginPeriodSeconds)
                         .orElse(SsoProviders.USUAL_PERIOD.toSeconds()))
                 .deviceCodes(deviceCodes)
-                .boundOnly(fields.kept(body.boundOnly(), SsoProvider::boundOnly).orElse(before == null && !deviceCodes))
+                // Logins are bound again when the device codes go, for which they were not.
+                .boundOnly(body.boundOnly()
+                        .orElse(
+                                before == null || before.deviceCodes() != deviceCodes
+                                        ? !deviceCodes
+                                        : before.boundOnly()))
                 .appsForbidden(!apps)
                 .appGrants(body.appGrants().orElse(before == null ? apps : hadAppGrants))
-                .totpPerDevice(!fields.kept(body.sharedTotp(), old -> !old.totpPerDevice())
-                        .orElse(true))
-                .oldLoginsAllowed(!fields.kept(body.freshLogin(), old -> !old.oldLoginsAllowed())
-                        .orElse(true))
-                .keepLocalGroups(fields.kept(body.keepLocalGroups(), SsoProvider::keepLocalGroups)
-                        .orElse(false))
                 .authPolicyId(Fields.id("authPolicyId", authPolicy, AuthPolicyId::new))
                 .build();
         SsoProviders.check(provider);
@@ -217,7 +219,32 @@ public final class SsoProviderResource extends EntityResource<SsoProvider> {
         if (before == null && !body.force().orElse(false)) {
             GroupPrefixes.checkNoOrganization(context.model().view(), provider.groupPrefix());
         }
-        return provider;
+        return ProviderUpgrade.chosen(before == null ? provider : DefaultPassword.remembering(provider, before));
+    }
+
+    /** Other unknown fields are ignored. Whoever sends one of these values counts on a protection being off. */
+    private static void refuseFormerSwitches(Fields<SsoProvider> fields) {
+        refuse(
+                fields,
+                "sharedTotp",
+                false,
+                "a TOTP app always belongs to its person. For somebody who has lost theirs, call DELETE people/ID/mfa");
+        refuse(
+                fields,
+                "freshLogin",
+                false,
+                "a theft always ends its owner's logins at the provider. For somebody who cannot prove a fresh one, run 'sso approve'");
+        refuse(
+                fields,
+                "keepLocalGroups",
+                true,
+                "a local group always ends with the provider's of its name. For lasting access, use a group that the provider does not have");
+    }
+
+    private static void refuse(Fields<SsoProvider> fields, String name, boolean unsafe, String reason) {
+        if (fields.bool(name, _ -> !unsafe, !unsafe) == unsafe) {
+            throw ApiErrors.couldNotValidate(name, "leave it out, because " + reason, unsafe);
+        }
     }
 
     private static @Nullable String unlessBlank(Optional<String> text) {
@@ -411,8 +438,13 @@ public final class SsoProviderResource extends EntityResource<SsoProvider> {
         }
     }
 
-    private static Optional<String> sentences(Optional<String> first, Optional<String> second) {
-        return Stream.concat(first.stream(), second.stream()).reduce((one, next) -> one + " " + next);
+    @SafeVarargs
+    private static Optional<String> sentences(Optional<String>... parts) {
+        StringJoiner all = new StringJoiner(" ");
+        for (Optional<String> part : parts) {
+            part.ifPresent(all::add);
+        }
+        return Optional.of(all.toString()).filter(text -> !text.isEmpty());
     }
 
     /** A provider's pages may show a group in another case than its tokens do. */

@@ -99,9 +99,7 @@ class PeopleInFilesTest {
         Person chief = Samples.person("chief", "admins");
         world.model
                 .propose(Samples.proposal(
-                        Samples.put(
-                                SsoProviders.TYPE,
-                                SampleProviders.named("company").withAdminGroup("admins")),
+                        Samples.put(SsoProviders.TYPE, SampleProviders.justAddedWithAdmins("company")),
                         Samples.put(People.TYPE, chief)))
                 .toCompletableFuture()
                 .join();

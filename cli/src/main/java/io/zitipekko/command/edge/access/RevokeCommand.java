@@ -185,12 +185,22 @@ public final class RevokeCommand implements Callable<Integer> {
             say("Unconfirmed nodes may still serve " + (people ? "these devices" : "this identity")
                     + " until they catch up. Repair or stop them, then run" + " this command again.");
         }
+        if (summary.waitingPeople() > 0) {
+            printApproval(who);
+        }
         if (!logins && !people && identity.provider().isPresent()) {
             printRecipe(identity);
         }
         if (!isGroup()) {
             CredentialTable.print(ofIdentity.credentials(), CredentialTable.STILL);
         }
+    }
+
+    static void printApproval(String who) {
+        say("The provider cannot prove a fresh login, so the browsers and new devices of " + who
+                + " need your approval.");
+        say("End their sessions at the provider, and then run: " + Launcher.typed() + " sso approve "
+                + Launcher.quoted(who));
     }
 
     private static void printRecipe(IdentitySummary device) {
@@ -200,11 +210,10 @@ public final class RevokeCommand implements Callable<Integer> {
         String provider = "provider '" + device.provider().orElse("") + "'";
         if (device.freshLogin().orElse(false)) {
             say("Joining now needs a fresh login at " + provider + ".");
-            say("If it was stolen, this is not enough: the thief may know the password, or have added a device.");
-        } else {
-            say("If it was stolen, this is not enough: a browser that is logged in at " + provider
-                    + " can join again.");
+        } else if (device.needsApproval().orElse(false)) {
+            printApproval(ReservedAttributes.PERSON + device.person().orElse(""));
         }
+        say("If it was stolen, this is not enough: the thief may know the password, or have added a device.");
         say("  1. " + Launcher.typed() + " revoke " + person);
         say("  2. At the provider, end the owner's sessions and reset their password.");
         say("  3. List what would work again: " + Launcher.typed() + " revoke --undo --dry-run " + person);

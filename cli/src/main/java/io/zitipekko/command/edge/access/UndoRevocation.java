@@ -3,6 +3,8 @@ package io.zitipekko.command.edge.access;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.model.type.people.ReservedAttributes;
+import io.zitipekko.bodies.IdentitySummary;
 import io.zitipekko.bodies.PeopleSummary;
 import io.zitipekko.bodies.RestorationBody;
 import io.zitipekko.bodies.Who;
@@ -30,13 +32,13 @@ record UndoRevocation(ManagementClient client, String who, List<String> without,
         if (json.isRequested()) {
             json.printData(answer);
         } else {
-            print(restored, identity.isPresent(), state);
+            print(restored, Bodies.read(answer, IdentitySummary.class), identity.isPresent(), state);
         }
         (dryRun ? TwinNotice.LISTED : TwinNotice.UNDONE)
                 .print(restored.summary().twins(), json);
     }
 
-    private void print(PeopleSummary.Restored restored, boolean identity, String state) {
+    private void print(PeopleSummary.Restored restored, IdentitySummary device, boolean identity, String state) {
         PeopleSummary summary = restored.summary();
         if (!dryRun) {
             say(identity ? "Identity '" + who + "' is enabled." : restored(summary));
@@ -50,6 +52,13 @@ record UndoRevocation(ManagementClient client, String who, List<String> without,
         }
         boolean blocked = dryRun && summary.blockedPeople() > 0;
         CredentialTable.print(restored.credentials(), blocked ? CredentialTable.WOULD : state);
+        if (!dryRun && summary.waitingPeople() > 0) {
+            RevokeCommand.printApproval(who);
+        }
+        if (!dryRun && device.needsApproval().orElse(false)) {
+            RevokeCommand.printApproval(
+                    ReservedAttributes.PERSON + device.person().orElse(""));
+        }
     }
 
     private JsonNode send(Optional<String> identity) {

@@ -121,6 +121,7 @@ public final class ControllerNode {
         return node.parts.stoppedIfFailing(CompletableFuture.completedFuture(node)
                 .thenRun(() -> node.events.start(file, controller, clock))
                 .thenRun(controller.running().leaderWork())
+                .thenCompose(_ -> new ProviderUpgrades(node.context().model(), clock, node.timers()).run())
                 .thenCompose(_ -> beforeListening.apply(node.context()))
                 .thenRun(() -> node.openFabricFiles(clock))
                 .thenCompose(_ -> node.listen())

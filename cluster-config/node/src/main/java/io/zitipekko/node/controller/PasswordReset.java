@@ -17,6 +17,7 @@ import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Mfas;
+import io.zitipekko.actors.model.type.people.DefaultPassword;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.node.NodeException;
 import java.time.Clock;
@@ -82,29 +83,31 @@ public final class PasswordReset {
         return c.sessions().passwords().hash(user, password).thenCompose(hashed -> {
             TimeOrderedIds ids = new TimeOrderedIds(c.clock());
             List<Change> changes = new ArrayList<>();
-            changes.add(password(identity.get().id(), known, hashed, ids.next(), now));
+            changes.add(password(identity.get(), known, hashed, ids.next(), now));
             AuthPolicy used = moves ? PasswordPolicy.like(policy, view, ids.next(), now, changes) : policy;
             changes.addAll(admitted(identity.get(), used, now));
             app.ifPresent(mfa -> changes.add(new Change.Delete(Mfas.TYPE, mfa.id())));
             return c.model()
                     .propose(new Proposal(changes, Proposal.Author.commandLine("reset-password")))
-                    .thenApply(_ -> done(identity.get(), user, policy, used));
+                    .thenApply(commit -> done(identity.get(), user, policy, used)
+                            + limit(commit.after(), identity.get().id()));
         });
     }
 
     private static Change password(
-            IdentityId identity,
+            Identity identity,
             Optional<Authenticator> known,
             Authenticator.Password password,
             String newId,
             Instant now) {
+        Authenticator stored = new Authenticator(
+                known.map(Authenticator::id).orElseGet(() -> new AuthenticatorId(newId)),
+                known.map(a -> a.meta().touched(now)).orElseGet(() -> Entity.Meta.created(now, Map.of())),
+                identity.id(),
+                password);
         return new Change.Put<>(
                 Authenticators.TYPE,
-                new Authenticator(
-                        known.map(Authenticator::id).orElseGet(() -> new AuthenticatorId(newId)),
-                        known.map(a -> a.meta().touched(now)).orElseGet(() -> Entity.Meta.created(now, Map.of())),
-                        identity,
-                        password),
+                identity.defaultAdmin() ? DefaultPassword.afterReset(stored, now) : stored,
                 known.orElse(null));
     }
 
@@ -131,6 +134,13 @@ public final class PasswordReset {
                 ? done
                 : done + " and a token from the identity provider that authentication policy '" + now.name()
                         + "' requires";
+    }
+
+    private static String limit(ModelView view, IdentityId id) {
+        return DefaultPassword.isOff(view, view.get(Identities.TYPE, id).orElseThrow())
+                ? ". The password and its sessions work for one hour from now, because an SSO provider has an admin"
+                        + " group. To keep it, set up MFA in that time"
+                : "";
     }
 
     private static Optional<IdentityId> withoutPassword(ModelView view) {

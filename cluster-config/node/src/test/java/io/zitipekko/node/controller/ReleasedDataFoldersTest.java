@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import io.zitipekko.actors.controller.cleanup.GrantClock;
 import io.zitipekko.actors.controller.event.EventBus;
@@ -83,6 +82,7 @@ import io.zitipekko.actors.model.type.registry.EntityTypes;
 import io.zitipekko.actors.model.type.web.WebApps;
 import io.zitipekko.transport.channel.message.Release;
 import java.io.IOException;
+import java.lang.reflect.RecordComponent;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -305,15 +305,31 @@ class ReleasedDataFoldersTest {
                 .isSubsetOf(stored);
     }
 
-    /** A proposal has an entity with all its stored fields, and its expected value with the known ones only. */
+    /** An entity is encoded with all its stored fields, and a copy of it with the known ones only. */
     private static <E extends Entity> void assertEachFieldIsKnown(ModelView view, EntityType<E> type)
             throws IOException {
         assertThat(view.all(type)).as("%s", type).isNotEmpty();
         for (E entity : view.all(type)) {
-            Proposal same = new Proposal(List.of(new Change.Put<>(type, entity, entity)), Proposal.Author.CONTROLLER);
-            JsonNode change =
-                    new CBORMapper().readTree(ModelCodec.encodeProposal(same)).at("/changes/0");
-            assertThat(change.required("expected")).as("%s", type).isEqualTo(change.required("entity"));
+            CBORMapper cbor = new CBORMapper();
+            assertThat(cbor.readTree(ModelCodec.encodeEntity(copy(entity))))
+                    .as("%s", type)
+                    .isEqualTo(cbor.readTree(ModelCodec.encodeEntity(entity)));
+        }
+    }
+
+    private static Entity copy(Entity entity) {
+        RecordComponent[] parts = entity.getClass().getRecordComponents();
+        try {
+            Object[] values = new Object[parts.length];
+            for (int i = 0; i < parts.length; i++) {
+                values[i] = parts[i].getAccessor().invoke(entity);
+            }
+            return entity.getClass()
+                    .getConstructor(
+                            Stream.of(parts).map(RecordComponent::getType).toArray(Class<?>[]::new))
+                    .newInstance(values);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("an entity is a public record", e);
         }
     }
 

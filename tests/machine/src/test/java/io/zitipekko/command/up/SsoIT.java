@@ -119,7 +119,7 @@ final class SsoIT {
             String device = LineCommands.run(shell, "list identities --all")
                     .replaceFirst("(?s).* (bob@example.com-\\S+).*", "$1");
             assertThat(LineCommands.run(shell, "revoke " + device))
-                    .contains("this is not enough", "revoke --undo person:bob@example.com");
+                    .contains("sso approve person:bob@example.com", "this is not enough", "revoke --undo person:bob@example.com");
             for (String asked : List.of("status", "connect db.ziti 5432", "explain db")) {
                 await().pollInSameThread()
                         .untilAsserted(() -> assertThat(
@@ -129,6 +129,9 @@ final class SsoIT {
             }
 
             String login = "login localhost:8443 --yes --browser";
+            assertThat(LineCommands.attempt(shell, "up " + url + " --enroll-only --home " + folder.resolve("thief")).output())
+                    .contains("needs an administrator's approval", "sso approve bob@example.com");
+            LineCommands.run(shell, "sso approve bob");
             aRefusedAccountCanBeChanged(shell, login);
             LineCommands.run(shell, "edge logout");
             assertThat(asked(shell, login)).contains("prompt=login");

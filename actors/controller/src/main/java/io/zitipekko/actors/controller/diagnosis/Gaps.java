@@ -22,10 +22,7 @@ public final class Gaps {
         PASSWORDS("nothing, until somebody sets a new password"),
         CLAIMS("only the groups of your own organization count, and no address"),
         LOCAL("nothing, if the provider can put them into that group"),
-        KEPT("a local group ends with the provider's group of its name"),
         UNCONFIRMED("nothing, if those routers have stopped"),
-        STOLEN("the provider must be able to ask for a new login"),
-        TOTP("a new device needs a code of the person's app"),
         TWINS("the invited devices need a login at the provider"),
         UNCLAIMED("nothing"),
         SCIM("the work of provisioning them"),
@@ -39,6 +36,7 @@ public final class Gaps {
         ROOT("keeping one file elsewhere, and fetching it for a rotation"),
         TARGETS("each new target needs the host's owner"),
         EXPIRED("a machine that was away for longer than its certificate lasts must re-enroll"),
+        APPROVAL("ending their sessions at the provider"),
         RESET("the next login of that person can set up an app"),
         GROUPS("nothing"),
         EMPTY("nothing. A new group is empty until its first member logs in");

@@ -12,6 +12,7 @@ import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Mfas;
 import io.zitipekko.actors.model.type.people.ClaimTrust;
+import io.zitipekko.actors.model.type.people.DefaultPassword;
 import io.zitipekko.actors.model.type.people.ScimTokens;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.bodies.GapsBody.Gap;
@@ -20,7 +21,6 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Where it is easier to log in, or to stay logged in, than it should be. */
@@ -44,13 +44,14 @@ final class LoginGaps {
                                 users.stream()
                                         .filter(user -> hasSsoAdministrators
                                                 && user.admin()
+                                                && !DefaultPassword.isOff(view, user)
                                                 && !Mfas.demanded(view, user)
                                                 && policy(view, user)
                                                                 .secondary()
                                                                 .requiredSigner()
                                                         == null)
                                         .map(Identity::name),
-                                "rights need only a password, past the provider, for %s: give them an auth policy without passwords, as 'server --hardened' does for admin"),
+                                "rights need only a password, past the provider, for %s: let them set up MFA, or give them an auth policy without passwords"),
                         gap(
                                 Kind.PASSWORDS,
                                 users.stream()
@@ -69,29 +70,10 @@ final class LoginGaps {
                         gap(
                                 Kind.CLAIMS,
                                 providers.stream()
-                                        .filter(provider -> ClaimTrust.isLimited(
-                                                ClaimTrust.recognized(provider.withTrustClaims(false))))
+                                        .filter(provider -> ClaimTrust.isLimited(provider.withTrustClaims(false)))
                                         .filter(SsoProvider::trustClaims)
                                         .map(SsoProvider::name),
                                 "of %s are believed, although by default its users choose their addresses and groups: keep sign-up closed, or use 'sso update NAME --no-trust-claims'"),
-                        ruleOff(
-                                view,
-                                Kind.KEPT,
-                                SsoProvider::keepLocalGroups,
-                                "local groups stay when %s takes away the group of the same name",
-                                "--no-keep-local-groups"),
-                        ruleOff(
-                                view,
-                                Kind.STOLEN,
-                                SsoProvider::oldLoginsAllowed,
-                                "browsers that are logged in at %s can join again after you revoke their device",
-                                "--fresh-login"),
-                        ruleOff(
-                                view,
-                                Kind.TOTP,
-                                SsoProvider::totpPerDevice,
-                                "apps can be set up on a new device with only a login at %s",
-                                "--shared-totp"),
                         gap(
                                 Kind.LEAVERS,
                                 providers.stream()
@@ -109,15 +91,6 @@ final class LoginGaps {
                                         .map(AuthPolicy::name),
                                 "certificates log in under the auth policies %s: use 'edge update auth-policy NAME --primary-cert-expired-allowed=false'"))
                 .flatMap(Optional::stream);
-    }
-
-    /** A rule of providers that a switch turns off. */
-    private static Optional<Gap> ruleOff(
-            ModelView view, Kind kind, Predicate<SsoProvider> switchedOff, String text, String option) {
-        return gap(
-                kind,
-                view.all(SsoProviders.TYPE).stream().filter(switchedOff).map(SsoProvider::name),
-                text + ": use 'sso update NAME " + option + "'");
     }
 
     private static boolean hasCertificates(ModelView view, AuthPolicy policy) {

@@ -30,10 +30,12 @@ import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.StrictModes;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
+import io.zitipekko.actors.model.type.people.DefaultPassword;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.actors.model.type.people.ProviderPolicies;
 import io.zitipekko.actors.model.type.people.TotpApps;
+import io.zitipekko.transport.text.Reason;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -187,6 +189,12 @@ record LoginSteps(ModelView view, Identity identity, boolean connected, Instant 
         AuthPolicy policy = policy();
         String by = "auth policy " + quoted(policy.name());
         if (!(authenticator.credential() instanceof Authenticator.Certificate stored)) {
+            if (DefaultPassword.isRefused(view, identity, now)) {
+                return LOGIN.failed(Reason.Code.PASSWORD_OFF.with().withoutAdvice())
+                        .fix("Log in by SSO, with 'login --browser'. If no administrator can log in,"
+                                + " 'controller edge reset-password' lets the password work for an hour."
+                                + " It stays on for an administrator who sets up MFA.");
+            }
             if (policy.updbAllowed() && StrictModes.isOn(view) && !connected) {
                 return LOGIN.unknown(
                                 by

@@ -6,6 +6,7 @@ import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.PersonRoles;
 import io.zitipekko.actors.model.type.people.EmptyGroups;
+import io.zitipekko.actors.model.type.people.FreshLogins;
 import io.zitipekko.actors.model.type.people.GroupNames;
 import io.zitipekko.actors.model.type.people.LocalGroups;
 import io.zitipekko.actors.model.type.people.People;
@@ -36,6 +37,7 @@ final class PeopleGaps {
                                 Gaps.Kind.UNCLAIMED,
                                 view.all(SsoProviders.TYPE).stream()
                                         .flatMap(provider -> PreparedPeople.unclaimed(view, provider))),
+                        waiting(view).stream(),
                         gaps(Gaps.Kind.RESET, withoutApp(view)),
                         gaps(Gaps.Kind.EMPTY, EmptyGroups.all(view).stream()),
                         gaps(Gaps.Kind.TWINS, TwinGaps.of(view)),
@@ -45,12 +47,14 @@ final class PeopleGaps {
     }
 
     private static Optional<Gap> local(ModelView view) {
-        boolean kept = view.all(SsoProviders.TYPE).stream().anyMatch(SsoProvider::keepLocalGroups);
         return LocalGroups.decisions(view, view.all(People.TYPE))
                 .map(what -> Gaps.Kind.LOCAL.gap("groups alone decide " + what
-                        + ", so the provider's groups cannot end that: add them to the group at the provider, "
-                        + (kept ? "and" : "or") + " remove"
+                        + ", so the provider's groups cannot end that: add them to the group at the provider, or remove"
                         + " the local one with 'update person NAME --group OTHERS'. 'list people --all' shows them"));
+    }
+
+    private static Optional<Gap> waiting(ModelView view) {
+        return FreshLogins.waiting(view, MOST).map(text -> Gaps.Kind.APPROVAL.gap("is needed for " + text));
     }
 
     private static Stream<String> withoutApp(ModelView view) {

@@ -23,6 +23,7 @@ import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.people.Apps;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.people.Devices;
+import io.zitipekko.actors.model.type.people.FreshLogins;
 import io.zitipekko.actors.model.type.people.GroupNames;
 import io.zitipekko.actors.model.type.people.LocalGroups;
 import io.zitipekko.actors.model.type.people.LoginPeriods;
@@ -132,6 +133,14 @@ record PeopleSteps(ModelView view, FabricDirectory fabric, Selection who, Instan
                 .or(() -> device.isEmpty() && SsoProviders.keepsOut(view, one.person())
                         ? Optional.of(PEOPLE.failed(who.described() + " is in no group that may join this network")
                                 .fix("Add them to such a group at the provider. See the groups:", "sso list"))
+                        : Optional.empty())
+                .or(() -> device.isEmpty() && FreshLogins.isWaiting(view, one.person())
+                        ? Optional.of(PEOPLE.failed(
+                                        who.described()
+                                                + " needs an approval for browsers and new devices, because their provider cannot prove a fresh login")
+                                .fix(
+                                        "End their sessions at the provider, and then approve them:",
+                                        Fixes.line("sso", "approve", Selection.written(view, "#" + who.attribute()))))
                         : Optional.empty())
                 .orElseGet(() -> PEOPLE.ok(who.described() + " is in "
                         + (groups.isEmpty() ? "no group" : Names.some(groups.stream()))

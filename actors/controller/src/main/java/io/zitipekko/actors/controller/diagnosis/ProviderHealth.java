@@ -77,7 +77,8 @@ final class ProviderHealth {
                         .toList(),
                 SsoProvider::name,
                 provider -> Stream.concat(
-                                Stream.ofNullable(problems.get(provider.id())), ClaimTrust.problem(provider).stream())
+                                Stream.ofNullable(problems.get(provider.id())),
+                                ClaimTrust.problem(view, provider).stream())
                         .filter(text -> !text.isEmpty())
                         .collect(Collectors.joining(". It also ")),
                 limit);

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param scimId the id of the SCIM user whose {@code externalId} is the subject; null if SCIM does not manage the person
  * @param profile further SCIM attributes, which are only given back
  * @param loginGroups from the last login at the provider
- * @param localGroups set by an administrator. The writer drops one as soon as the provider gives it too, unless it keeps local groups
+ * @param localGroups set by an administrator. The writer drops one as soon as the provider gives it too
  * @param active false if the provider has deactivated the person
  * @param revokedAt set by an administrator, so no provider can undo it
  */

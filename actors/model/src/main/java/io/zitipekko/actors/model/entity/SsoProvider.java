@@ -30,9 +30,6 @@ import org.jspecify.annotations.Nullable;
  * @param boundOnly whether devices, too, need a login that is bound to this network
  * @param appsForbidden the opposite of {@link #allowsApps}, because providers that were stored without it allow them
  * @param appGrants whether a grant to one of its people works on their apps, and so lifts {@code verified: auto}
- * @param totpPerDevice whether each device sets up a TOTP app of its own, instead of taking the codes of its person's apps
- * @param oldLoginsAllowed whether a login from before the theft of a device may still join
- * @param keepLocalGroups whether a local group stays local while the provider has the person in it too, and so outlasts that
  * @param tightenedAt when the period last got shorter, or apps were forbidden; null if never. Only the writer sets it
  * @param lapsed the logins that a longer period must not revive; null if it never got longer. Only the writer sets it
  * @param authPolicyId counts for all logins of its people
@@ -60,9 +57,6 @@ public record SsoProvider(
         boolean boundOnly,
         boolean appsForbidden,
         boolean appGrants,
-        boolean totpPerDevice,
-        boolean oldLoginsAllowed,
-        boolean keepLocalGroups,
         @Nullable Instant tightenedAt,
         @Nullable Lapsed lapsed,
         AuthPolicyId authPolicyId)

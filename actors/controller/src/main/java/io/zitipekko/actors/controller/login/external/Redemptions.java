@@ -120,7 +120,7 @@ record Redemptions(Model model, KeyDownload download, UserInfoSeals seals, Insta
         return ClaimSelector.text(claims.claims(), provider.subjectClaim())
                 .flatMap(subject -> People.bySubject(model.view(), provider.id().value(), subject))
                 .filter(person -> Verdicts.of(person).holds()
-                        && FreshLogins.refuses(provider, person, claims.authTime(clock.instant())))
+                        && FreshLogins.refuses(model.view(), person, claims.authTime(clock.instant())))
                 .isPresent();
     }
 

@@ -113,9 +113,11 @@ public record SsoClaims(SsoProvider provider, JWTClaimsSet claims, Optional<JWTC
 
     /** Empty unless it is verified. Some providers send the flag as a string. */
     public Optional<String> email() {
-        if (ClaimTrust.isLimited(provider)) {
-            return Optional.empty();
-        }
+        return claimedEmail().filter(_ -> !ClaimTrust.isLimited(provider));
+    }
+
+    /** The address that the provider calls verified, even if its user may have chosen it. */
+    private Optional<String> claimedEmail() {
         // A flag counts only for the address beside it.
         JWTClaimsSet flagged = hasAddress() ? claims : userInfo.orElse(claims);
         return ClaimSelector.text(flagged, "email")
@@ -211,11 +213,15 @@ public record SsoClaims(SsoProvider provider, JWTClaimsSet claims, Optional<JWTC
         }
     }
 
-    /** Anybody can make a Google account with a company's address, but only the Workspace's own have {@code hd}. */
+    /**
+     * Anybody can make a Google account with a company's address, but only the Workspace's own have {@code hd}. Where users choose
+     * their address, it only narrows what their groups allow.
+     */
     Optional<String> domain() {
         return provider.preset() == Preset.GOOGLE
                 ? text("hd")
-                : email().filter(address -> address.matches("[^@]+@[^@]+"))
+                : claimedEmail()
+                        .filter(address -> address.matches("[^@]+@[^@]+"))
                         .map(address -> address.replaceFirst("[^@]+@", ""));
     }
 

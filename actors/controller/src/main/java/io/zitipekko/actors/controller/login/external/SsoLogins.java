@@ -89,8 +89,7 @@ public final class SsoLogins {
 
     /** Refuses what the state of this controller already rules out, before the caller does costly work. */
     public void check(SsoProvider provider, ExternalTokens.Verified token) {
-        ModelView view = model.view();
-        person(provider, token, view, clock.instant());
+        person(provider, token, LoginNonce.Purpose.JOIN, model.view(), clock.instant());
     }
 
     /** @param refusal empty if the account may join */
@@ -100,7 +99,7 @@ public final class SsoLogins {
     public Verdict trial(SsoProvider provider, ExternalTokens.Verified token) {
         ModelView view = model.view();
         try {
-            Person person = person(provider, token, view, clock.instant());
+            Person person = person(provider, token, LoginNonce.Purpose.TRIAL, view, clock.instant());
             checkMayJoin(view, token.of(provider), person);
             return new Verdict(
                     "", SsoAdministrators.includes(view, provider, person), LocalGroups.rights(view, person));
@@ -118,13 +117,14 @@ public final class SsoLogins {
             Purpose purpose) {
         return CompletableFuture.completedStage(new Backoff(RETRY)).thenCompose(backoff -> {
             binding.check(token.of(provider), cas.get());
-            return attempt(provider.id(), token, source, purpose, backoff);
+            return attempt(provider.id(), token, binding, source, purpose, backoff);
         });
     }
 
     private CompletionStage<Void> attempt(
             SsoProviderId id,
             ExternalTokens.Verified token,
+            LoginBinding binding,
             Proposal.@Nullable Source source,
             Purpose purpose,
             Backoff backoff) {
@@ -132,7 +132,7 @@ public final class SsoLogins {
         Instant now = clock.instant();
         SsoProvider provider =
                 view.get(SsoProviders.TYPE, id).orElseThrow(() -> new SsoRefusal("the SSO provider was removed"));
-        Person person = person(provider, token, view, now);
+        Person person = person(provider, token, binding.purpose(), view, now);
         Person stored = view.get(People.TYPE, person.id()).orElse(null);
         List<Change> changes = new ArrayList<>();
         Instant forgotten = token.of(provider).issuedAt().plus(KEPT);
@@ -171,12 +171,17 @@ public final class SsoLogins {
                     }
                     Executor later = timers.after(backoff.next());
                     return CompletableFuture.runAsync(() -> {}, later)
-                            .thenCompose(_ -> attempt(id, token, source, purpose, backoff));
+                            .thenCompose(_ -> attempt(id, token, binding, source, purpose, backoff));
                 });
     }
 
     /** The token's person, as this login would store them. Addresses get reused, so one finds only somebody who is prepared. */
-    private Person person(SsoProvider provider, ExternalTokens.Verified token, ModelView view, Instant now) {
+    private Person person(
+            SsoProvider provider,
+            ExternalTokens.Verified token,
+            LoginNonce.Purpose purpose,
+            ModelView view,
+            Instant now) {
         SsoClaims claims = token.of(provider);
         claims.checkIssued(now);
         if (SpentTokens.has(view, token.text())) {
@@ -190,7 +195,7 @@ public final class SsoLogins {
         if (known.isEmpty() || claims.domain().isEmpty()) {
             claims.checkDomain();
         }
-        known.ifPresent(person -> checkAllowed(person, claims, view, now));
+        known.ifPresent(person -> checkAllowed(person, claims, purpose, view, now));
         checkNotRevoked(token, view);
         if (ScimTokens.provisions(view, provider.id())) {
             // Without a look at the groups claim, which Entra leaves out for somebody in many groups.
@@ -211,7 +216,7 @@ public final class SsoLogins {
                         .collect(Collectors.toSet()))
                 .build();
         // The writer does so too, but this login is judged before it.
-        return LocalGroups.handedOver(view, shown, known.orElse(null));
+        return LocalGroups.handedOver(shown, known.orElse(null));
     }
 
     /** What each login tells, also where SCIM manages the person. */
@@ -233,7 +238,8 @@ public final class SsoLogins {
                 });
     }
 
-    private static void checkAllowed(Person person, SsoClaims claims, ModelView view, Instant now) {
+    private static void checkAllowed(
+            Person person, SsoClaims claims, LoginNonce.Purpose purpose, ModelView view, Instant now) {
         Optional<Instant> authTime = claims.authTime(now);
         // No token is older than its login, although Entra dates it back.
         Instant issuedAt = authTime.filter(claims.issuedAt()::isBefore).orElseGet(claims::issuedAt);
@@ -249,20 +255,22 @@ public final class SsoLogins {
             throw new SsoRefusal((person.active() ? Reason.Code.ACCOUNT_REVOKED : Reason.Code.ACCOUNT_DEACTIVATED)
                     .with(person.name()));
         }
-        if (FreshLogins.refuses(claims.provider(), person, authTime)) {
+        // A renewal also proves the key of a device.
+        if (purpose != LoginNonce.Purpose.RENEW && FreshLogins.needsApproval(view, noted(person, claims, now))) {
+            throw notApproved(person, view);
+        }
+        if (FreshLogins.refuses(view, person, authTime)) {
             throw new SsoRefusal(Reason.advising(
                     "'" + person.name()
                             + "' must log in at the provider afresh, because a device was removed or they were"
-                            + " logged out at " + People.loggedOutAt(person) + ", and this login "
+                            + " logged out at "
+                            + FreshLogins.since(view, person).orElseThrow() + ", and this login "
                             + authTime.map(at -> "is from " + at).orElse("has no auth_time")
                             + ": log out at the provider, and try again",
-                    " with a browser and ziti-pekko. If that fails, an administrator can "
+                    " with a browser and ziti-pekko. If that fails, an administrator can end your sessions at the provider, and "
                             + (authTime.isPresent()
-                                    ? "check the provider's clock"
-                                    : "let the provider send that claim again")
-                            + ", or run 'sso update "
-                            + claims.provider().name()
-                            + " --no-fresh-login'"));
+                                    ? "check its clock"
+                                    : "then run 'sso approve " + person.name() + "'")));
         }
         long recent = view.findAll(SpentTokens.TYPE, SpentTokens.BY_USE, person.id()).stream()
                 .filter(spent -> spent.expiresAt().isAfter(now))
@@ -280,6 +288,11 @@ public final class SsoLogins {
         }
     }
 
+    private static SsoRefusal notApproved(Person person, ModelView view) {
+        return new SsoRefusal(Reason.Code.APPROVAL_NEEDED.with(
+                person.name(), FreshLogins.since(view, person).orElseThrow()));
+    }
+
     private static SsoRefusal replayed() {
         return new SsoRefusal("the token was used already: log in again");
     }
@@ -292,6 +305,9 @@ public final class SsoLogins {
                         + "': log in as its owner, or run 'down --forget' and join again"));
         if (Verdicts.ofNextLogin(view, identity.id(), now).isDisabled()) {
             throw new SsoRefusal(Reason.Code.DEVICE_REVOKED.with(identity.name()));
+        }
+        if (FreshLogins.needsApproval(view, person) && FreshLogins.mayBeAThiefs(view, device)) {
+            throw notApproved(person, view);
         }
         return new Change.Put<>(
                 Devices.TYPE, device.loggedIn(now).withMeta(device.meta().touched(now)), device);

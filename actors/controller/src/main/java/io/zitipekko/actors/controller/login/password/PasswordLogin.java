@@ -14,6 +14,7 @@ import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.people.DefaultPassword;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.Reason;
 import java.time.Duration;
@@ -90,6 +91,9 @@ public final class PasswordLogin {
                     password,
                     new LoginCheck.Failed(
                             Reason.Code.PASSWORD_NOT_ALLOWED.with(identity.get().id()), authenticator.get()));
+        }
+        if (DefaultPassword.isRefused(view, identity.get(), clock.instant())) {
+            return refuse(password, new LoginCheck.Failed(Reason.Code.PASSWORD_OFF.with(), authenticator.get()));
         }
         LoginCheck passed = new LoginCheck.Passed(
                 identity.get(),

@@ -124,6 +124,15 @@ public final class ModelCodec {
         return newer != null ? newer : encode(out -> MAPPER.writeValue(out, entity));
     }
 
+    /** Whether the entity is stored with this field, which this release may not know. */
+    public static boolean hasField(Entity entity, String field) {
+        try {
+            return MAPPER.readTree(encodeEntity(entity)).has(field);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** @throws IOException when the bytes are no entity of this kind */
     public static <E extends Entity> E decodeEntity(EntityType<E> type, byte[] bytes) throws IOException {
         try {
@@ -190,16 +199,21 @@ public final class ModelCodec {
         out.writeStartObject();
         if (change instanceof Change.Put<?> put) {
             out.writeStringField("put", put.type().name());
-            byte[] newer = NewerFields.formOf(put.entity());
-            out.writeObjectField("entity", newer != null ? MAPPER.readTree(newer) : put.entity());
+            writeEntity(out, "entity", put.entity());
             if (expected && put.expected() != null) {
-                out.writeObjectField("expected", put.expected());
+                writeEntity(out, "expected", put.expected());
             }
         } else {
             out.writeStringField("delete", change.type().name());
             out.writeStringField("id", change.id().value());
         }
         out.writeEndObject();
+    }
+
+    /** With its unknown fields. A leader that knows them compares them too. */
+    private static void writeEntity(JsonGenerator out, String field, Entity entity) throws IOException {
+        byte[] stored = NewerFields.formOf(entity);
+        out.writeObjectField(field, stored != null ? MAPPER.readTree(stored) : entity);
     }
 
     static DecidedChanges decodeSet(byte[] stored) throws IOException {

@@ -4,6 +4,7 @@ import static io.zitipekko.actors.model.Samples.*;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
@@ -484,6 +485,22 @@ class StoredFormTest {
 
         Service read = replica.state().all(Services.TYPE).iterator().next();
         assertThat(cbor.readTree(ModelCodec.encodeEntity(read))).isEqualTo(cbor.valueToTree(service));
+    }
+
+    /** Otherwise a leader of the release that knows the field would refuse each change of the entity as a conflict. */
+    @Test
+    void aProposalExpectsAnEntityWithItsUnknownFields() throws IOException {
+        ObjectMapper cbor = new CBORMapper();
+        Service stored = ModelCodec.decodeEntity(
+                Services.TYPE, cbor.writeValueAsBytes(Map.of("id", "s1", "name", "web", "dropped", true)));
+        Change renaming = new Change.Put<>(Services.TYPE, stored.withName("www"), stored);
+
+        JsonNode sent = cbor.readTree(
+                        ModelCodec.encodeProposal(new Proposal(List.of(renaming), Proposal.Author.CONTROLLER)))
+                .at("/changes/0");
+
+        assertThat(sent.path("expected").has("dropped")).isTrue();
+        assertThat(sent.path("entity").has("dropped")).isFalse();
     }
 
     @Test

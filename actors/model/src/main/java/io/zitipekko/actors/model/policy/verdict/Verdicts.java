@@ -34,6 +34,7 @@ import io.zitipekko.actors.model.type.Sessions;
 import io.zitipekko.actors.model.type.StrictModes;
 import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.people.Apps;
+import io.zitipekko.actors.model.type.people.DefaultPassword;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.Leavers;
 import io.zitipekko.actors.model.type.people.LoginPeriods;
@@ -200,7 +201,18 @@ public final class Verdicts {
                         .isPresent();
         return verdict.and(until(factor.certificateEnd(), EndCause.CERTIFICATE_EXPIRED, now))
                 .and(unless(lax, EndCause.STRICT_MODE))
+                .and(
+                        factor.methods().contains(FirstFactor.Method.PASSWORD)
+                                ? password(view, token.identityId(), now)
+                                : Verdict.UNLIMITED)
                 .and(unless(!factor.isAdmitted(view, policy(view, token.identityId())), EndCause.CREDENTIAL_REFUSED));
+    }
+
+    private static Verdict password(ModelView view, IdentityId id, Instant now) {
+        Instant end = view.get(Identities.TYPE, id)
+                .map(identity -> DefaultPassword.end(view, identity, now))
+                .orElse(Instant.MAX);
+        return until(end, EndCause.CREDENTIAL_REFUSED, now);
     }
 
     private static Verdict stored(ModelView view, ApiSession session, Instant now) {
@@ -219,6 +231,10 @@ public final class Verdicts {
                 .and(revoked(view, newPassword))
                 .and(unless(!ApiSessions.byStrictMode(view, session), EndCause.STRICT_MODE))
                 .and(unless(!ApiSessions.admitted(view, session), EndCause.CREDENTIAL_REFUSED))
+                .and(
+                        session.signerLogin() == null && !ApiSessions.byCertificate(view, session)
+                                ? password(view, id, now)
+                                : Verdict.UNLIMITED)
                 .and(until(certificateEnd(view, session), EndCause.CERTIFICATE_EXPIRED, now));
     }
 

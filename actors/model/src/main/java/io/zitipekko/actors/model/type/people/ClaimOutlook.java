@@ -46,7 +46,7 @@ record ClaimOutlook(
 
     private static Optional<String> ofLogins(
             Entities entities, SsoProvider provider, boolean proven, boolean disproven) {
-        if (usersChooseAddresses(provider)) {
+        if (ClaimTrust.isLimited(provider)) {
             return Optional.of("its users can choose their addresses, so none counts");
         }
         // With a domain, no login succeeds without a verified address.
@@ -61,11 +61,6 @@ record ClaimOutlook(
             return Optional.of("its logins do not ask for the scope 'email'");
         }
         return Optional.of("none of its logins has had a verified address").filter(_ -> disproven);
-    }
-
-    /** Also for a provider that an earlier release has stored without its product's preset. */
-    static boolean usersChooseAddresses(SsoProvider provider) {
-        return ClaimTrust.isLimited(ClaimTrust.recognized(provider));
     }
 
     /** Google's rule is about the Workspace, which an address need not show. SCIM's name need not be the login's address. */

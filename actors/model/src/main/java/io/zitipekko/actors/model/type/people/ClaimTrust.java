@@ -19,14 +19,18 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Which claims of a provider count. Where anybody can sign up, no address counts. Where every user can create groups, only
- * those count that are in a namespace which the provider's settings name. {@code trustClaims} turns both off. Pure.
+ * those count that are in a namespace which the provider's settings name. {@code trustClaims} turns both off. The
+ * endpoints show the product, whatever the stored preset. Pure.
  */
 public final class ClaimTrust {
     private static final String SWITCH = "If sign-up is closed there, and users can neither change their address nor"
             + " create groups, add --trust-claims instead";
+
+    private static final int MAX_NAMES = 5;
 
     private ClaimTrust() {}
 
@@ -35,7 +39,11 @@ public final class ClaimTrust {
 
     /** Whether its users control some claims, so that logins ignore those. */
     public static boolean isLimited(SsoProvider provider) {
-        return !provider.trustClaims() && SsoProduct.of(provider.preset()).isOpen();
+        return !provider.trustClaims() && product(provider).isOpen();
+    }
+
+    static SsoProduct product(SsoProvider provider) {
+        return SsoProduct.of(recognized(provider).preset());
     }
 
     /**
@@ -55,20 +63,28 @@ public final class ClaimTrust {
         return groups.stream().filter(counts(provider)).toList();
     }
 
-    /** Takes from the people of a changed provider what earlier logins have claimed, and what no longer counts. */
+    /** The person without what earlier logins have claimed, and what does not count. */
+    static Person believed(SsoProvider provider, Person person) {
+        if (!isLimited(provider) || person.isPrepared()) {
+            return person;
+        }
+        Predicate<String> counts = counts(provider);
+        return person.withEmail(null)
+                .withLoginGroups(person.loginGroups().stream()
+                        .filter(key -> counts.test(Groups.name(key)))
+                        .collect(Collectors.toSet()));
+    }
+
+    /** Takes from the people of a changed provider what no longer counts. */
     static List<Change> after(List<Change> outcomes, Entities entities) {
         List<Change> changes = new ArrayList<>();
         for (Change change : outcomes) {
             if (change instanceof Change.Put<?> put
                     && put.entity() instanceof SsoProvider provider
                     && isLimited(provider)) {
-                Predicate<String> counts = counts(provider);
                 for (Person person : entities.findAll(People.TYPE, People.BY_PROVIDER, provider.id())) {
-                    Person kept = person.withEmail(null)
-                            .withLoginGroups(person.loginGroups().stream()
-                                    .filter(key -> counts.test(Groups.name(key)))
-                                    .collect(Collectors.toSet()));
-                    if (!person.isPrepared() && !kept.equals(person)) {
+                    Person kept = believed(provider, person);
+                    if (!kept.equals(person)) {
                         changes.add(new Change.Put<>(
                                 People.TYPE,
                                 kept.withMeta(
@@ -88,7 +104,7 @@ public final class ClaimTrust {
     }
 
     private static Optional<Namespaces> namespaces(SsoProvider provider) {
-        return SsoProduct.of(provider.preset()).groups().namespaces().filter(_ -> isLimited(provider));
+        return product(provider).groups().namespaces().filter(_ -> isLimited(provider));
     }
 
     /** A bare name shows none, because {@code admins} is rarely meant as an organization, and is then free for anybody. */
@@ -120,16 +136,15 @@ public final class ClaimTrust {
     /** The provider with the preset of the product that its endpoints show, if anybody can sign up at that product. */
     public static SsoProvider recognized(SsoProvider provider) {
         SsoProduct.Urls urls = new SsoProduct.Urls(provider.issuer(), provider.endpoints(), "");
-        Preset shown = SsoProduct.recognize(urls);
         SsoProduct given = SsoProduct.of(provider.preset());
-        return SsoProduct.of(shown).isOpen() && !(given.isOpen() && given.sign().test(urls))
-                ? provider.withPreset(shown)
-                : provider;
+        return given.isOpen() && given.sign().test(urls)
+                ? provider
+                : SsoProduct.recognizeOpen(urls).map(provider::withPreset).orElse(provider);
     }
 
     /**
-     * The provider to store after a change. One that an older release has stored gets its preset with its next rule. Until then
-     * it works as it did, and its other settings can be changed.
+     * The provider to store after a change. An unsafe rule of an earlier release admits no stranger, so it does not keep the other
+     * settings from being changed.
      *
      * @param decided whether the change gives {@code trustClaims}, even with its present value
      * @throws ModelException if the new rule is unsafe
@@ -139,8 +154,10 @@ public final class ClaimTrust {
                 && Set.copyOf(after.joinGroups()).equals(Set.copyOf(before.joinGroups()))
                 // Taking the admin group away must not wait for a better rule.
                 && (after.adminGroup() == null || after.adminGroup().equals(before.adminGroup()));
-        SsoProvider provider = after.trustClaims() || (sameRule && !decided) ? after : recognized(after);
-        check(provider);
+        SsoProvider provider = after.trustClaims() ? after : recognized(after);
+        if (decided || !sameRule || unsafe(before).isEmpty()) {
+            check(provider);
+        }
         return provider;
     }
 
@@ -155,8 +172,8 @@ public final class ClaimTrust {
         if (!isLimited(provider)) {
             return Optional.empty();
         }
-        String signUp =
-                "by default, anybody can sign up at " + provider.preset().word();
+        String signUp = "by default, anybody can sign up at "
+                + recognized(provider).preset().word();
         String safe = namespaces(provider)
                 .map(namespaces -> "--group " + namespaces.form() + ", and likewise --admin-group, with your own "
                         + namespaces.word() + ", as in " + namespaces.example())
@@ -179,18 +196,25 @@ public final class ClaimTrust {
                         signUp + " and create '" + PlainText.of(group) + "': use " + safe));
     }
 
-    /** What is wrong with a provider that a release before 0.7.0 has stored without its product's preset. */
-    public static Optional<String> problem(SsoProvider provider) {
-        SsoProvider known = recognized(provider);
-        if (isLimited(provider) || !isLimited(known)) {
-            return Optional.empty();
-        }
-        String update = "'sso update " + provider.name();
-        return Optional.of(unsafe(known)
-                        .map(unsafe -> "may admit strangers: " + unsafe.reason() + ", with " + update + "'")
-                        .orElse("believes claims that the users of "
-                                + known.preset().word() + " control by default: run " + update + " --no-trust-claims'")
-                + ". " + SWITCH);
+    /** Which setting of a release before 0.7.0 no longer works as it did, and what to do. */
+    static Optional<String> advice(SsoProvider provider) {
+        return unsafe(provider)
+                .map(unsafe -> "has a rule that counts only in part, because " + unsafe.reason() + ", with 'sso update "
+                        + provider.name() + "'. " + SWITCH);
+    }
+
+    /** The same, with the people whom that keeps out. */
+    public static Optional<String> problem(Entities entities, SsoProvider provider) {
+        return advice(provider).map(advice -> {
+            Stream<Person> out = entities.findAll(People.TYPE, People.BY_PROVIDER, provider.id()).stream()
+                    .filter(person -> !person.isPrepared()
+                            && !person.blocked()
+                            && !SsoProviders.mayJoin(entities, provider, person));
+            return advice
+                    + PersonNames.listed(out, MAX_NAMES)
+                            .map(names -> ". Until then, these people may not join: " + names)
+                            .orElse("");
+        });
     }
 
     /** What an administrator must know or check about the provider's claims, in whole sentences. */
@@ -198,6 +222,7 @@ public final class ClaimTrust {
         if (isLimited(provider)) {
             return Optional.of("Addresses do not count, because its users can choose them."
                     + namespaces(provider)
+                            .filter(_ -> !ownNamespaces(provider).isEmpty())
                             .map(namespaces ->
                                     " Only the groups of " + PlainText.of(String.join(" and ", ownNamespaces(provider)))
                                             + " count. Anybody can take a name that is free, so check that the "

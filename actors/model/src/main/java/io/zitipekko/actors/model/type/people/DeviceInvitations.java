@@ -34,7 +34,7 @@ public final class DeviceInvitations {
 
     /**
      * The changes that give a stored person a new device. For a provider's person, the writer refuses them unless the provider
-     * allows apps.
+     * allows apps, or the person needs an approval.
      *
      * @param enrollment of method {@code ott}, for the id of the new device
      * @param label becomes a part of the device's name; may be empty
@@ -121,7 +121,7 @@ public final class DeviceInvitations {
 
     /**
      * Whether the enrollment may give its identity a key. That of a provider's person takes only its own invitation, and only
-     * while the provider allows apps. Release 0.3.0 has stored others.
+     * while they may be invited. Release 0.3.0 has stored others.
      */
     public static boolean admits(Entities entities, Enrollment enrollment) {
         IdentityId id = enrollment.identityId();
@@ -129,7 +129,9 @@ public final class DeviceInvitations {
                 id == null ? null : LoginPeriods.provider(entities, id).orElse(null);
         return id == null
                 || provider == null
-                || (provider.allowsApps()
+                || (Devices.owner(entities, id)
+                                .filter(owner -> isAllowed(provider, owner, entities))
+                                .isPresent()
                         && entities.get(Devices.TYPE, id)
                                 .filter(device -> enrollment.id().equals(device.invitation()))
                                 .isPresent());
@@ -154,9 +156,14 @@ public final class DeviceInvitations {
         }
     }
 
+    /** Without apps, a device joins with a login, unless such logins need an approval. An invitation is one, for a single device. */
+    private static boolean isAllowed(SsoProvider provider, Person person, Entities entities) {
+        return provider.allowsApps() || FreshLogins.isWaiting(entities, person);
+    }
+
     /** The rule for a new device with an invitation. */
-    static void checkAllowed(SsoProvider provider, Entities entities) {
-        if (!provider.allowsApps()) {
+    static void checkAllowed(SsoProvider provider, Person person, Entities entities) {
+        if (!isAllowed(provider, person, entities)) {
             throw new ModelException(
                     Kind.INVALID,
                     Reason.advising(

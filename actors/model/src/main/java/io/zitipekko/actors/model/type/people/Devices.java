@@ -252,7 +252,7 @@ public final class Devices {
             }
             if (device.invitation() != null) {
                 SsoProviders.of(entities, person)
-                        .ifPresent(provider -> DeviceInvitations.checkAllowed(provider, entities));
+                        .ifPresent(provider -> DeviceInvitations.checkAllowed(provider, person, entities));
             }
             if (isEnd(device, entities)
                     && ends(entities, person.id()).size()

@@ -180,7 +180,7 @@ public final class Groups {
                 Set<String> rest = new TreeSet<>(member.scimGroups());
                 rest.remove(group.key());
                 changes.add(new Change.Put<>(
-                        People.TYPE, LocalGroups.handedOver(entities, member.withScimGroups(rest), member), member));
+                        People.TYPE, LocalGroups.handedOver(member.withScimGroups(rest), member), member));
             }
             return changes;
         }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The groups that an administrator has given. One becomes the provider's once the provider has the person in it, so that it ends
- * when the provider takes it away. The provider's {@code keepLocalGroups} turns that off. Pure.
+ * when the provider takes it away. Pure.
  */
 public final class LocalGroups {
     private static final int MOST_NAMES = 5;
@@ -31,11 +31,8 @@ public final class LocalGroups {
      *
      * @param before as stored. Earlier releases kept both copies of a group, so the change that ends the provider's must end both
      */
-    public static Person handedOver(Entities entities, Person person, @Nullable Person before) {
-        if (person.localGroups().isEmpty()
-                || SsoProviders.of(entities, person)
-                        .filter(SsoProvider::keepLocalGroups)
-                        .isPresent()) {
+    public static Person handedOver(Person person, @Nullable Person before) {
+        if (person.localGroups().isEmpty()) {
             return person;
         }
         Set<String> local = new HashSet<>(person.localGroups());

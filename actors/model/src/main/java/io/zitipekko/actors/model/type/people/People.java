@@ -19,7 +19,6 @@ import io.zitipekko.actors.model.type.PersonRoles;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -32,7 +31,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The entity type of people. OpenZiti has none. A change of a person changes all their devices in the same commit. */
 public final class People {
-    /** A tag, because controllers of every release keep those. */
     private static final String LOGGED_OUT_AT = "loggedOutAt";
 
     /** For each of the three sources of groups. */
@@ -156,17 +154,14 @@ public final class People {
 
     /** The person, whose ID tokens from before now are of no use any more. {@link FreshLogins} extends that to their sessions at the provider. */
     public static Person loggedOut(Person person, Instant now) {
-        Map<String, Object> tags = new HashMap<>(person.meta().tags());
-        tags.put(LOGGED_OUT_AT, Long.toString(now.getEpochSecond()));
         Instant later = Collections.max(List.of(now, person.meta().updatedAt().plusMillis(1)));
-        return person.withMeta(person.meta().updated(later, tags));
+        return FreshLogins.withoutApproval(
+                person.withMeta(Tags.withTime(person.meta(), LOGGED_OUT_AT, now).touched(later)));
     }
 
     /** In whole seconds, as tokens have their times; {@link Instant#MIN} for never. */
     public static Instant loggedOutAt(Person person) {
-        return person.meta().tags().get(LOGGED_OUT_AT) instanceof String seconds && seconds.matches("[0-9]{1,12}")
-                ? Instant.ofEpochSecond(Long.parseLong(seconds))
-                : Instant.MIN;
+        return Tags.time(person.meta(), LOGGED_OUT_AT).orElse(Instant.MIN);
     }
 
     /** A session in the portal lasts only as long as its person is unchanged. */
@@ -260,7 +255,7 @@ public final class People {
         @Override
         public Person completed(Person proposed, Entities entities) {
             Person person = LocalGroups.handedOver(
-                    entities, proposed, entities.get(TYPE, proposed.id()).orElse(null));
+                    proposed, entities.get(TYPE, proposed.id()).orElse(null));
             return RevokedAccounts.inheritedBy(person, entities).stream()
                     .findFirst()
                     .map(account -> person.withRevokedAt(account.revokedAt()))

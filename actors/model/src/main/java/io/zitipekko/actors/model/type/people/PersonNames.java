@@ -33,6 +33,15 @@ public final class PersonNames {
 
     private PersonNames() {}
 
+    /** The first names in order, and the number of the others; empty for nobody. */
+    public static Optional<String> listed(Stream<Person> people, int max) {
+        List<String> names =
+                people.map(person -> "'" + person.name() + "'").sorted().toList();
+        return Optional.of(String.join(", ", names.subList(0, Math.min(max, names.size())))
+                        + (names.size() > max ? " and " + (names.size() - max) + " more" : ""))
+                .filter(_ -> !names.isEmpty());
+    }
+
     /** @throws ModelException with the candidates, if the text may mean somebody else too */
     public static Optional<Person> find(Entities entities, String text, Written written) {
         // Ids come first, so that nobody can choose a name that hides another person.

@@ -82,7 +82,7 @@ public final class PreparedPeople {
 
     /** @param address one that the login calls verified */
     public static Optional<Person> claimedByLogin(Entities entities, SsoProvider provider, String address) {
-        return claimedBy(entities, provider, address).filter(_ -> !ClaimOutlook.usersChooseAddresses(provider));
+        return claimedBy(entities, provider, address).filter(_ -> !ClaimTrust.isLimited(provider));
     }
 
     /** @param address one that the provider vouches for */

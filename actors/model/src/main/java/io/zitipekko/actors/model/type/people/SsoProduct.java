@@ -25,6 +25,8 @@ public record SsoProduct(Predicate<Urls> sign, Addresses addresses, GroupClaim g
 
     private static final Addresses VERIFIED = new Addresses(Proof.GIVEN, VERIFY);
     private static final Addresses CHOSEN = new Addresses(Proof.WORTHLESS, VERIFY);
+    private static final List<Preset> OPEN =
+            Stream.of(Preset.values()).filter(preset -> of(preset).isOpen()).toList();
 
     /**
      * What recognizes a product. An operator chooses the issuer, but the product chooses the paths of its endpoints.
@@ -200,11 +202,18 @@ public record SsoProduct(Predicate<Urls> sign, Addresses addresses, GroupClaim g
 
     /** The product that these URLs show. One that anybody can sign up at comes first, whatever its issuer looks like. */
     public static Preset recognize(Urls urls) {
-        return Stream.concat(
-                        Stream.of(Preset.values()).filter(preset -> of(preset).isOpen()), Stream.of(Preset.values()))
-                .filter(preset -> of(preset).sign().test(urls))
-                .findFirst()
+        return recognizeOpen(urls)
+                .or(() -> first(List.of(Preset.values()), urls))
                 .orElse(Preset.GENERIC);
+    }
+
+    /** Empty unless these URLs show a product that anybody can sign up at. */
+    static Optional<Preset> recognizeOpen(Urls urls) {
+        return first(OPEN, urls);
+    }
+
+    private static Optional<Preset> first(List<Preset> presets, Urls urls) {
+        return presets.stream().filter(preset -> of(preset).sign().test(urls)).findFirst();
     }
 
     /** Whether anybody can sign up. */

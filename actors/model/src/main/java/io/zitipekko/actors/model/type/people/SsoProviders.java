@@ -59,12 +59,19 @@ public final class SsoProviders {
 
     /** @param group as the provider's settings name it */
     public static boolean isMember(Entities entities, SsoProvider provider, Person person, String group) {
-        return person.groups().contains(GroupNames.inSettings(entities, provider, group));
+        return ClaimTrust.believed(provider, person)
+                .groups()
+                .contains(GroupNames.inSettings(entities, provider, group));
     }
 
+    /** Where anybody can sign up, only an earlier release has stored a rule without groups. It admits those who have any that counts. */
     public static boolean mayJoin(Entities entities, SsoProvider provider, Person person) {
         return provider.joinGroups().isEmpty()
-                || provider.joinGroups().stream().anyMatch(group -> isMember(entities, provider, person, group));
+                ? !ClaimTrust.isLimited(provider)
+                        || !ClaimTrust.believed(provider, person)
+                                .providerGroups()
+                                .isEmpty()
+                : provider.joinGroups().stream().anyMatch(group -> isMember(entities, provider, person, group));
     }
 
     /** Whether their next login is sure to be refused for their groups. Without SCIM, that login may bring other groups. */
@@ -93,7 +100,7 @@ public final class SsoProviders {
 
     /** The product's form of groups, whether or not its claims are believed. */
     static Optional<SsoProduct.Namespaces> namespaces(SsoProvider provider) {
-        return SsoProduct.of(ClaimTrust.recognized(provider).preset()).groups().namespaces();
+        return ClaimTrust.product(provider).groups().namespaces();
     }
 
     /** How the provider's logins spell this group; empty if just so. */

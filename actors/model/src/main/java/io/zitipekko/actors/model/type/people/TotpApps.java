@@ -35,10 +35,7 @@ public final class TotpApps {
     private TotpApps() {}
 
     public static boolean areShared(Entities entities, Person person) {
-        return !person.isPrepared()
-                && SsoProviders.of(entities, person)
-                        .filter(provider -> !provider.totpPerDevice())
-                        .isPresent();
+        return !person.isPrepared() && SsoProviders.of(entities, person).isPresent();
     }
 
     /** The person whose apps this identity shares; empty if it has only its own. */
@@ -176,15 +173,6 @@ public final class TotpApps {
                 .filter(person -> person.providerId() != null)
                 .forEach(person -> changes.add(People.endPortalSessions(person, now)));
         return changes;
-    }
-
-    /** Like {@link #reset}, for apps that are only lost: legacy logins and the portal's sessions go on. */
-    public static List<Change> resetKeepingLogins(Entities entities, List<Mfa> apps, Instant now) {
-        return Stream.concat(
-                        apps.stream().map(app -> new Change.Delete(Mfas.TYPE, app.id())),
-                        users(entities, apps).stream()
-                                .flatMap(user -> Revocations.ofIdentity(user, now, entities).stream()))
-                .toList();
     }
 
     private static List<Identity> users(Entities entities, List<Mfa> apps) {

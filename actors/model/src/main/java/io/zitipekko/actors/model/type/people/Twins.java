@@ -78,9 +78,7 @@ public final class Twins {
 
     /** Whether anybody could have chosen the name and the address that make this person look like another. */
     public static boolean choseOwnName(Entities entities, Person known) {
-        return SsoProviders.of(entities, known)
-                .filter(ClaimOutlook::usersChooseAddresses)
-                .isPresent();
+        return SsoProviders.of(entities, known).filter(ClaimTrust::isLimited).isPresent();
     }
 
     /** Whether the person's address is in a domain of their own provider. */

@@ -26,6 +26,8 @@ class ClaimTrustTest {
             .withEndpoints(new Endpoints("https://git.test/login/oauth/keys", "", ""))
             .withAdminGroup("admins");
 
+    private static final Endpoints UNKNOWN = new Endpoints("https://idp.test/keys", "", "");
+
     private static final SsoProvider SAFE = OLDER.withPreset(Preset.GITEA)
             .withDomains(List.of())
             .withJoinGroups(List.of("acme", "labs:staff"))
@@ -57,7 +59,10 @@ class ClaimTrustTest {
 
         assertThat(ClaimTrust.believed(SAFE, sent)).containsExactly("acme", "acme:x", "labs");
         assertThat(ClaimTrust.believed(SAFE.withTrustClaims(true), sent)).isEqualTo(sent);
-        assertThat(ClaimTrust.believed(SAFE.withPreset(Preset.ZITADEL), sent)).isEqualTo(sent);
+        assertThat(ClaimTrust.believed(SAFE.withEndpoints(UNKNOWN).withPreset(Preset.ZITADEL), sent))
+                .isEqualTo(sent);
+        assertThat(ClaimTrust.believed(SAFE.withPreset(Preset.GENERIC), sent))
+                .containsExactly("acme", "acme:x", "labs");
     }
 
     @Test
@@ -77,7 +82,7 @@ class ClaimTrustTest {
     @Test
     void anOlderProviderCanLoseItsAdminGroupButGetNoOtherUnsafeRule() {
         assertThat(ClaimTrust.changed(OLDER.withAdminGroup(null), OLDER, false).preset())
-                .isEqualTo(Preset.GENERIC);
+                .isEqualTo(Preset.GITEA);
         for (SsoProvider unsafe : List.of(
                 OLDER.withAdminGroup("root"),
                 OLDER.withJoinGroups(List.of("staff")),
@@ -87,12 +92,12 @@ class ClaimTrustTest {
     }
 
     @Test
-    void forgejoKeepsItsPresetAndOnlyAnUndecidedProviderIsAProblem() {
+    void forgejoKeepsItsPresetAndOnlyAnUnsafeRuleIsAProblem() {
         assertThat(ClaimTrust.recognized(SAFE.withPreset(Preset.FORGEJO)).preset())
                 .isEqualTo(Preset.FORGEJO);
-        assertThat(ClaimTrust.problem(OLDER)).isPresent();
+        assertThat(ClaimTrust.advice(OLDER)).isPresent();
         assertThat(List.of(SAFE, OLDER.withTrustClaims(true), SampleProviders.named("other")))
-                .allMatch(provider -> ClaimTrust.problem(provider).isEmpty());
+                .allMatch(provider -> ClaimTrust.advice(provider).isEmpty());
     }
 
     @Test
@@ -103,9 +108,7 @@ class ClaimTrustTest {
         assertThatThrownBy(() -> ClaimTrust.check(
                         SAFE.withJoinGroups(List.of("acme:staff")).withAdminGroup(":admins")))
                 .hasMessageStartingWith("adminGroup");
-        assertThat(ClaimTrust.problem(OLDER).orElseThrow()).contains("may admit strangers", "ORG:TEAM");
-        assertThat(ClaimTrust.problem(SAFE.withPreset(Preset.GENERIC)).orElseThrow())
-                .contains("--no-trust-claims");
+        assertThat(ClaimTrust.advice(OLDER).orElseThrow()).contains("counts only in part", "ORG:TEAM");
     }
 
     @Test
@@ -114,13 +117,14 @@ class ClaimTrustTest {
 
         assertThat(ClaimTrust.caution(SAFE).orElseThrow()).contains("Only the groups of acme and labs count");
         assertThat(ClaimTrust.caution(SAFE.withTrustClaims(true)).orElseThrow()).contains("believes");
+        assertThat(ClaimTrust.caution(OLDER).orElseThrow()).doesNotContain("Only the groups");
         assertThat(ClaimTrust.caution(okta)).isEmpty();
         assertThat(ClaimTrust.caution(okta.withAnyone(true))).contains("Whoever can sign up there may join.");
     }
 
     @Test
     void onlyALoginsAddressShowsThatAProductWasSetUpToProveThem() {
-        SsoProvider pocket = SAFE.withPreset(Preset.POCKET_ID);
+        SsoProvider pocket = SAFE.withEndpoints(UNKNOWN).withPreset(Preset.POCKET_ID);
         Draft draft = new Draft(InMemoryModel.create().view());
         draft.add(put(SsoProviders.TYPE, pocket));
         draft.add(person(draft, pocket, "ann", null, "ann@example.com"));
@@ -144,9 +148,9 @@ class ClaimTrustTest {
         draft.add(person(draft, OLDER, "ann", null, "ann@example.com"));
         draft.add(person(draft, OLDER, "eve", "eve", "boss@example.com", "acme%3Astaff", "oncall"));
 
-        assertThat(ClaimTrust.after(List.of(put(SsoProviders.TYPE, OLDER)), draft.view()))
+        assertThat(ClaimTrust.after(List.of(put(SsoProviders.TYPE, OLDER.withTrustClaims(true))), draft.entities()))
                 .isEmpty();
-        assertThat(ClaimTrust.after(List.of(put(SsoProviders.TYPE, SAFE)), draft.view()))
+        assertThat(ClaimTrust.after(List.of(put(SsoProviders.TYPE, SAFE)), draft.entities()))
                 .singleElement()
                 .satisfies(change -> {
                     Person eve = (Person) ((Change.Put<?>) change).entity();

@@ -13,7 +13,9 @@ import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.type.AuthPolicies;
+import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.writer.Draft;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import java.time.Instant;
 import java.util.List;
@@ -65,25 +67,32 @@ final class FreshLoginsTest {
         addAnn(provider, FreshLogins.withAuthTime(Samples.person("ann")));
     }
 
+    private boolean needsApproval() {
+        return FreshLogins.needsApproval(view(), ann());
+    }
+
+    private void approve(Instant at) {
+        change(Samples.replace(People.TYPE, ann(), FreshLogins.approved(view(), ann(), at)));
+    }
+
     private boolean isProtected() {
-        return FreshLogins.protects(view(), identity(LAPTOP));
+        return FreshLogins.protects(view(), LAPTOP);
     }
 
     @Test
     void aRevocationRefusesEarlierLoginsAndThoseWithoutATime() {
         addAnn(COMPANY);
-        assertThat(FreshLogins.refuses(COMPANY, ann(), Optional.empty())).isFalse();
+        assertThat(FreshLogins.refuses(view(), ann(), Optional.empty())).isFalse();
         assertThat(isProtected()).isFalse();
 
         revoke(LAPTOP);
 
         assertThat(isProtected()).isTrue();
-        assertThat(FreshLogins.refuses(COMPANY, ann(), Optional.of(NOW.minusSeconds(1))))
+        assertThat(FreshLogins.refuses(view(), ann(), Optional.of(NOW.minusSeconds(1))))
                 .isTrue();
-        assertThat(FreshLogins.refuses(COMPANY, ann(), Optional.of(NOW))).isFalse();
-        assertThat(FreshLogins.refuses(COMPANY, ann(), Optional.empty())).isTrue();
-        assertThat(FreshLogins.refuses(COMPANY.withOldLoginsAllowed(true), ann(), Optional.empty()))
-                .isFalse();
+        assertThat(FreshLogins.refuses(view(), ann(), Optional.of(NOW))).isFalse();
+        assertThat(FreshLogins.refuses(view(), ann(), Optional.empty())).isTrue();
+        assertThat(needsApproval()).isFalse();
         assertThat(FreshLogins.onRemoval(identity(LAPTOP), NOW, view())).isEmpty();
     }
 
@@ -133,31 +142,102 @@ final class FreshLoginsTest {
     }
 
     @Test
-    void nobodyIsProtectedWhoseTokensNeverHadTheTime() {
+    void withoutTheTimeEachTheftNeedsAnApprovalOfItsOwnEvenInTheSameSecond() {
         addAnn(COMPANY, Samples.person("ann"));
+        assertThat(needsApproval()).isFalse();
+        assertThat(FreshLogins.isApprovable(view(), ann())).isFalse();
+
+        revoke(LAPTOP);
+        assertThat(isProtected()).isFalse();
+        assertThat(FreshLogins.refuses(view(), ann(), Optional.empty())).isFalse();
+        assertThat(FreshLogins.isApprovable(view(), ann())).isTrue();
+        assertThat(FreshLogins.waiting(view(), 1).orElseThrow()).contains("'ann'", "sso approve");
+
+        approve(NOW);
+        assertThat(FreshLogins.waiting(view(), 1)).isEmpty();
+
+        revoke(PHONE);
+        assertThat(needsApproval()).isTrue();
+    }
+
+    @Test
+    void anApprovalAtAControllerWhoseClockIsBehindCounts() {
+        addAnn(COMPANY, Samples.person("ann"));
+        revoke(LAPTOP);
+
+        approve(NOW.minusSeconds(30));
+
+        assertThat(needsApproval()).isFalse();
+    }
+
+    @Test
+    void anApprovalReplacesAMissingTimeButNoEarlierOne() {
+        addAnn(COMPANY);
+        revoke(LAPTOP);
+        assertThat(FreshLogins.isApprovable(view(), ann())).isTrue();
+
+        approve(NOW.plusSeconds(5));
+
+        assertThat(FreshLogins.refuses(view(), ann(), Optional.empty())).isFalse();
+        assertThat(FreshLogins.refuses(view(), ann(), Optional.of(NOW))).isTrue();
+    }
+
+    @Test
+    void gitLabsTimeProvesNothingWhateverThePreset() {
+        addAnn(COMPANY.withTrustClaims(true)
+                .withEndpoints(new SsoProvider.Endpoints("https://git.example.com/oauth/discovery/keys", "a", "t")));
 
         revoke(LAPTOP);
 
         assertThat(isProtected()).isFalse();
-        assertThat(FreshLogins.refuses(COMPANY, ann(), Optional.empty())).isFalse();
+        assertThat(needsApproval()).isTrue();
     }
 
     @Test
-    void nobodyIsProtectedByGitLabsTime() {
-        addAnn(COMPANY.withPreset(SsoProvider.Preset.GITLAB));
-
+    void somebodyWhoIsRevokedWaitsForNoApproval() {
+        addAnn(COMPANY, Samples.person("ann"));
         revoke(LAPTOP);
 
-        assertThat(isProtected()).isFalse();
+        change(Samples.replace(People.TYPE, ann(), ann().withRevokedAt(NOW)));
+
+        assertThat(FreshLogins.waiting(view(), 1)).isEmpty();
     }
 
     @Test
-    void withTheRuleOffARevocationLeavesThePersonAlone() {
-        addAnn(COMPANY.withOldLoginsAllowed(true));
-        Person before = ann();
+    void aDeviceThatAnEarlierReleaseHasRevokedWithoutALogoutCountsAsStolen() {
+        addAnn(COMPANY, Samples.person("ann"));
+        Identity revoked = identity(LAPTOP).withDisabled(NOW, null);
+        Draft draft = new Draft(Draft.assuming(view(), Samples.put(Identities.TYPE, revoked)));
+        assertThat(FreshLogins.needsApproval(draft.entities(), ann())).isTrue();
 
+        FreshLogins.onRemoval(revoked, NOW.plusSeconds(5), draft.entities()).forEach(draft::add);
+
+        assertThat(People.loggedOutAt(draft.entities().get(People.TYPE, ANN).orElseThrow()))
+                .as("so that the theft outlasts the device")
+                .isAfter(NOW);
+    }
+
+    @Test
+    void aLaterLogoutByAControllerThatKeepsTheApprovalNeedsANewOne() {
+        addAnn(COMPANY, Samples.person("ann"));
         revoke(LAPTOP);
+        approve(NOW);
 
-        assertThat(ann()).isEqualTo(before);
+        Person later = ann().withMeta(Tags.withTime(ann().meta(), "loggedOutAt", NOW.plusSeconds(1)));
+
+        assertThat(FreshLogins.needsApproval(view(), later)).isTrue();
+    }
+
+    @Test
+    void aKeyFromAfterItsDevicesLogoutMayBeAThiefs() {
+        addAnn(COMPANY);
+        change(Samples.put(Authenticators.TYPE, Samples.certificate("key", "laptop")));
+        Device laptop = view().get(Devices.TYPE, LAPTOP).orElseThrow();
+
+        assertThat(FreshLogins.mayBeAThiefs(view(), laptop)).isFalse();
+        assertThat(FreshLogins.mayBeAThiefs(view(), laptop.withLoggedOutAt(NOW)))
+                .isFalse();
+        assertThat(FreshLogins.mayBeAThiefs(view(), laptop.withLoggedOutAt(Samples.THEN)))
+                .isTrue();
     }
 }

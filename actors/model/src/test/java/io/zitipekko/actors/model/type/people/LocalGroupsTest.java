@@ -58,17 +58,6 @@ final class LocalGroupsTest {
     }
 
     @Test
-    void aProviderThatKeepsLocalGroupsLeavesBothCopies() {
-        SsoProvider stored = model.view().get(SsoProviders.TYPE, COMPANY.id()).orElseThrow();
-        change(Samples.replace(SsoProviders.TYPE, stored, stored.withKeepLocalGroups(true)));
-
-        change(Samples.put(People.TYPE, in(Set.of("admins"), "admins")));
-
-        assertThat(People.byId(model.view(), "dave").orElseThrow().localGroups())
-                .containsExactly("admins");
-    }
-
-    @Test
     void bothCopiesThatAnEarlierReleaseHasStoredEndWithTheProviders() {
         Person stored = in(Set.of("admins"), "admins", "oncall");
         Draft draft = new Draft(Draft.assuming(model.view(), Samples.put(People.TYPE, stored)));

@@ -163,26 +163,12 @@ final class TotpAppsTest {
     }
 
     @Test
-    void aResetThatKeepsLoginsOnlyDeletesTheAppsAndRevokesTokens() {
-        List<Change> changes = TotpApps.resetKeepingLogins(view(), TotpApps.of(view(), ANN), NOW);
-
-        assertThat(changes).<Object>extracting(Change::type).containsOnly(Mfas.TYPE, Revocations.TYPE);
-    }
-
-    @Test
     void oneOfSeveralAppsGoesWithItsDevice() {
         addApp("second", PHONE);
 
         change(new Change.Delete(Identities.TYPE, LAPTOP));
 
         assertThat(ids(TotpApps.of(view(), ANN))).containsExactly("second");
-    }
-
-    @Test
-    void aProviderCanKeepAnAppForEachDevice() {
-        change(Samples.replace(SsoProviders.TYPE, COMPANY, COMPANY.withTotpPerDevice(true)));
-
-        assertThat(TotpApps.of(view(), PHONE)).isEmpty();
     }
 
     @Test
@@ -199,19 +185,6 @@ final class TotpAppsTest {
         assertThat(ann().meta().updatedAt())
                 .as("the end of the portal's sessions")
                 .isEqualTo(NOW);
-    }
-
-    @Test
-    void aResetThatKeepsLoginsRevokesOnlyTokens() {
-        addLegacyLogin(PHONE, Samples.THEN);
-        Person before = ann();
-
-        change(TotpApps.resetKeepingLogins(view(), TotpApps.of(view(), ANN), NOW));
-
-        assertThat(view().all(Mfas.TYPE)).isEmpty();
-        assertThat(view().all(Logouts.TYPE)).isEmpty();
-        assertThat(revoked()).containsExactlyInAnyOrder("laptop", "phone");
-        assertThat(ann()).isEqualTo(before);
     }
 
     @Test
