@@ -11,7 +11,7 @@ services:
   server:
     image: @image@:@version@
     command: >-
-      server --address ${ZITI_PEKKO_HOST:?set it to the name at which machines connect, such as ziti.example.com}:443 --router-port 443 --hardened
+      server --address ${ZITI_PEKKO_HOST:?set it to the name at which machines connect, such as ziti.example.com}:443 --router-port 443
       --acme ${ZITI_PEKKO_PUBLIC_NAME:?set it to the name that browsers open, such as net.example.com} ${ZITI_PEKKO_OPTIONS:-}
     restart: unless-stopped
     # The router drains for up to 8 s, and then the controller stops.

@@ -8,6 +8,7 @@ services:
     environment:
       ZITI_PEKKO_CONTROLLERS: ${ZITI_PEKKO_CONTROLLERS:?set it to the addresses of all controllers}
       ZITI_PEKKO_CLUSTER: ${ZITI_PEKKO_HOST:?set it to the hostname of this machine}:6262
+      ZITI_PEKKO_TRUSTED: ${ZITI_PEKKO_HOST}
     volumes: [ "./authority:/run/authority:ro" ]
 
   router-token:

@@ -103,6 +103,9 @@ controller:
 
 router:
   replicas: 2
+  # Name of your own Secret, whose key 'token' has at least 32 random characters. The routers enroll with it. If empty, the chart generates one:
+  # once with Helm, and at each render with 'helm template' or Argo CD.
+  tokenSecret: ""
   # HOST:PORT at which applications reach the first router, the second one, and so on. Each gets a service of its own.
   # A router without an address is reachable only inside the cluster.
   addresses: []

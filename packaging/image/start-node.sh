@@ -1,18 +1,22 @@
 #!/bin/sh
 # Makes the files of a node at its first start in a container, then runs it:
 #   start-node controller | router
-# Hands a new router its enrollment token, and ends. So the router itself needs no password:
+# Enrolls a new router, and ends. So the router itself never sees the token:
 #   start-node token
+# Restores a stopped controller from a backup, and leaves what it replaces in the folder 'old'. The options are those of 'controller restore':
+#   start-node restore BACKUP [OPTION...]
 # The folder of work is the node's volume; for 'token' it is the volume of the router.
 # Variables:
-#   ZITI_PEKKO_ADDRESS      controller, router: HOST:PORT, by which all others reach the node. One of several controllers also takes a list with
+#   ZITI_PEKKO_ADDRESS      controller, router, token: HOST:PORT, by which all others reach the node. One of several controllers also takes a list with
 #                           the address of each, in the order of ZITI_PEKKO_CONTROLLERS
 #   ZITI_PEKKO_PORT         controller: the port at which it listens, if its address has another one
 #   ZITI_PEKKO_CLUSTER      controller: HOST:PORT for other controllers
 #   ZITI_PEKKO_CONTROLLERS  controller: a list with commas, the same for all: HOST:PORT by which the others reach each one. HOST is that of its
 #                           ZITI_PEKKO_CLUSTER, PORT the one at which it listens. The first one begins the network
 #   ZITI_PEKKO_DOMAIN       controller: trust domain of a new network; without it the host of the first controller
-#   ZITI_PEKKO_PASSWORD     controller, token: file with the administrator's password
+#   ZITI_PEKKO_PASSWORD     controller: file with the first password of the administrator
+#   ZITI_PEKKO_TRUSTED      controller: the names of its own routers, which it trusts. A list with commas; a name may end in *
+#   ZITI_PEKKO_ROUTER_TOKEN controller, token: file with the token of those routers. Without it the controller makes the file 'router-token'
 #   ZITI_PEKKO_AUTHORITY    controller: folder with the network's authority, see share_authority. Without it the first controller makes one
 #   ZITI_PEKKO_METRICS      controller: port at which it serves /metrics to everybody
 #   ZITI_PEKKO_SETTINGS     controller, router: lines for the end of its config file, which replace those of the last start
@@ -21,7 +25,7 @@
 #                           ZITI_PEKKO_ROUTER picks one, from 0
 #   ZITI_PEKKO_HEALTH       router: port at which it answers health checks
 #   ZITI_PEKKO_CA           token: file with the certificate of the root authority
-#   ZITI_PEKKO_ROUTER       token: the router's name; a router of this name that lost its volume is replaced
+#   ZITI_PEKKO_ROUTER       token: the router's name; a router of this name that lost its volume gets a new certificate
 set -eu
 umask 077
 node=${1:-}
@@ -63,9 +67,51 @@ domain_of() {
 
 authority() { # FOLDER FILE
   mkdir -p "$1/certs" "$1/keys"
-  [ ! -f "$given/$2.key" ] || cp "$given/$2.key" "$1/keys/${1##*/}.key"
+  [ "$1" = $root ] || cp "$given/$2.key" "$1/keys/${1##*/}.key"
   cp "$given/$2.crt" "$1/certs/${1##*/}.cert"
   cp "$given/$2.crt" "$1/certs/${1##*/}.chain.pem"
+}
+
+is_same() { [ -f "$1" ] && [ -f "$2" ] && [ "$(cat "$1")" = "$(cat "$2")" ]; }
+
+# A given root key stays out of the volume. With the link, 'pki rotate' finds it, and 'status' reports it until it is taken offline.
+link_root_key() {
+  key=$root/keys/root-ca.key
+  [ ! -L $key ] || rm $key
+  if [ -n "$given" ] && [ -f "$given/tls.key" ] && is_same "$given/tls.crt" $root/certs/root-ca.cert; then
+    rm -f $key
+    cp -s "$(cd "$given" && pwd)/tls.key" $key
+  fi
+}
+
+# Each controller derives the same key. This fails for a CA that allows no intermediate below it.
+derive_signer() { # PKI TRUST-DOMAIN
+  @name@ pki create intermediate --pki-root "$1" --trust-domain "$2" --derive-key
+}
+
+is_root() { is_same "$1/certs/intermediate-ca.chain.pem" $root/certs/root-ca.chain.pem; }
+
+# Charts before 0.8.0 signed with the root key. The certificates that it has issued stay valid.
+stop_signing_with_root() { # TRUST-DOMAIN
+  if is_root $signer.old; then
+    # A start was interrupted.
+    rm -rf $signer
+    mv $signer.old $signer
+  fi
+  rm -rf pki.new
+  is_root $signer || return 0
+  mkdir pki.new
+  if [ -n "$given" ] && [ -f "$given/signer.key" ]; then
+    authority pki.new/intermediate-ca signer
+  else
+    cp -R $root pki.new
+    derive_signer pki.new "$1" || { rm -r pki.new; return 0; }
+  fi
+  @name@ pki rotate --pki-root pki --from pki.new/intermediate-ca >/dev/null
+  rm -rf authority
+  mv $signer.old pki.new/former
+  rm -r pki.new
+  echo "start-node: this controller now signs with an intermediate CA instead of the root CA"
 }
 
 # Further controllers need these files. All sign with the same key, because some applications present their certificate without its authority.
@@ -102,11 +148,11 @@ first_controller() {
   if [ -n "$given" ]; then
     [ ! -f "$given/domain" ] || domain=$(cat "$given/domain")
     authority $root tls
+    link_root_key
     if [ -f "$given/signer.key" ]; then
       authority $signer signer
     elif [ ! -f $signer/certs/intermediate-ca.chain.pem ]; then
-      # Each controller has the root's key anyway.
-      authority $signer tls
+      derive_signer pki "$domain" || authority $signer tls
     fi
   elif [ $name != ctrl1 ]; then
     echo "start-node: $name needs the network's CA: copy the 'authority' folder from the volume of the first controller" >&2
@@ -161,11 +207,26 @@ serve_metrics() {
   [ -z "$metrics" ] || sed -i "s/^web:.*/&\n  - { name: container-metrics, bindPoints: [ { interface: \"0.0.0.0:$metrics\", address: \"localhost:$metrics\" } ], apis: [ { binding: metrics } ] } # ZITI_PEKKO_METRICS/" controller.yml
 }
 
-add_settings() { # FILE
+# What the variables say of the controller's own routers, and what suits its volume.
+controller_settings() {
+  if [ -n "${ZITI_PEKKO_TRUSTED:-}" ]; then
+    [ -n "${ZITI_PEKKO_ROUTER_TOKEN:-}" ] || [ -s router-token ] || cat /proc/sys/kernel/random/uuid /proc/sys/kernel/random/uuid | sed 'N;s/[\n-]//g' >router-token
+    echo "ownRouters: {tokenFile: \"${ZITI_PEKKO_ROUTER_TOKEN:-router-token}\", names: [\"$(echo "$ZITI_PEKKO_TRUSTED" | sed 's/,/", "/g')\"]}"
+  fi
+  # Seven backups hold the history too, and the next one needs room for two more copies.
+  mebibytes=$(($(stat -f -c '%b * %S' .) / 8 / 1048576))
+  if [ $mebibytes -ge 16 ] && [ $mebibytes -lt 1024 ] \
+    && [ -z "$({ sed "/^# ZITI_PEKKO_SETTINGS begin\$/,/^# ZITI_PEKKO_SETTINGS end\$/d" controller.yml; echo "${ZITI_PEKKO_SETTINGS:-}"; } | sed -n '/^history:/p')" ]; then
+    echo "history: {maxSize: ${mebibytes}MiB}"
+  fi
+}
+
+add_settings() { # FILE [LINES]
+  lines=$(printf '%s\n' ${2:+"$2"} ${ZITI_PEKKO_SETTINGS:+"$ZITI_PEKKO_SETTINGS"})
   # Releases before 0.7.0 marked each line, which changed a value of several lines.
   sed -i -e '/^# ZITI_PEKKO_SETTINGS begin$/,/^# ZITI_PEKKO_SETTINGS end$/d' -e '/ # ZITI_PEKKO_SETTINGS$/d' "$1"
   # A pasted file may begin with ---, after which the node would read nothing.
-  [ -z "${ZITI_PEKKO_SETTINGS:-}" ] || printf '# ZITI_PEKKO_SETTINGS begin\n%s\n# ZITI_PEKKO_SETTINGS end\n' "$ZITI_PEKKO_SETTINGS" \
+  [ -z "$lines" ] || printf '# ZITI_PEKKO_SETTINGS begin\n%s\n# ZITI_PEKKO_SETTINGS end\n' "$lines" \
     | sed -E '/^(---|\.\.\.)[[:space:]]*$/d' >>"$1"
 }
 
@@ -185,33 +246,54 @@ controller() {
     fi
   else
     old=$(sed 's/ .*//' controller.made)
-    # The first images wrote no address.
+    # The first images wrote no address, nor does a restore.
     [ -n "$old" ] || old=$(sed -n 's/^ *advertiseAddress: tls://p' controller.yml)
-    share_authority "$(domain_of "$old")"
+    domain=
+    [ ! -f $name-data/network ] || domain=$(sed -n 's/^trust-domain=//p' $name-data/network)
+    domain=${domain:-${ZITI_PEKKO_DOMAIN:-$(domain_of "$old")}}
+    link_root_key
+    stop_signing_with_root "$domain"
+    share_authority "$domain"
     # Images before 0.8.0 wrote another name for this key.
     sed -i '/^  pekko: {/s/, others: /, peers: /' controller.yml
     [ "$(cat controller.made)" = "$made" ] || move_controller "$old"
   fi
   serve_metrics
-  add_settings controller.yml
+  add_settings controller.yml "$(controller_settings)"
   exec @name@ controller run controller.yml
+}
+
+# What a restore replaces.
+move_network() { # FROM TO
+  for each in "$1"/ctrl*-data "$1/pki" "$1/authority" "$1/external" "$1/controller.made" "$1/controller.yml"; do
+    [ ! -e "$each" ] || mv "$each" "$2"
+  done
+}
+
+restore() { # BACKUP [OPTION...]
+  [ ! -e old ] || { echo "start-node: the folder 'old' is left from an earlier restore: rename or delete it" >&2; exit 1; }
+  former=
+  if [ -f controller.yml ]; then
+    mkdir old
+    move_network . old
+    former=--former=old
+  fi
+  case " $* " in *' --former'* | *' --without-former '*) former= ;; esac
+  rm -rf restored
+  if ! @name@ controller restore "$@" restored $former; then
+    [ ! -d old ] || { move_network old .; rm -r old; }
+    rm -rf restored
+    exit 1
+  fi
+  sed -i "s#$(pwd -P)/restored/##g" restored/controller.yml
+  : >restored/controller.made
+  move_network restored .
+  rm -r restored
+  echo "start-node: moved the restored files to $(pwd), so leave 'restored/' out of the paths above, and start the container as usual"
 }
 
 # Enrolling writes this file last.
 is_enrolled() { [ -f router/ca ]; }
-
-log_in() {
-  until said=$(@name@ edge login "$ZITI_PEKKO_CONTROLLER" --ca "$ZITI_PEKKO_CA" -u admin <"$ZITI_PEKKO_PASSWORD" 2>&1); do
-    printf '%s\n' "$said" >&2
-    case $said in
-      # Further attempts would lock the administrator out.
-      *INVALID_AUTH*)
-        echo "start-node: $ZITI_PEKKO_PASSWORD does not hold the administrator's password: correct the variable or secret that it comes from, and restart this container. Retrying in a day" >&2
-        sleep 86400 ;;
-      *) sleep 5 ;;
-    esac
-  done
-}
 
 # Nothing for a router beyond the end of the list.
 public_address() {
@@ -223,23 +305,6 @@ public_host() { host_of "$(public_address)" | sed 's/[][]//g'; }
 lacks_public_name() {
   [ -n "$(public_address)" ] || return 1
   case $(sed -n '/^ *\(dns\|ip\): \[/p' router.yml) in *"\"$(public_host)\""*) return 1 ;; esac
-}
-
-new_token() {
-  # The controller is near, but Docker may have handed a proxy to this container.
-  unset HTTPS_PROXY https_proxy
-  export ZITI_CONFIG_DIR=/tmp/login
-  log_in
-  if is_enrolled; then
-    # Only an enrollment puts a new name into the certificate. The router keeps its id and its attributes.
-    rm -f router.jwt
-    @name@ edge re-enroll edge-router "$ZITI_PEKKO_ROUTER" -o router.jwt
-    rm router/ca
-  else
-    @name@ edge delete edge-router "$ZITI_PEKKO_ROUTER"
-    @name@ edge create edge-router "$ZITI_PEKKO_ROUTER" -a public -o router.jwt
-  fi
-  @name@ edge logout
 }
 
 first_router() {
@@ -267,6 +332,24 @@ advertise_public_address() {
   echo "$public" >router.public
 }
 
+# Only an enrollment puts a new name into the certificate, and marks the router as trusted. It keeps its id and its attributes.
+enroll() {
+  if [ -z "${ZITI_PEKKO_ROUTER_TOKEN:-}" ]; then
+    if is_enrolled && ! lacks_public_name; then return 0; fi
+    echo "start-node: ZITI_PEKKO_ROUTER_TOKEN is not set: use the chart or the Compose file of this release" >&2
+    exit 2
+  fi
+  [ -f router.yml ] || first_router
+  ! lacks_public_name || rm -f router.own
+  [ ! -f router.own ] || ! is_enrolled || return 0
+  advertise_public_address
+  rm -f router.own router.jwt router/ca router/key
+  # The controller is near, but Docker may have handed a proxy to this container.
+  unset HTTPS_PROXY https_proxy
+  until @name@ router enroll router.yml --own "$ZITI_PEKKO_ROUTER" --jwt "$ZITI_PEKKO_ROUTER_TOKEN" --ca "$ZITI_PEKKO_CA" >/dev/null; do sleep 5; done
+  echo "$ZITI_PEKKO_ROUTER" >router.own
+}
+
 router() {
   if [ ! -f router.yml ]; then
     first_router
@@ -284,6 +367,7 @@ router() {
 case $node in
   controller) controller ;;
   router) router ;;
-  token) if ! is_enrolled || lacks_public_name; then new_token; fi ;;
-  *) echo "start-node: unknown node '$node' (there are: controller, router, token)" >&2; exit 2 ;;
+  token) enroll ;;
+  restore) shift; restore "$@" ;;
+  *) echo "start-node: unknown node '$node' (there are: controller, router, token, restore)" >&2; exit 2 ;;
 esac

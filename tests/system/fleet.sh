@@ -164,7 +164,7 @@ since=$(now)
 kill_node net1
 await_members 5 2 3
 before=$(disconnects)
-await "its removal" admin 2 ops cluster remove ctrl1
+await "its removal" admin 2 ops cluster remove ctrl1 --yes
 admin 2 edge delete edge-router router1
 join 4
 await_members 7 2 3 4

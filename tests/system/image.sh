@@ -79,6 +79,7 @@ if unshare --mount true 2>/dev/null; then
   inside tar cz c1 | tar tz >"$work/log.copied"
   grep -q c1/ctrl1-data/network "$work/log.copied"
   say "image: three controllers found each other, and their data can be copied"
+  . tests/system/image/nodes.sh
 else
   without "a start from the image: no mount namespace can be made here"
 fi

@@ -108,7 +108,7 @@ for n in 1 2 3; do
   fi
   on laptop "ziti-pekko up https://net.example.com --enroll-only --home person$n" </dev/null
   [ "$(on laptop "$scim" | jq .totalResults)" = 1 ]
-  [ $n = 2 ] || expect net$next "ziti-pekko ops cluster remove $id" 'loses the connections and logins'
+  [ $n = 2 ] || expect net$next "ziti-pekko ops cluster remove $id --yes" 'loses the connections and logins'
   on net$next "ziti-pekko edge delete edge-router router${id#ctrl}; ziti-pekko edge delete identity $id-admin; ziti-pekko invite after$n >/dev/null"
   await "the connection" echoes "$(tail -n 1 traffic.log)"
   rm -r net$n/home

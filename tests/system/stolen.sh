@@ -106,6 +106,7 @@ remember 1
 end 1 KILL
 on net1 'rm -r home; ziti-pekko controller restore backup.zip home'
 server 1
+on net1 'ziti-pekko ops confirm-restore --yes'
 on net1 "ziti-pekko pki revoke-public $work/${names[0]}.old"
 [ "$(state "${names[0]}.old") $(state "${names[1]}.old")" = 'Revoked Valid' ]
 if on net1 "ziti-pekko pki revoke-public $work/pebble.pem"; then fail "a certificate of another CA counts as revoked"; fi

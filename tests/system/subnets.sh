@@ -126,6 +126,7 @@ mv "${archives[1]}" latest.zip.age
 rm -r server/net server/.config
 admin "controller restore $work/latest.zip.age new --decrypt-with $work/backup.key"
 server new
+on server 'ziti-pekko ops confirm-restore --yes'
 await "a client of the new server" reaches bob $wiki
 expect server 'ziti-pekko history --destination 192.168.50.10' 'ann .* to 192.168.50.10:5432'
 say "the team has only what it uses"

@@ -116,6 +116,7 @@ program='/opt/other place/bin/ziti-pekko'
 inside "$program" controller restore backup.zip '/srv/my net'
 says 'The server is running in /srv/my net.' "$program" server --service --home '/srv/my net'
 says laptop "$program" list identities
+says 'serves everybody again' "$program" ops confirm-restore --yes
 has_no_file_of_root '/srv/my net'
 
 say "the client's Debian package, and the full one in its place"

@@ -9,6 +9,7 @@ import { actions } from './form.js';
 import { people } from './people.js';
 import { own } from './preview.js';
 import { pendingRequests } from './requests.js';
+import { unconfirmedRestores } from './restore.js';
 import { warnings } from './server.js';
 import { services } from './services.js';
 import { table } from './views.js';
@@ -165,6 +166,7 @@ export function overview() {
       row.services.total > 0 ? el('span', { class: 'some' }, 'Down with it:', linked('service', row.services)) : '')],
   ];
   return [
+    unconfirmedRestores(),
     { element: router },
     warnings(),
     guide(),

@@ -18,6 +18,7 @@ import { overview } from './overview.js';
 import { groups, oneGroup, onePerson, people } from './people.js';
 import { policies } from './policies.js';
 import { pendingRequests } from './requests.js';
+import { confirmRestore } from './restore.js';
 import { renameMachine, retireMachine } from './retire.js';
 import { revoke } from './revoke.js';
 import { oneService, services } from './services.js';
@@ -84,6 +85,7 @@ export function page(name, parameters) {
     case 'approve': case 'deny': return decide(name, id);
     case 'approve-person': return approvePerson(who, title);
     case 'revoke': case 'restore': return revoke(who, name === 'restore', title);
+    case 'confirm-restore': return confirmRestore();
     case 'refusals': return { title: 'Refusals', tab: name, parts: [question(), refusals(), { element: el('p', {}, link('The refusals at all controllers, with those of company logins', 'activity', { result: 'refused,failed' })) }] };
     case 'explain': return { title: 'Explain', tab: 'refusals', parts: [question(identity, service), ...(identity ? [answer(identity, service)] : [])] };
     case 'network': return { title: 'Routers and controllers', tab: 'network', parts: network() };

@@ -11,6 +11,10 @@
 {{ .Values.secret | default (include "name" .) }}
 {{- end }}
 
+{{- define "routerSecret" -}}
+{{ .Values.router.tokenSecret | default (printf "%s-routers" (include "name" .)) }}
+{{- end }}
+
 {{- define "labels" -}}
 app.kubernetes.io/name: {{ .Chart.Name }}
 app.kubernetes.io/instance: {{ .Release.Name }}

@@ -130,6 +130,8 @@ spec:
             - { name: ZITI_PEKKO_DOMAIN, value: {{ $name }}-controller.{{ .Release.Namespace }}.svc }
             - { name: ZITI_PEKKO_AUTHORITY, value: /run/authority }
             - { name: ZITI_PEKKO_PASSWORD, value: /run/authority/password }
+            - { name: ZITI_PEKKO_TRUSTED, value: "{{ $name }}-router-*" }
+            - { name: ZITI_PEKKO_ROUTER_TOKEN, value: /run/routers/token }
             - { name: ZITI_PEKKO_HEAP, value: {{ .Values.controller.heap | quote }} }
             {{- if .Values.controller.authorities }}
             - { name: SSL_CERT_FILE, value: /run/authorities/ca.crt }
@@ -155,6 +157,7 @@ spec:
           volumeMounts:
             - { name: data, mountPath: /var/lib/{{ .Chart.Name }} }
             - { name: authority, mountPath: /run/authority, readOnly: true }
+            - { name: routers, mountPath: /run/routers, readOnly: true }
             - { name: tmp, mountPath: /tmp }
             {{- if .Values.controller.authorities }}
             - { name: authorities, mountPath: /run/authorities, readOnly: true }
@@ -164,6 +167,7 @@ spec:
             {{- end }}
       volumes:
         - { name: authority, secret: { secretName: {{ include "secret" . }} } }
+        - { name: routers, secret: { secretName: {{ include "routerSecret" . }} } }
         - { name: tmp, emptyDir: {} }
         {{- with .Values.controller.authorities }}
         - { name: authorities, configMap: { name: {{ . }} } }

@@ -77,15 +77,16 @@ spec:
       # A router drains for up to 8 s after SIGTERM.
       terminationGracePeriodSeconds: 30
       initContainers:
-        # Hands the router its enrollment token, and ends. So the router never sees the administrator's password.
+        # Enrolls the router, and ends. So the router never sees the token, with which a thief could enroll another one.
         - name: token
           {{- include "image" . | nindent 10 }}
           command: [ start-node, token ]
           env:
             - { name: ZITI_PEKKO_ROUTER, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
+            - { name: ZITI_PEKKO_ADDRESS, value: "$(ZITI_PEKKO_ROUTER).{{ $name }}-router.{{ .Release.Namespace }}.svc:3022" }
             - { name: ZITI_PEKKO_CONTROLLER, value: "{{ $name }}-controller-0-cluster.{{ .Release.Namespace }}.svc:1280" }
             - { name: ZITI_PEKKO_CA, value: /run/authority/tls.crt }
-            - { name: ZITI_PEKKO_PASSWORD, value: /run/authority/password }
+            - { name: ZITI_PEKKO_ROUTER_TOKEN, value: /run/routers/token }
             {{- with $public }}
             - { name: ZITI_PEKKO_PUBLIC, value: {{ join "," . | quote }} }
             {{- end }}
@@ -93,6 +94,7 @@ spec:
           volumeMounts:
             - { name: data, mountPath: /var/lib/{{ .Chart.Name }} }
             - { name: authority, mountPath: /run/authority, readOnly: true }
+            - { name: routers, mountPath: /run/routers, readOnly: true }
             - { name: tmp, mountPath: /tmp }
       containers:
         - name: router
@@ -126,8 +128,9 @@ spec:
         - name: authority
           secret:
             secretName: {{ include "secret" . }}
-            # The key of the authority stays with the controller.
-            items: [ { key: tls.crt, path: tls.crt }, { key: password, path: password } ]
+            # The key of the authority and the password stay with the controller.
+            items: [ { key: tls.crt, path: tls.crt } ]
+        - { name: routers, secret: { secretName: {{ include "routerSecret" . }} } }
         - { name: tmp, emptyDir: {} }
   volumeClaimTemplates:
     - metadata: { name: data }

@@ -19,6 +19,9 @@ data:
   {{- if $kept }}
   {{- toYaml $kept.data | nindent 2 }}
   {{- else }}
+  {{- if and .Values.password (lt (len .Values.password) 15) }}
+  {{- fail (printf "password has %d characters (expected: at least 15, or none for a generated one)" (len .Values.password)) }}
+  {{- end }}
   {{- $authority := genCAWithKey $name 3650 (genPrivateKey "ecdsa") }}
   tls.crt: {{ $authority.Cert | b64enc }}
   tls.key: {{ $authority.Key | b64enc }}

@@ -88,6 +88,8 @@ interface ManagementRoutes {
   'GET public-url': [Api.PublicUrl];
   'GET direct-paths': [Api.DirectPaths];
   'GET trusted-routers': [Api.TrustedRouters];
+  'GET unconfirmed-restores': [Api.Restore[]];
+  [route: `POST unconfirmed-restores/${string}/confirm`]: [unknown, Empty];
   'GET downloads': [Api.Downloads];
   'GET sso/providers': [(Required<Api.PublicSigner> & { network: string })[]];
   'GET controllers?limit=500': [Api.Controller[]];

@@ -23,6 +23,15 @@ has 'port: 443, targetPort: apis'
 has 'name: apis, containerPort: 1280'
 for absent in authorities METRICS PodMonitor LoadBalancer successThreshold SETTINGS /run/public; do has_times 0 $absent; done
 has_times 2 'podManagementPolicy: Parallel'
+# Only the controller gets the password, and the routers' own containers get no token.
+has_times 1 /password
+has_times 2 'mountPath: /run/routers,'
+has_times 2 'secretName: net-ziti-pekko-routers'
+has_times 1 'kind: Secret'
+with --set router.tokenSecret=mine
+has_times 2 'secretName: mine'
+has_times 0 'kind: Secret'
+refuses 'at least 15' --set secret=,password=too-short --api-versions authorization.k8s.io/v1/SelfSubjectAccessReview
 
 with --set controller.authorities=kube-root-ca.crt
 has 'SSL_CERT_FILE, value: /run/authorities/ca.crt'

@@ -118,7 +118,7 @@ say "Helm: the last release's chart runs a network of its own, whose token is re
 mkdir former
 git -C "$root" archive "$(last_release):packaging/chart" | tar -x -C former
 sed -i "s/@name@/ziti-pekko/; s/@image@/ziti-pekko/; s/@about@/former/; s/@version@/$version/" former/{Chart,values}.yaml
-helm install own ./former --set router.replicas=1 --set-json "controller.env=[{\"name\": \"ZITI_PEKKO_JAVA_OPTS\", \"value\": \"$quick_start\"}]" --wait
+helm install own ./former --set router.replicas=0 --set-json "controller.env=[{\"name\": \"ZITI_PEKKO_JAVA_OPTS\", \"value\": \"$quick_start\"}]" --wait
 # shellcheck disable=SC2016 # The pod's shell expands it.
 kubectl exec own-ziti-pekko-controller-0 -- sh -ec 'ziti-pekko edge login localhost:1280 --ca /run/authority/tls.crt -u admin -p "$(cat /run/authority/password)" >&2
   ziti-pekko invite inside' >inside.token
@@ -126,10 +126,11 @@ helm install wrong "$chart" -f values.yaml --set-file join.token=inside.token
 await "the token is refused" says 'net.example.com is another one' kubectl logs wrong-ziti-pekko-tunneler-0 -c enroll
 helm uninstall wrong
 
-say "Helm: this chart upgrades that release, and adds a tunneler"
+say "Helm: this chart upgrades that release, and adds a router and a tunneler"
 says 'runs a network of its own' helm upgrade own "$chart" --reuse-values --set-file join.token=token
 kubectl create secret generic inside --from-file=token=inside.token
-helm upgrade own "$chart" --reuse-values --set tunneler.replicas=1,tunneler.tokenSecret=inside --wait
+helm upgrade own "$chart" --reuse-values --set router.replicas=1,tunneler.replicas=1,tunneler.tokenSecret=inside --wait
+says own-ziti-pekko-router-0 kubectl exec own-ziti-pekko-controller-0 -- ziti-pekko trusted-routers
 helm uninstall own k8s --wait
 
 say "Helm: a pod joins by a rule, without a token or a volume"
@@ -156,7 +157,7 @@ compose restart
 await "a daily backup" compgen -G 'backups/*.zip'
 
 say "Compose: a backup by hand restores the network, also into a new volume"
-ziti controller backup /var/lib/ziti-pekko-server /backups/backup.zip --with-history
+ziti controller backup /var/lib/ziti-pekko-server /backups/backup.zip
 age-keygen -o backup.key
 ziti controller backup /var/lib/ziti-pekko-server /backups/backup.age --encrypt-to "$(age-keygen -y backup.key)"
 ziti unexpose shop
@@ -171,6 +172,7 @@ says 'not empty|exists' move_home
 compose down --volumes
 compose run --rm -T server controller restore /backups/backup.age ziti-pekko-server --decrypt-with /dev/stdin <backup.key
 compose up --wait
+says 'serves everybody again' ziti ops confirm-restore --yes
 says shop ziti list services
 await "the laptop reaches the shop" reaches_shop
 
@@ -181,7 +183,7 @@ mkdir certs
 self_signed certs/own net.example.com
 chown -R 10001 certs
 sed -i 's/HOST=ziti/HOST=new/' ziti/.env
-override "volumes: [ $volumes, \"../certs:/certs:ro\" ]" 'command: >-' '  server --address new.example.com:443 --router-port 443 --hardened' \
+override "volumes: [ $volumes, \"../certs:/certs:ro\" ]" 'command: >-' '  server --address new.example.com:443 --router-port 443' \
   '  --new-name new.example.com --public-name net.example.com --public-cert /certs/own.pem --public-key /certs/own.key'
 compose up --wait
 public_ca=$work/certs/own.pem

@@ -30,30 +30,13 @@ class StartNodeTest {
         Path script = Path.of("../packaging/image/start-node.sh");
         program("start-node", Files.readString(script).replace("@name@", "ziti-pekko"));
         program("sleep", "#!/bin/sh\necho \"sleep $1\" >>calls\n");
-        Files.writeString(folder.resolve("password"), "secret");
+        program("stat", "#!/bin/sh\necho '26214400 * 4096'\n");
+        Files.writeString(folder.resolve("password"), "a-password-of-some-length");
     }
 
     private void program(String name, String text) throws IOException {
         Path file = Files.writeString(folder.resolve(name), text);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
-    }
-
-    /** A program whose first log-in fails with this message. */
-    private void firstLoginFails(String message) throws IOException {
-        program("ziti-pekko", """
-                #!/bin/sh
-                echo "$1 $2" >>calls
-                [ "$2" != login ] || [ -f again ] || { touch again; echo '%s' >&2; exit 1; }
-                """.formatted(message));
-    }
-
-    private void start() throws Exception {
-        start(
-                "token",
-                Map.of(
-                        "ZITI_PEKKO_CONTROLLER", "localhost:1280",
-                        "ZITI_PEKKO_CA", "ca",
-                        "ZITI_PEKKO_ROUTER", "r1"));
     }
 
     private void start(String node, Map<String, String> variables) throws Exception {
@@ -91,23 +74,53 @@ class StartNodeTest {
         return Files.readAllLines(folder.resolve("calls"));
     }
 
+    private static final Map<String, String> ENROLLING = Map.of(
+            "ZITI_PEKKO_ADDRESS", "inside:3022",
+            "ZITI_PEKKO_CONTROLLER", "c:1280",
+            "ZITI_PEKKO_CA", "ca",
+            "ZITI_PEKKO_ROUTER", "net-router-1",
+            "ZITI_PEKKO_ROUTER_TOKEN", "token");
+
+    private static final String ENROLL = "router enroll router.yml --own net-router-1 --jwt token --ca ca";
+
     @Test
-    void aWrongPasswordIsNotTriedAgainAtOnceBecauseThatLocksTheAdministratorOut() throws Exception {
-        firstLoginFails("login failed: wrong username or password (POST ctrl/authenticate: HTTP 401 INVALID_AUTH)");
+    void aRouterOfAnEarlierImageEnrollsOnceWithANewKeyAndWaitsForItsController() throws Exception {
+        program("ziti-pekko", """
+                #!/bin/sh
+                echo "$*" >>calls
+                [ -f again ] || { touch again; exit 1; }
+                touch router/ca
+                """);
+        Files.createDirectories(folder.resolve("router"));
+        for (String file : List.of("router.yml", "router/ca", "router/key")) {
+            Files.createFile(folder.resolve(file));
+        }
 
-        start();
+        start("token", ENROLLING);
+        start("token", ENROLLING);
 
-        assertThat(Files.readAllLines(folder.resolve("calls"))).startsWith("edge login", "sleep 86400", "edge login");
+        assertThat(calls()).containsExactly(ENROLL, "sleep 5", ENROLL);
+        assertThat(folder.resolve("router/key")).doesNotExist();
     }
 
     @Test
-    void aControllerThatStartsLaterIsSoonAskedAgain() throws Exception {
-        firstLoginFails("cannot reach the controller");
+    void aControllerKeepsTheTokenOfItsRoutersAndFitsItsHistoryToASmallVolume() throws Exception {
+        controllerProgram();
+        program("stat", "#!/bin/sh\necho '524288 * 4096'\n");
+        smallestFile("ctrl1", "a.example:1280");
+        Map<String, String> variables = new HashMap<>(Map.of("ZITI_PEKKO_ADDRESS", "a.example:1280", "ZITI_PEKKO_TRUSTED", "r1,net-router-*"));
+        start("controller", variables);
+        String token = Files.readString(folder.resolve("router-token"));
 
-        start();
+        start("controller", variables);
+        assertThat(folder.resolve("router-token")).hasContent(token).content().matches("\\p{XDigit}{64}\n");
+        assertThat(controllerFile())
+                .containsOnlyOnce("ownRouters: {tokenFile: \"router-token\", names: [\"r1\", \"net-router-*\"]}\n")
+                .containsOnlyOnce("history: {maxSize: 256MiB}\n");
 
-        assertThat(Files.readAllLines(folder.resolve("calls")))
-                .containsExactly("edge login", "sleep 5", "edge login", "edge delete", "edge create", "edge logout");
+        variables.put("ZITI_PEKKO_SETTINGS", "history: {maxSize: 1GiB}");
+        start("controller", variables);
+        assertThat(controllerFile()).containsOnlyOnce("history:").contains("1GiB");
     }
 
     /** The chain of a certificate is written last. */
@@ -319,12 +332,8 @@ class StartNodeTest {
         Files.createDirectories(folder.resolve("router"));
         Files.writeString(folder.resolve("router/ca"), "");
         Files.writeString(folder.resolve("calls"), "");
-        Map<String, String> variables = new HashMap<>(Map.of(
-                "ZITI_PEKKO_ADDRESS", "inside:3022",
-                "ZITI_PEKKO_CONTROLLER", "c:1280",
-                "ZITI_PEKKO_CA", "ca",
-                "ZITI_PEKKO_ROUTER", "net-router-1",
-                "ZITI_PEKKO_PUBLIC", publicAddresses));
+        Map<String, String> variables = new HashMap<>(ENROLLING);
+variables.put("ZITI_PEKKO_PUBLIC", publicAddresses);
         start("token", variables);
         start("router", variables);
         return Files.readString(folder.resolve("router.yml"));
@@ -333,7 +342,6 @@ class StartNodeTest {
     @Test
     void aRouterEnrollsAgainOnlyForAPublicNameThatItsCertificateLacks() throws Exception {
         controllerProgram();
-        String reEnroll = "edge re-enroll edge-router net-router-1 -o router.jwt";
         Files.writeString(
                 folder.resolve("router.yml"),
                 MinimalConfigs.router(
@@ -347,17 +355,17 @@ class StartNodeTest {
                         "advertise: \"r1.example:443\"\n",
                         "advertise: tls:inside:3022\n",
                         "dns: [\"r1.example\", \"inside\"]\n");
-        assertThat(calls()).contains(reEnroll).noneMatch(call -> call.startsWith("edge delete"));
+        assertThat(calls()).contains(ENROLL);
         assertThat(folder.resolve("router/ca")).doesNotExist();
 
         assertThat(startRouterWith("r0.example:443,r1.example:8443")).contains("advertise: \"r1.example:8443\"\n");
-        assertThat(calls()).doesNotContain(reEnroll);
+        assertThat(calls()).doesNotContain(ENROLL);
 
         assertThat(startRouterWith("r0.example:443,[fd00::1]:443"))
                 .contains("advertise: \"[fd00::1]:443\"\n", "      ip: [\"fd00::1\"]\n");
-        assertThat(calls()).contains(reEnroll);
+        assertThat(calls()).contains(ENROLL);
 
         assertThat(startRouterWith("r0.example:443")).contains("advertise: \"inside:3022\"\n");
-        assertThat(calls()).doesNotContain(reEnroll);
+        assertThat(calls()).doesNotContain(ENROLL);
     }
 }

@@ -56,7 +56,7 @@ import java.util.concurrent.CompletionStage;
 final class DeviceKeys {
     private static final Duration RENEWED_BEFORE_END = Duration.ofDays(30);
     private static final int SECRET_BYTES = 32;
-    private static final ECParameterSpec CURVE = ((ECPublicKey) KeyPairs.p256().getPublic()).getParams();
+
 
     /** @param cert the chain, like the key in the form of an identity file */
     record Credential(AuthenticatorId id, String cert, String key, X509Certificate ca) {
@@ -146,16 +146,7 @@ final class DeviceKeys {
                 signer.certificate());
     }
 
-    /** Twice the curve's bits, so that the remainder has no bias (FIPS 186-5 appendix A.2.1). */
     private KeyPair keys(AuthenticatorId id) {
-        try {
-            BigInteger random =
-                    new BigInteger(1, KeyDerivation.extract(secret, id.value().getBytes(StandardCharsets.UTF_8)));
-            BigInteger scalar =
-                    random.mod(CURVE.getOrder().subtract(BigInteger.ONE)).add(BigInteger.ONE);
-            return KeyPairs.of(KeyFactory.getInstance("EC").generatePrivate(new ECPrivateKeySpec(scalar, CURVE)));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JDK cannot make a P-256 key", e);
-        }
+        return KeyPairs.derivedP256(secret, id.value().getBytes(StandardCharsets.UTF_8));
     }
 }

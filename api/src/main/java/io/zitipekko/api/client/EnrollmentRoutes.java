@@ -1,5 +1,8 @@
 package io.zitipekko.api.client;
 
+import io.zitipekko.api.http.RestoreGate;
+
+
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.enrollment.Enrollments;
@@ -70,6 +73,14 @@ final class EnrollmentRoutes {
     /** @param expected the method that the request names; empty if the token decides */
     private CompletionStage<ApiResponse> enroll(RequestContext request, String expected) {
         EnrollBody body = body(request);
+        String token = request.parameter("token").orElse(text(body.token()));
+        // This token is in a file of the operator, so no backup brings an old one back.
+        if (expected.equals(Enrollments.METHOD_OWN_ROUTER)) {
+            return enrollments()
+                    .enrollOwnRouter(token, text(body.name()), text(body.certCsr()), text(body.serverCertCsr()), request.source())
+                    .thenApply(EnrollmentRoutes::answer);
+        }
+        RestoreGate.checkEnrollment(expected.equals(CA) || expected.equals(TOKEN) ? "" : token, context.view());
         if (expected.equals(CA)) {
             return enrollments()
                     .enrollCa(request.peer().certificates(), body.name(), request.source())
@@ -83,7 +94,6 @@ final class EnrollmentRoutes {
                     new TokenEnrollments.Request(
                             text(body.clientCsr()), request.parameter("name").orElse(""), own, request.source()));
         }
-        String token = request.parameter("token").orElse(text(body.token()));
         String method = enrollments().methodOf(token, expected);
         return switch (method) {
             case Enrollments.METHOD_OTT ->

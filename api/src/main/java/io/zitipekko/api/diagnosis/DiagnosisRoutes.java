@@ -1,5 +1,9 @@
 package io.zitipekko.api.diagnosis;
 
+import io.zitipekko.bodies.RestoreBody;
+import io.zitipekko.api.management.RestoreRoutes;
+
+
 import io.zitipekko.actors.controller.diagnosis.Answer;
 import io.zitipekko.actors.controller.diagnosis.DeviceVerdict;
 import io.zitipekko.actors.controller.diagnosis.Diagnosis;
@@ -261,14 +265,16 @@ public final class DiagnosisRoutes {
 
     private ApiResponse status(HealthBody health) {
         String noDirectPaths = DirectRule.refusal(context.api().model().view()).orElse("");
+        List<RestoreBody> restores = RestoreRoutes.unconfirmed(context.api().model().view());
         return ApiResponse.ok(new StatusBody(
-                health.healthy(),
+                health.healthy() && restores.isEmpty(),
                 health,
                 diagnosis.gaps(),
                 noDirectPaths,
                 diagnosis.backups(),
                 diagnosis.restartsDue(),
-                diagnosis.warnings()));
+                diagnosis.warnings(),
+restores));
     }
 
     private <E extends Entity> E named(

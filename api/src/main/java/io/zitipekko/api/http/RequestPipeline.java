@@ -144,6 +144,7 @@ public final class RequestPipeline {
         RouteTable.Match match = routes.find(method, segments)
                 .orElseThrow(() -> ApiErrors.notFound()
                         .because("UNHANDLED", ApiPaths.notFound(request.getUri().path(), path, routes.claimed())));
+        RestoreGate.check(match.route(), context.model().view());
         Map<String, List<String>> headers = headers(request);
         boolean mustBeCurrent = headers.containsKey(StaleHeaders.REQUIRE_CURRENT);
         if (mustBeCurrent) {

@@ -150,6 +150,7 @@ public final class ManagementApi {
         new UnconfirmedRouters(context).addTo(routes);
         new DirectPathRoutes(context).addTo(routes);
         new TrustedRouterRoutes(context).addTo(routes);
+        new RestoreRoutes(context).addTo(routes);
         new CompanyRoutes(context).addTo(routes);
         new IdentityActions(context).addTo(routes);
         new PeopleActions(context).addTo(routes);

@@ -100,7 +100,7 @@ final class ArbitraryNamesTest {
         InstantSource clock = InstantSource.fixed(Samples.THEN);
         AuditedModel.publishChanges(model, events, clock);
         HistorySettings settings = new HistorySettings(
-                Optional.of(true),
+                true,
                 folder.resolve(UUID.randomUUID().toString()),
                 HistorySettings.DEFAULT_AGE,
                 HistorySettings.DEFAULT_SIZE);

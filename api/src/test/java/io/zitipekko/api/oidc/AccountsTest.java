@@ -1,5 +1,9 @@
 package io.zitipekko.api.oidc;
 
+import java.time.Instant;
+import io.zitipekko.actors.model.type.Restores;
+
+
 import static io.zitipekko.api.oidc.SsoNetwork.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -88,6 +92,24 @@ final class AccountsTest {
                 .isEmpty();
 
         assertThat(network.administer(alice.token(Purpose.ADMINISTER)).status()).isIn(401, 403);
+    }
+
+    @Test
+    void whileARestoreAwaitsItsConfirmationOnlyAnAdministratorLogsIn() {
+        AccountHolder boss = somebody();
+        boss.setUp(boss.link(boss.request().put("administrator", true)));
+        AccountHolder clerk = somebody();
+        clerk.setUp(clerk.link(clerk.request()));
+        network.world.change(Restores.note("ctrl1", Instant.EPOCH, List.of("a reason"), view(), Instant.now()));
+        try {
+            assertThat(refusal(network.administer(boss.token(Purpose.ADMINISTER)))).isEmpty();
+
+            assertThat(body(clerk.join(KeyPairs.p256()))).contains(Restores.WAITING);
+            assertThat(body(network.openPortal(clerk.token(Purpose.PORTAL)))).contains(Restores.WAITING);
+        } finally {
+            assertThat(refusal(network.administer("POST", "unconfirmed-restores/restore-0/confirm", Json.object()))).isEmpty();
+        }
+        assertThat(refusal(clerk.join(KeyPairs.p256()))).isEmpty();
     }
 
     @Test

@@ -36,7 +36,7 @@ final class RecordCost implements AutoCloseable {
 
     RecordCost(Path folder, long maxSize) {
         history = RecordedHistory.start(
-                new HistorySettings(Optional.of(true), folder, HistorySettings.DEFAULT_AGE, maxSize),
+                new HistorySettings(true, folder, HistorySettings.DEFAULT_AGE, maxSize),
                 events,
                 InMemoryModel.create()::view,
                 InstantSource.system());

@@ -32,9 +32,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code ops cluster …}: the controllers of a network, over the API with the saved log-in. */
-@Command(name = "ops", description = "Operate the controller cluster, and verify, export or import a network.")
+@Command(name = "ops", description = "Operate the controller cluster, confirm a restore, and verify, export or import a network.")
 @Subcommands({
     OpsCommand.Cluster.class,
+    ConfirmRestore.class,
     VerifyCommand.class,
     ConfigureConsole.Group.class,
     UnwrapCommand.class,
@@ -179,13 +180,7 @@ public final class OpsCommand {
                             + " instead.\nAfter recovery, never start the other controllers with their current data: they"
                             + " would form a second cluster with the same name. Empty their data directories, then add them"
                             + " again.");
-            if (!yes) {
-                Console console = Invocation.console();
-                String answer = console == null ? null : console.readLine("Continue? Type 'yes': ");
-                if (!"yes".equals(answer)) {
-                    throw new CommandFailure("aborted, nothing changed (without a terminal, confirm with --yes)");
-                }
-            }
+            Confirmation.require(yes);
             ClusterRecovery.run(config);
             Invocation.out()
                     .println("this controller is now the only cluster member: start it, then add the others again");

@@ -24,12 +24,12 @@ final class Removal {
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask for confirmation at a terminal if records will be lost.")
+            description = "Accept that records are lost, if the controller cannot hand them over. Without a terminal, the command fails otherwise.")
     boolean yes;
 
     private boolean warned;
 
-    /** Says what will be lost, and asks at a terminal. Does that once, however often it is called. */
+    /** Says what will be lost, and needs a confirmation. Does that once, however often it is called. */
     void confirm(JsonNode members) {
         String loss = "";
         for (JsonNode listed : members) {
@@ -43,9 +43,6 @@ final class Removal {
         warned = true;
         Invocation.err()
                 .println(TerminalText.line("warning: removing controller '" + member + "' loses " + loss + "."));
-        Console console = Invocation.console();
-        if (!yes && !withoutHistory && console != null && !"yes".equals(console.readLine("Continue? Type 'yes': "))) {
-            throw new CommandFailure("aborted, nothing changed");
-        }
+        Confirmation.require(yes || withoutHistory);
     }
 }

@@ -130,6 +130,7 @@ public record LoginState(Optional<PersonLogin> login, Optional<LoginRefusal> ref
                 "Its address may lead to another network. If the server was reinstalled, run '" + up
                         + "' with its new URL, which ends in #ca=PIN, or with a new token. For a URL without a"
                         + " pin, run '" + forget + "' first" + stop;
+            case RESTORE_UNCONFIRMED -> "A running tunneler then goes on by itself";
             case APPS_FORBIDDEN -> "To join again, " + withUrl;
             case CERTIFICATE_DATES -> "To get a new one, run '" + forget + "'. Then " + again;
         };

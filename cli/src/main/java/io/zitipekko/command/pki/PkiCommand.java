@@ -145,9 +145,20 @@ public final class PkiCommand {
                 description = "Trust domain of the network, without spiffe://.")
         String trustDomain = "";
 
+        @Option(
+                names = "--derive-key",
+                description = "Derive its key from the issuer's, so that this command gives the same key on every machine.")
+        boolean derived;
+
         @Override
         public void run() {
-            where.open().withToken(token.url()).createIntermediate(issuer, name, trustDomain);
+            if (!derived) {
+                where.open().withToken(token.url()).createIntermediate(issuer, name, trustDomain);
+            } else if (token.url().isEmpty()) {
+                where.open().deriveIntermediate(issuer, name, trustDomain);
+            } else {
+                throw new CommandFailure("--key and --derive-key exclude each other: leave one out");
+            }
             Invocation.out().println(where.open().chainFile(name, name));
         }
     }

@@ -1,5 +1,14 @@
 package io.zitipekko.command.run;
 
+import io.zitipekko.node.controller.FormerData;
+import org.jspecify.annotations.Nullable;
+import java.io.PrintStream;
+import io.zitipekko.actors.model.type.people.SsoAdministrators;
+import io.zitipekko.node.controller.StoreComparison;
+import io.zitipekko.command.Table;
+import io.zitipekko.command.TerminalText;
+
+
 import io.zitipekko.actors.controller.raft.folder.NetworkMarker;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
@@ -37,7 +46,7 @@ final class BackupCommands {
 
     @Command(
             name = "backup",
-            description = "Write one archive that restores the network: data, PKI and config files. Safe while the"
+            description = "Write one archive that restores the network: data, history, PKI and config files. Safe while the"
                     + " controller is running.")
     static final class Backup implements Runnable {
         @Parameters(
@@ -61,77 +70,66 @@ final class BackupCommands {
         @HandedOver
         List<String> recipients = List.of();
 
-        @Option(names = "--without-root-key", description = "Leave out the root CA's key, which no node needs.")
+        @Option(names = "--without-root-key", description = "Leave out the root CA's key, which no node needs. An unencrypted archive never has it.")
         boolean withoutRootKey;
 
-        @Option(names = "--with-history", description = "Include this controller's history, which may be large.")
+        /** Every backup has the history. The handbook of 0.7.0 had this option. */
+        @Option(names = "--with-history", hidden = true)
         boolean withHistory;
 
         @Override
         public void run() {
             Path file = Files.isDirectory(source) ? new ServerHome(source).controllerFile() : source;
             ControllerConfig config = ControllerConfigReader.readOnce(file);
+            NetworkBackup backup = ServerHome.backupOf(file);
             if (!recipients.isEmpty() || NetworkRestore.isArchive(target)) {
-                archive(file);
-            } else if (withHistory) {
-                throw new CommandFailure("--with-history needs an archive: choose a name that ends in .zip");
+                archive(backup);
             } else {
-                folder(config.dataDir());
+                folder(backup, config.dataDir());
             }
-            if (!NetworkBackup.hasHistory(config.dataDir())) {
-                if (withHistory) {
-                    Invocation.err().println("warning: this controller has no history, so the backup has none");
-                }
-            } else if (!withHistory) {
-                Invocation.out().println("the history is not in this backup: to include it, add --with-history");
-            } else if (config.cluster().host().isPresent()) {
+            if (config.cluster().host().isPresent()) {
                 Invocation.out()
                         .println("it has the cluster's changes, grants and requests, but only this controller's"
                                 + " connections and logins");
             }
         }
 
-        private void folder(Path data) {
+        private void folder(NetworkBackup backup, Path data) {
+            if (target.toString().endsWith(".age")) {
+                throw new CommandFailure(target + " would not be encrypted: add --encrypt-to");
+            }
             Progress progress = Progress.of("backing up");
             try (progress) {
-                StoreCopy.copy(data, target);
+                backup.copyTo(target);
             }
             Invocation.out()
-                    .println(
-                            "backup written to " + target
-                                    + "; to restore it, stop the controller and put this folder in place of " + data
-                                    + ". In an HA cluster, never restore a single member: add it again with an empty data directory");
+                    .println("backup written to " + target + "; to restore it, stop the controller, rename " + data
+                            + " to end in .old, and put this folder in its place"
+                            + ". In an HA cluster, never restore a single member: add it again with an empty data directory");
             Invocation.err()
                     .println("warning: this folder has only the data, which is useless without the PKI and the config"
                             + " file: for one archive with all three, choose a name that ends in .zip");
-            if (target.toString().endsWith(".age")) {
-                Invocation.err().println("warning: it is not encrypted: add --encrypt-to");
-            }
         }
 
-        private void archive(Path file) {
-            Optional<Recipients> keys =
-                    recipients.isEmpty() ? Optional.empty() : Optional.of(Recipients.of(recipients));
-            NetworkBackup backup = ServerHome.backupOf(file);
-            if (withHistory) {
-                backup.addHistory();
+        private void archive(NetworkBackup backup) {
+            if (withoutRootKey) {
+                backup.leaveOutRootKeys();
             }
-            List<Path> leftOut = withoutRootKey ? backup.leaveOutRootKeys() : List.of();
             Progress progress = Progress.of("backing up");
             try (progress) {
-                backup.writeTo(target, keys);
+                backup.writeTo(target, recipients);
             }
             backup.notes().forEach(note -> Invocation.err().println("warning: " + note));
             Invocation.out()
                     .println("backup written to " + target
-                            + (keys.isPresent()
-                                    ? ". It is encrypted: keep it and the private key on other machines"
-                                    : ". It holds the network's private keys: keep it secret, on another machine, or use"
-                                            + " --encrypt-to"));
-            leftOut.forEach(key -> Invocation.out().println("left out " + key + ": keep a copy offline"));
+                            + (recipients.isEmpty()
+                                    ? ". It holds the network's private keys: keep it secret, on another machine, or use"
+                                            + " --encrypt-to"
+                                    : ". It is encrypted: keep it and the private key on other machines"));
+            backup.leftOut().forEach(key -> Invocation.out().println("left out " + key + ": keep a copy offline"));
             Invocation.out()
                     .println("to restore it: " + command("controller restore", target) + " FOLDER"
-                            + (keys.isPresent() ? " --decrypt-with KEY-FILE" : ""));
+                            + (recipients.isEmpty() ? "" : " --decrypt-with KEY-FILE"));
         }
     }
 
@@ -150,7 +148,8 @@ final class BackupCommands {
 
     @Command(
             name = "restore",
-            description = "Restore a network from an archive of 'controller backup'. Overwrites nothing.")
+            description = "Restore a network from an archive of 'controller backup'. Overwrites nothing. Access that has ended in the"
+ + " former data stays ended. Without that data, the network serves only administrators until one runs 'ops confirm-restore'.")
     static final class Restore implements Runnable {
         @Parameters(index = "0", paramLabel = "BACKUP.zip", description = "The archive.")
         @HandedOver
@@ -162,19 +161,48 @@ final class BackupCommands {
                 description = "New or empty folder. The config files will point at it.")
         Path folder = Path.of("");
 
+        @Option(
+                names = "--former",
+                paramLabel = "PATH",
+                description = "The home or data directory that was in use until now, or a later backup (default: FOLDER.old).")
+        @Nullable
+        Path former;
+
+        @Option(
+                names = "--without-former",
+                description = "Carry nothing over, for example to bring back deleted identities. The restore then needs a confirmation.")
+        boolean withoutFormer;
+
+        @Option(
+                names = "--revoke",
+                paramLabel = "WHO",
+                description = "Revoke this identity or person:NAME before the network serves, such as a former administrator. May be repeated.")
+        List<String> revoked = List.of();
+
         @Mixin
         Decryption decryption = new Decryption();
+
+        private Optional<Path> formerData() {
+            if (withoutFormer && former != null) {
+                throw new CommandFailure("--former and --without-former exclude each other: leave one out");
+            }
+            return Optional.ofNullable(former).or(() -> FormerData.beside(folder)).filter(_ -> !withoutFormer);
+        }
 
         @Override
         public void run() {
             PrivateKeys keys = decryption.keys();
-            Path file = Progress.during("restoring", () -> NetworkRestore.restore(archive, keys, folder));
+            Optional<Path> formerData = formerData();
+            NetworkRestore.Restored restored = Progress.during(
+                    "restoring", () -> NetworkRestore.restore(archive, keys, folder, new NetworkRestore.Former(formerData, revoked)));
+            Path file = restored.controllerFile();
             KnownHomes.add(folder);
-            Invocation.out()
-                    .println("restored to " + folder + ". Access that was revoked since the backup is valid again");
+            Invocation.out().println("restored to " + folder);
+            restored.notes().forEach(note -> Invocation.err().println("warning: " + note));
             try {
                 ControllerConfig config = ControllerConfigReader.readOnce(file);
                 printMissing(config);
+                print(restored.outlook(), formerData);
                 if (config.cluster().host().isPresent()) {
                     Invocation.out()
                             .println("this controller was in an HA cluster: stop all other members for good, then run: "
@@ -206,6 +234,30 @@ final class BackupCommands {
             }
         }
 
+        private static void print(FormerData.Outlook outlook, Optional<Path> formerData) {
+            PrintStream out = Invocation.out();
+            if (!outlook.carried().isEmpty()) {
+                out.println("these are carried over from " + formerData.orElseThrow() + ", so that ended access stays ended:");
+                print(outlook.carried());
+            }
+            List<String> administrators = SsoAdministrators.withOthers(outlook.view());
+            if (administrators.isEmpty()) {
+                Invocation.err().println("warning: the restored network has no enabled administrator: restore with --without-former, or from another backup");
+            }
+            if (!outlook.reasons().isEmpty()) {
+                out.println("the network will serve only administrators, until one runs '" + Launcher.typed() + " ops confirm-restore' or confirms in the dashboard:");
+                outlook.reasons().forEach(reason -> out.println("  " + TerminalText.line(reason)));
+                out.println("its administrators are: " + TerminalText.line(String.join(", ", administrators))
+                        + ". If one must stay out, delete the restored folder, and restore with --revoke NAME");
+            }
+        }
+
+        static void print(List<StoreComparison.Difference> differences) {
+            Table table = new Table("SINCE THEN", "KIND", "ID", "NAME", "FIELDS");
+            differences.forEach(one -> table.add(one.change(), one.kind(), one.id(), one.name(), String.join(", ", one.fields())));
+            table.print(Invocation.out());
+        }
+
         private void printMissing(ControllerConfig config) {
             try {
                 NetworkMarker.timeOfBackup(config.dataDir())
@@ -213,14 +265,13 @@ final class BackupCommands {
                                 time -> Invocation.out()
                                         .println(
                                                 "all changes from " + time.truncatedTo(ChronoUnit.SECONDS)
-                                                        + " until now are missing: revoke again whoever was revoked in that time, and repeat"
-                                                        + " the other changes. If you still have the former data, 'controller compare' lists them"));
+                                                        + " until now are missing. If you still have the former data, 'controller compare' lists them"));
             } catch (IOException e) {
                 Invocation.err().println("warning: the backup's time cannot be read: " + Explanation.of(e));
             }
             Path backups = config.backups().directory();
             if (!backups.startsWith(folder.toAbsolutePath().normalize())
-                    && config.backups().enabled().orElse(true)) {
+                    && config.backups().enabled()) {
                 Invocation.out()
                         .println("its scheduled backups go to " + backups
                                 + ": on a new machine, mount that folder again, and let the controller write there");

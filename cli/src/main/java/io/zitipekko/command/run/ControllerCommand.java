@@ -69,7 +69,7 @@ public final class ControllerCommand {
         @Override
         public Integer call() {
             accepted.apply(LOG::warn);
-            return new ControllerRun(file, UnaryOperator.identity(), () -> CompletableFuture.completedFuture(null))
+            return new ControllerRun(file, () -> CompletableFuture.completedFuture(null))
                     .run(this::ready);
         }
 
@@ -98,8 +98,8 @@ public final class ControllerCommand {
 
     @Command(
             name = "compare",
-            description = "List the entities deleted, changed or created since a backup. A restore would undo these"
-                    + " changes.")
+            description = "List the entities deleted, changed or created since a backup. A restore undoes these"
+                    + " changes, unless they have ended access.")
     static final class Compare implements Runnable {
         @Parameters(
                 index = "0",
@@ -120,12 +120,7 @@ public final class ControllerCommand {
         public void run() {
             PrivateKeys keys = decryption.keys();
             BackupComparison comparison = Progress.during("comparing", () -> BackupComparison.of(backup, folder, keys));
-            Table table = new Table("SINCE THEN", "KIND", "ID", "NAME", "FIELDS");
-            comparison
-                    .differences()
-                    .forEach(one ->
-                            table.add(one.change(), one.kind(), one.id(), one.name(), String.join(", ", one.fields())));
-            table.print(Invocation.out());
+            BackupCommands.Restore.print(comparison.differences());
             Invocation.err().println("Not compared: " + StoreComparison.NOT_COMPARED + ".");
             comparison
                     .doubts()

@@ -27,7 +27,6 @@ public final class ControllerRun {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerRun.class);
 
     private final Path file;
-    private final UnaryOperator<ControllerConfig> defaults;
     private final Supplier<CompletionStage<?>> beforeStop;
     /** The hooks of earlier starts last as long as the process, so they must not hold their controllers. */
     private @Nullable Start latest;
@@ -37,13 +36,9 @@ public final class ControllerRun {
 
     private record Start(CompletableFuture<ControllerNode> node, CompletableFuture<Void> abort) {}
 
-    /**
-     * @param defaults sets what the file leaves open
-     * @param beforeStop stops what would otherwise report the loss of this controller when the process is told to end
-     */
-    public ControllerRun(Path file, UnaryOperator<ControllerConfig> defaults, Supplier<CompletionStage<?>> beforeStop) {
+    /** @param beforeStop stops what would otherwise report the loss of this controller when the process is told to end */
+    public ControllerRun(Path file, Supplier<CompletionStage<?>> beforeStop) {
         this.file = file;
-        this.defaults = defaults;
         this.beforeStop = beforeStop;
     }
 
@@ -56,7 +51,7 @@ public final class ControllerRun {
         HeadStart.ofController(ModelCodec::prepare);
         ConfigText text = ConfigText.of(file);
         while (true) {
-            ControllerConfig config = defaults.apply(ControllerConfigReader.read(text));
+            ControllerConfig config = ControllerConfigReader.read(text);
             config.warnings().forEach(LOG::warn);
             try {
                 ControllerNode started = start(config);

@@ -1,5 +1,12 @@
 package io.zitipekko.command.run;
 
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.transport.text.Explanation;
+import java.io.IOException;
+import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.text.SavedText;
+
+
 import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.command.FullPackage;
 import io.zitipekko.command.Invocation;
@@ -32,6 +39,8 @@ public final class RouterCommand {
             name = "enroll",
             description = "Enroll a router: exchange its enrollment token, or its fleet's, for certificates.")
     public static final class Enroll implements Callable<Integer> {
+        private static final int MAX_FILE_BYTES = 1 << 20;
+
         @Parameters(paramLabel = "CONFIG.yml", description = "Router config file.")
         Path file = Path.of("");
 
@@ -42,10 +51,35 @@ public final class RouterCommand {
                 description = "Enrollment token file.")
         Path jwt = Path.of("");
 
+        @Option(
+                names = "--own",
+                paramLabel = "NAME",
+                description = "Enroll as this one of the controller's ownRouters. The token is then that of ownRouters.tokenFile.")
+        @Nullable
+        String own;
+
+        @Option(names = "--ca", paramLabel = "FILE", description = "With --own: the certificate of the network's root CA.")
+        @Nullable
+        Path ca;
+
+        private String enroll(RouterConfig config) {
+            if (own == null && ca == null) {
+                return RouterEnrollment.enroll(config, TokenFile.read(jwt));
+            }
+            if (own == null || ca == null) {
+                throw new CommandFailure("--own and --ca need each other: pass both, or neither");
+            }
+            try {
+                return RouterEnrollment.enrollOwn(config, own, SavedText.read(jwt, MAX_FILE_BYTES).strip(), Pem.certificates(SavedText.readAscii(ca, MAX_FILE_BYTES)));
+            } catch (IOException e) {
+                throw new CommandFailure(Explanation.of(e), e);
+            }
+        }
+
         @Override
         public Integer call() {
             RouterConfig config = RouterConfigReader.readForEnrollment(file);
-            String id = RouterEnrollment.enroll(config, TokenFile.read(jwt));
+            String id = enroll(config);
             Invocation.out()
                     .println("router " + id + " is enrolled; start it with: " + ProgramName.typed() + " router run "
                             + file);

@@ -118,7 +118,7 @@ final class RunningServer {
         this.home = home;
         this.routerPort = routerPort;
         this.router = new RouterRun(home.routerFile());
-        this.controller = new ControllerRun(home.controllerFile(), ControllerConfig::ofServer, router::stop);
+        this.controller = new ControllerRun(home.controllerFile(), router::stop);
     }
 
     /** Blocks until a node ends or this thread is interrupted. Returns the exit code. */

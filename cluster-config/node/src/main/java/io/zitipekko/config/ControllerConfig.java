@@ -110,22 +110,6 @@ public record ControllerConfig(
         return with(settings.withHistory(history));
     }
 
-    /** With what only {@code server} does unless its file says otherwise. */
-    public ControllerConfig ofServer() {
-        return new ControllerConfig(
-                settings.withHistory(settings.history().onByDefault()),
-                dataDir,
-                web,
-                cluster,
-                events,
-                warnings,
-                openZitiStore,
-                certificates,
-                downloads,
-                backups.onByDefault(),
-                mistakes);
-    }
-
     private ControllerConfig with(ControllerSettings other) {
         return new ControllerConfig(
                 other,

@@ -1,5 +1,8 @@
 package io.zitipekko.config;
 
+import io.zitipekko.config.section.OwnRoutersSection;
+
+
 import io.zitipekko.actors.controller.event.output.EventOutputSettings;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.controller.settings.NetworkTuning;
@@ -180,6 +183,7 @@ public final class ControllerConfigReader {
                 .withTokens(OidcSection.durations(edge, warnings))
                 .withFleet(FleetSection.ofController(root))
                 .withHistory(HistorySection.read(root, dataDir))
+                .withOwnRouters(OwnRoutersSection.read(root))
                 .withMaxStaleness(MaxStaleness.read(root))
                 .withPublicName(PublicSection.read(
                         root,

@@ -1,5 +1,9 @@
 package io.zitipekko.pki;
 
+import java.util.function.Function;
+import java.nio.charset.StandardCharsets;
+
+
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.KeyText;
 import io.zitipekko.transport.identity.SpiffeId;
@@ -15,6 +19,8 @@ import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
 import io.zitipekko.transport.text.SavedText;
+import java.security.interfaces.ECPrivateKey;
+import java.security.interfaces.RSAPrivateKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
@@ -160,6 +166,24 @@ public final class PkiFolder {
      * @throws PkiException when the name exists, or the issuer does not or allows no authority
      */
     public CertificateAuthority createIntermediate(String issuer, String name, String trustDomain) {
+        return createIntermediate(issuer, name, trustDomain, above -> newKeys(above.chain()));
+    }
+
+    /** The same with a key that follows from the issuer's. So controllers that share only the root CA get one intermediate CA. */
+    public CertificateAuthority deriveIntermediate(String issuer, String name, String trustDomain) {
+        return createIntermediate(issuer, name, trustDomain, above -> KeyPairs.derivedP256(secretOf(above.key(), issuer), ("ziti-pekko intermediate CA 1 " + name).getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** The number alone, because the encoding of a key may differ between providers. */
+    private static byte[] secretOf(PrivateKey key, String issuer) {
+        return switch (key) {
+            case ECPrivateKey ec -> ec.getS().toByteArray();
+            case RSAPrivateKey rsa -> rsa.getPrivateExponent().toByteArray();
+            default -> throw new PkiException("no key can be derived from that of CA '" + issuer + "' (expected: an EC or RSA key in a file)");
+        };
+    }
+
+    private CertificateAuthority createIntermediate(String issuer, String name, String trustDomain, Function<CertificateAuthority, KeyPair> keys) {
         requireAbsent(name);
         CertificateAuthority above = authority(issuer, "root");
         int levels = above.levelsBelow();
@@ -170,7 +194,7 @@ public final class PkiFolder {
                     + " config files");
         }
         CertificateAuthority made = above.issueIntermediate(
-                commonName(name), newKeys(above.chain()), trustDomain, Math.min(1, levels - 1), AUTHORITY_VALIDITY);
+                commonName(name), keys.apply(above), trustDomain, Math.min(1, levels - 1), AUTHORITY_VALIDITY);
         store(name, name, made.key());
         store(name, name, made.chain());
         return made;

@@ -1,5 +1,9 @@
 package io.zitipekko.pki;
 
+import java.util.stream.Stream;
+import java.util.function.Supplier;
+
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -33,6 +37,21 @@ class PkiFolderTest {
 
     @TempDir
     Path folder;
+
+    @Test
+    void aDerivedIntermediateHasOneKeyForEachRoot() throws IOException {
+        PkiFolder first = new PkiFolder(folder.resolve("first"));
+        PkiFolder other = new PkiFolder(folder.resolve("other"));
+        Stream.of(first, other).forEach(pki -> pki.createRoot("root-ca", "example.net"));
+        Supplier<X509Certificate> derived = () -> first.deriveIntermediate("root-ca", "signer", "example.net").certificate();
+        X509Certificate once = derived.get();
+        Files.move(folder.resolve("first/signer"), folder.resolve("moved"));
+
+        assertThat(derived.get().getPublicKey())
+                .isEqualTo(once.getPublicKey())
+                .isNotEqualTo(first.authority("root-ca").certificate().getPublicKey())
+                .isNotEqualTo(other.deriveIntermediate("root-ca", "signer", "example.net").certificate().getPublicKey());
+    }
 
     @Test
     void replacesACertificateOnlyWithForceAndKeepsKeyAndNames() throws IOException {

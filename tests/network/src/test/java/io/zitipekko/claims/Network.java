@@ -224,11 +224,20 @@ final class Network implements AutoCloseable {
         run("edge login %s -u %s -p %s -y --no-oidc".formatted(nodes.home().apiUrl(), OPERATOR, OPERATORS_PASSWORD));
     }
 
-    /** Stops the nodes, and starts them with this data directory in place of the controller's. */
-    void restart(Path data) throws IOException {
+    /**
+     * Stops the nodes, and starts them with this data directory in place of the controller's.
+     *
+     * @param withFormer whether the controller's stays beside it
+     */
+    void restart(Path data, boolean withFormer) throws IOException {
         nodes.stopRouter(0);
         nodes.stopController();
-        StoreCopy.delete(dataDirectory());
+        Path former = dataDirectory().resolveSibling(dataDirectory().getFileName() + ".old");
+        StoreCopy.delete(former);
+        Files.move(dataDirectory(), former);
+        if (!withFormer) {
+            StoreCopy.delete(former);
+        }
         Files.move(data, dataDirectory());
         nodes.startController();
         nodes.startRouter(0);

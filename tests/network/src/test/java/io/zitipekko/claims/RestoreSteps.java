@@ -65,13 +65,24 @@ final class RestoreSteps {
         backups.add(new Backup(copy(), world.story.steps(), world.rootNeeds, world.jobLifetime));
     }
 
-    /** What has ended may come back only if the comparison names it. No login may. */
+    /**
+     * With the former data, what has ended may come back only if the restore names a change that it undoes. Otherwise the comparison must
+     * name it. No login may.
+     */
     private void restore(Dice dice) {
         Backup backup = dice.oneOf(backups);
-        world.story.step("restore " + backup);
+        boolean withFormer = !dice.oneIn(3);
+        world.story.step("restore " + backup + (withFormer ? "" : " without the former data"));
         backups.remove(backup);
         String reverted = compare(backup.folder, copy());
+        try {
+            network.restart(backup.folder, withFormer);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        String confirmed = network.run("ops confirm-restore --yes");
         world.credentials.stream()
+                .filter(_ -> confirmed.matches("(?s).*(no former data|nothing is carried over|the restore undoes).*"))
                 .filter(each -> !each.isLogin() && !(each instanceof Browser))
                 .filter(each -> Stream.concat(each.ids.stream(), Stream.of(each.identity, each.person))
                         .anyMatch(id -> !id.isEmpty() && reverted.contains(id)))
@@ -88,11 +99,6 @@ final class RestoreSteps {
             human.lostDevice = "";
             human.forgetPreparation();
         });
-        try {
-            network.restart(backup.folder);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /** Makes the step check, now and then, that a restore to the moment before it would not undo it in silence. */

@@ -1,5 +1,8 @@
 package io.zitipekko.overlay;
 
+import io.zitipekko.actors.model.type.Restores;
+
+
 import static io.zitipekko.actors.model.policy.verdict.EndCause.APPS_FORBIDDEN;
 import static io.zitipekko.actors.model.policy.verdict.EndCause.CERTIFICATE_EXPIRED;
 import static io.zitipekko.actors.model.policy.verdict.EndCause.CREDENTIAL_REFUSED;
@@ -269,12 +272,14 @@ final class AccessEndsIT {
                     .toArray(Change[]::new));
             net.overlay.clock().advance(Duration.ofSeconds(1));
         });
-        row("A backup is restored", SSO_DEVICE, Set.of(REVOKED), victim -> {
+        row("A backup is restored", SSO_DEVICE, Set.of(REVOKED, EndCause.RESTORE_UNCONFIRMED), victim -> {
             Path data = net.overlay.network().home().folder().resolve("controller");
             net.overlay.network().stopController();
             Files.write(data.resolve(NetworkMarker.FILE), NetworkMarker.ofBackup(data));
             net.overlay.network().startController();
             net.overlay.network().login(MiniOverlay.USER, MiniOverlay.PASSWORD);
+            assertThat(Verdicts.ofNextLogin(net.view(), victim.device, net.overlay.clock().instant()).cause()).contains(EndCause.RESTORE_UNCONFIRMED);
+            net.overlay.network().management().call("POST", "unconfirmed-restores/" + Restores.all(net.view()).getLast().id() + "/confirm", null);
             assertThat(Verdicts.ofNextLogin(
                                     net.view(),
                                     victim.device,

@@ -20,4 +20,6 @@ public record StatusBody(
 
         @Doc(
                 "A recent restore, old clients, and the mistakes in the config files of the routers and of the controller that answers.")
-        List<WarningBody> warnings) {}
+        List<WarningBody> warnings,
+
+@Doc("While there is one, the network serves only administrators.") List<RestoreBody> unconfirmedRestores) {}

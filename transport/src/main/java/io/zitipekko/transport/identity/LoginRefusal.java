@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Why a certificate cannot log in. A controller tells this only to a caller that has proved the certificate's key. It is
+ * Why a credential cannot log in. A controller tells this only to a caller that has proved it. It is
  * the {@code cause} of an error that keeps OpenZiti's code.
  *
  * @param text a sentence without its period, such as {@code person 'alice' is revoked}
@@ -23,6 +23,7 @@ public record LoginRefusal(Reason reason, String text) {
         APPS_FORBIDDEN,
         AUTH_POLICY,
         CERTIFICATE_DATES,
+        RESTORE_UNCONFIRMED,
         /** The device itself refuses the controller's certificate. No controller sends this, nor the next two. */
         UNTRUSTED_CONTROLLER,
         /** The same, if something else than a node has answered. */

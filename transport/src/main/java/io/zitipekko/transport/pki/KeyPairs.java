@@ -1,5 +1,11 @@
 package io.zitipekko.transport.pki;
 
+import java.security.AlgorithmParameters;
+import java.math.BigInteger;
+import java.security.spec.ECPrivateKeySpec;
+import io.zitipekko.transport.secret.KeyDerivation;
+
+
 import io.zitipekko.transport.pkcs11.Pkcs11Key;
 import io.zitipekko.transport.pkcs11.Pkcs11Url;
 import java.security.GeneralSecurityException;
@@ -39,6 +45,21 @@ public final class KeyPairs {
     }
 
     /** A key pair on the curve P-384. */
+    /** The same secret and context always give the same key. */
+    public static KeyPair derivedP256(byte[] secret, byte[] context) {
+        try {
+            AlgorithmParameters named = AlgorithmParameters.getInstance("EC");
+            named.init(new ECGenParameterSpec("secp256r1"));
+            ECParameterSpec curve = named.getParameterSpec(ECParameterSpec.class);
+            // Twice the curve's bits, so that the remainder has no bias (FIPS 186-5 appendix A.2.1).
+            BigInteger random = new BigInteger(1, KeyDerivation.extract(secret, context));
+            BigInteger scalar = random.mod(curve.getOrder().subtract(BigInteger.ONE)).add(BigInteger.ONE);
+            return of(KeyFactory.getInstance("EC").generatePrivate(new ECPrivateKeySpec(scalar, curve)));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this JDK cannot make a P-256 key", e);
+        }
+    }
+
     public static KeyPair p384() {
         return generate("EC", new ECGenParameterSpec("secp384r1"));
     }

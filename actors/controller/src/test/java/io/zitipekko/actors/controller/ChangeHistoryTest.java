@@ -110,7 +110,7 @@ class ChangeHistoryTest {
         model.subscribe(new ModelAudit(events, clock, ControllerCluster.alone("ctrl1"), "v1"));
         history = UntimedHistory.start(
                 new HistorySettings(
-                        Optional.of(true), folder, HistorySettings.DEFAULT_AGE, HistorySettings.DEFAULT_SIZE),
+                        true, folder, HistorySettings.DEFAULT_AGE, HistorySettings.DEFAULT_SIZE),
                 events,
                 model::view,
                 clock);

@@ -90,7 +90,7 @@ final class HistoryExchangeTest {
             audit = new ModelAudit(events, time, place, "v1");
             model.subscribe(audit);
             own = UntimedHistory.start(
-                    new HistorySettings(Optional.of(true), folder.resolve(id), MAX_AGE, HistorySettings.DEFAULT_SIZE),
+                    new HistorySettings(true, folder.resolve(id), MAX_AGE, HistorySettings.DEFAULT_SIZE),
                     events,
                     model::view,
                     time);
@@ -101,7 +101,7 @@ final class HistoryExchangeTest {
                     new RemovalGaps(
                             model::view,
                             place,
-                            new HistorySettings(Optional.of(true), folder, MAX_AGE, HistorySettings.DEFAULT_SIZE),
+                            new HistorySettings(true, folder, MAX_AGE, HistorySettings.DEFAULT_SIZE),
                             clock),
                     List::of);
             handover = new HistoryHandover(Optional.of(own), shares, model, place, clock);
@@ -373,7 +373,7 @@ final class HistoryExchangeTest {
         return new RemovalGaps(
                         model::view,
                         members.get(0).place,
-                        new HistorySettings(Optional.of(true), folder, MAX_AGE, HistorySettings.DEFAULT_SIZE),
+                        new HistorySettings(true, folder, MAX_AGE, HistorySettings.DEFAULT_SIZE),
                         clock)
                 .apply(HistoryQueryBuilder.builder().kinds(kinds).build()).getOrDefault("a", List.of()).stream()
                         .map(gap -> gap.from() + " " + gap.to())

@@ -53,7 +53,7 @@ class HistoryGrowthTest {
         AtomicReference<Thread> writer = new AtomicReference<>();
         RecordedHistory history = UntimedHistory.start(
                 new HistorySettings(
-                        Optional.of(true), folder, HistorySettings.DEFAULT_AGE, HistorySettings.DEFAULT_SIZE),
+                        true, folder, HistorySettings.DEFAULT_AGE, HistorySettings.DEFAULT_SIZE),
                 events,
                 model::view,
                 clock,

@@ -27,6 +27,7 @@ public final class Reasons {
             case "APPROVAL_NEEDED" -> "the account needs an administrator's approval";
             case "AUTH_POLICY" -> "the auth policy does not allow certificate login";
             case "IDENTITY_DISABLED" -> "the account is disabled";
+            case "RESTORE_UNCONFIRMED" -> "a restore awaits its confirmation";
             case "LOCKED_OUT" -> "the account has too many failed login attempts";
             case "APPS_FORBIDDEN" -> "the device runs OpenZiti's tunneler, which its SSO provider does not allow";
             case "ACCOUNT_REVOKED", "PERSON_REVOKED" -> "the account is revoked";

@@ -99,6 +99,14 @@ public final class StatusCommand implements Callable<Integer> {
 
     private static void print(StatusBody network) {
         HealthBody health = network.health();
+        network.unconfirmedRestores()
+                .forEach(restore -> Invocation.out()
+                        .printf(
+                                "%-8s %-13s %s%n",
+                                "PROBLEM",
+                                "restore",
+                                "all changes from " + restore.backupAt() + " to " + restore.restoredAt()
+                                        + " are missing, so the network serves only administrators: run '" + ProgramName.typed() + " ops confirm-restore'"));
         print("controllers", health.controllers());
         print("routers", health.routers());
         network.restartsDue()
@@ -142,7 +150,7 @@ public final class StatusCommand implements Callable<Integer> {
 
     private static void printBackups(BackupsBody backups) {
         String text = backups.directory().isEmpty()
-                ? "none are scheduled: set backup.enabled in the controller's config file"
+                ? "none are scheduled: this is a quickstart, or its config file turns them off"
                 : backups.latest()
                         .map(time -> "the latest is from " + time + ", " + (backups.encrypted() ? "encrypted, " : "")
                                 + "in " + backups.directory()

@@ -17,7 +17,7 @@ public final class BackupSection {
     public static BackupSettings read(Section root, Path dataDir) {
         Optional<Section> section = root.section("backup");
         Path data = dataDir.toAbsolutePath().normalize();
-        Path usual = data.resolveSibling(BackupSettings.FOLDER);
+        Path usual = BackupSettings.usualFolder(data);
         Optional<Path> named = section.flatMap(backup -> directory(backup, data));
         List<String> keys = section.map(backup -> backup.texts("encryptTo")).orElse(List.of()).stream()
                 .map(String::strip)
@@ -28,7 +28,7 @@ public final class BackupSection {
                     "backup.encryptTo",
                     "backup.encryptTo needs age public keys, which begin with age1: 'age-keygen -y FILE' prints one");
         }
-        Optional<Boolean> enabled = section.flatMap(backup -> backup.bool("enabled"));
+        boolean enabled = section.flatMap(backup -> backup.bool("enabled")).orElse(true);
         Duration every = section.flatMap(
                         backup -> backup.parsed("every", "a duration from 1m to 30d, such as 6h", BackupSection::every))
                 .orElse(BackupSettings.DEFAULT_EVERY);

@@ -1,5 +1,9 @@
 package io.zitipekko.config.section;
 
+import java.nio.file.Files;
+import java.io.IOException;
+
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -8,26 +12,48 @@ import java.util.Optional;
 /**
  * The scheduled backups of a controller.
  *
- * @param enabled empty if the config file does not say. Only {@code server} then makes backups
  * @param encryptTo age public keys
  */
 public record BackupSettings(
-        Optional<Boolean> enabled, Path directory, Duration every, int keep, List<String> encryptTo) {
+        boolean enabled,
+        Path directory,
+        Duration every,
+        int keep,
+        List<String> encryptTo,
+        Optional<String> mistake) {
     public static final Duration DEFAULT_EVERY = Duration.ofDays(1);
     public static final int DEFAULT_KEEP = 7;
     public static final String FOLDER = "backups";
-    public static final BackupSettings OFF =
-            new BackupSettings(Optional.of(false), Path.of(FOLDER), DEFAULT_EVERY, DEFAULT_KEEP, List.of());
+    public static final BackupSettings OFF = new BackupSettings(
+            false, Path.of(FOLDER), DEFAULT_EVERY, DEFAULT_KEEP, List.of(), Optional.empty());
 
     public BackupSettings {
         encryptTo = List.copyOf(encryptTo);
     }
 
-    public boolean isOn() {
-        return enabled.orElse(false);
+    /**
+     * The folder beside the data directory. It is inside if the parent is read-only, or is on another disk, as the root of a
+     * container is.
+     *
+     * @param data absolute
+     */
+    public static Path usualFolder(Path data) {
+        Path parent = data.resolveSibling("");
+        Path beside = data.resolveSibling(FOLDER);
+        try {
+            return Files.notExists(data) || (Files.exists(beside) ? Files.isWritable(beside) : Files.isWritable(parent) && isOnOneDisk(parent, data))
+                    ? beside
+                    : data.resolve(FOLDER);
+        } catch (IOException _) {
+            // The first backup reports it.
+            return beside;
+        }
     }
 
-    public BackupSettings onByDefault() {
-        return new BackupSettings(Optional.of(enabled.orElse(true)), directory, every, keep, encryptTo);
+    /** A service's writable folders are mounts of their own, so only the device tells. */
+    public static boolean isOnOneDisk(Path one, Path other) throws IOException {
+        return one.getFileSystem().supportedFileAttributeViews().contains("unix")
+                ? Files.getAttribute(one, "unix:dev").equals(Files.getAttribute(other, "unix:dev"))
+                : Files.getFileStore(one).equals(Files.getFileStore(other));
     }
 }

@@ -20,7 +20,7 @@ public final class HistorySection {
     public static HistorySettings read(Section root, Path dataDir) {
         Optional<Section> section = root.section("history");
         return new HistorySettings(
-                section.flatMap(history -> history.bool("enabled")),
+                section.flatMap(history -> history.bool("enabled")).orElse(true),
                 dataDir.resolve(HistorySettings.FOLDER),
                 section.flatMap(history -> history.parsed(
                                 "maxAge", "a duration from 1h to 3650d, such as 90d", HistorySection::age))

@@ -63,20 +63,24 @@ final class BackupFolder {
     /** Makes an archive, checks it, and only then deletes the oldest ones. */
     Path add(Instant now) throws IOException {
         Path own = settings.directory().resolve("." + prefix + "unchecked");
-        Path check = data.resolveSibling("." + prefix + "check");
         try {
             // A controller that was killed has left them behind.
-            for (Path folder : List.of(own, check)) {
-                StoreCopy.delete(folder);
-                Files.createDirectories(
-                        folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            StoreCopy.delete(own);
+            for (Path left : list(data.resolve(BackupSettings.FOLDER))) {
+                if (String.valueOf(left.getFileName()).startsWith(NetworkBackup.WORK) && isAbandoned(left)) {
+                    StoreCopy.delete(left);
+                }
             }
+            Files.createDirectories(own, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             requireRoom();
             Path archive = settings.directory()
                     .resolve(prefix + TIME.format(now) + (settings.encryptTo().isEmpty() ? ".zip" : ".zip.age"));
-            Path unchecked = own.resolve(archive.getFileName());
-            NetworkRestore.check(unchecked, write(unchecked), check);
-            WholeFile.move(unchecked, archive);
+            NetworkBackup backup = ServerHome.backupOf(controllerFile);
+            if (settings.directory().equals(BackupSettings.usualFolder(data))) {
+                backup.keepNeededKeys();
+            }
+            backup.writeTo(own.resolve(archive.getFileName()), settings.encryptTo());
+            WholeFile.move(own.resolve(archive.getFileName()), archive);
             for (Path old : archives(now).descendingMap().values().stream()
                     .skip(settings.keep())
                     .toList()) {
@@ -85,26 +89,12 @@ final class BackupFolder {
             return archive;
         } finally {
             StoreCopy.delete(own);
-            StoreCopy.delete(check);
         }
     }
 
-    /** @return what opens it */
-    private PrivateKeys write(Path archive) {
-        NetworkBackup backup = ServerHome.backupOf(controllerFile);
-        backup.addHistory();
-        if (settings.encryptTo().isEmpty()) {
-            // Whoever moves that key offline must not leave copies of it here.
-            backup.leaveOutRootKeys();
-            backup.writeTo(archive, Optional.empty());
-            return PrivateKeys.NONE;
-        }
-        OneTimeKey key = new OneTimeKey();
-        backup.writeTo(
-                archive,
-                Optional.of(Recipients.of(Stream.concat(settings.encryptTo().stream(), Stream.of(key.recipient()))
-                        .toList())));
-        return key.keys();
+    /** A younger one may be that of a backup by hand. */
+    private static boolean isAbandoned(Path work) throws IOException {
+        return Files.getLastModifiedTime(work).toInstant().plus(ScheduledBackups.LONGEST_BACKUP).isBefore(Instant.now());
     }
 
     /** A folder that should be a mount, and is none, is on that disk too. */
@@ -113,17 +103,14 @@ final class BackupFolder {
         while (Files.notExists(existing)) {
             existing = existing.resolve("..").normalize();
         }
-        // A service's writable folders are mounts of their own, so only the device tells.
-        return data.getFileSystem().supportedFileAttributeViews().contains("unix")
-                ? Files.getAttribute(existing, "unix:dev").equals(Files.getAttribute(data, "unix:dev"))
-                : Files.getFileStore(existing).equals(Files.getFileStore(data));
+        return BackupSettings.isOnOneDisk(existing, data);
     }
 
     /** The archive, and its unpacked copy. Both may be on one disk. */
     private void requireRoom() throws IOException {
         long size;
         try (Stream<Path> files = Files.walk(data)) {
-            size = files.mapToLong(file -> file.toFile().length()).sum();
+            size = files.filter(file -> !file.startsWith(data.resolve(BackupSettings.FOLDER))).mapToLong(file -> file.toFile().length()).sum();
         }
         long needed = 2 * size + LEAVE_FREE;
         for (Path folder : List.of(data, settings.directory())) {

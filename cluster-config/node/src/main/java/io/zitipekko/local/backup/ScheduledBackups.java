@@ -29,7 +29,7 @@ public final class ScheduledBackups {
     private static final Duration FIRST_AFTER = Duration.ofMinutes(1);
 
     private static final Duration LOOK_EVERY = Duration.ofSeconds(15);
-    private static final Duration LONGEST_BACKUP = Duration.ofHours(1);
+    static final Duration LONGEST_BACKUP = Duration.ofHours(1);
 
     private final BackupFolder folder;
     private final BackupSettings settings;
@@ -57,7 +57,7 @@ public final class ScheduledBackups {
 
     /** Returns at once. They end with the controller. */
     public static void start(Path controllerFile, ControllerConfig config, ControllerNode node) {
-        if (!config.backups().isOn()) {
+        if (!config.backups().enabled()) {
             return;
         }
         ScheduledBackups backups =

@@ -1,5 +1,8 @@
 package io.zitipekko.node.controller;
 
+import io.zitipekko.actors.model.type.Restores;
+
+
 import io.zitipekko.actors.controller.raft.folder.NetworkMarker;
 import io.zitipekko.actors.controller.raft.folder.StoreFolder;
 import io.zitipekko.actors.controller.raft.ratis.StoredModel;
@@ -79,17 +82,14 @@ public record BackupComparison(List<StoreComparison.Difference> differences, Lis
     }
 
     private static Instant lastRestore(ModelView view) {
-        return HistoryLosses.restores(view).stream()
-                .map(HistoryLosses.Restore::at)
+        return Restores.all(view).stream()
+                .map(Restores.Restore::at)
                 .max(Comparator.naturalOrder())
                 .orElse(Instant.MIN);
     }
 
     static List<String> doubtsAboutHome(Path home, Path data) {
-        List<String> doubts = new ArrayList<>();
-        homesIn(home)
-                .forEach(inner -> doubts.add(home + " has another home inside, as after 'mv' to a folder that exists."
-                        + " You may mean " + inner));
+        List<String> doubts = new ArrayList<>(homesInside(home));
         try {
             if (isHome(home) && NetworkMarker.timeOfBackup(data).isPresent()) {
                 doubts.add(home + " is a restored backup that has not run yet: pass the former home");
@@ -100,7 +100,13 @@ public record BackupComparison(List<StoreComparison.Difference> differences, Lis
         return doubts;
     }
 
-    private static NodeException noData(Path given) {
+    static List<String> homesInside(Path home) {
+        return homesIn(home).stream()
+                .map(inner -> home + " has another home inside, as after 'mv' to a folder that exists. You may mean " + inner)
+                .toList();
+    }
+
+    static NodeException noData(Path given) {
         return new NodeException(given + " has no controller's data (expected: a backup, a home or a data directory)"
                 + homesIn(given).stream()
                         .findFirst()

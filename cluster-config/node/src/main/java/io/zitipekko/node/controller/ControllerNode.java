@@ -1,5 +1,9 @@
 package io.zitipekko.node.controller;
 
+import io.zitipekko.transport.text.ProgramName;
+import io.zitipekko.actors.model.type.Restores;
+
+
 import io.zitipekko.actors.controller.ControllerContext;
 import io.zitipekko.actors.controller.cluster.MemberProblems;
 import io.zitipekko.actors.controller.cluster.MemberSettings;
@@ -244,6 +248,11 @@ public final class ControllerNode {
         parts.onStop(AgentSocket.open(file.settings().nodeId(), calls)::close);
         openProcess(file, calls).ifPresent(process -> parts.onStop(process::close));
         parts.onStop(events::controllerStops);
+        if (Restores.awaitConfirmation(context().model().view())) {
+            LOG.warn(
+                    "this network was restored from a backup, and serves only administrators: run '{} ops confirm-restore', or open the dashboard",
+                    ProgramName.typed());
+        }
         // Clients and routers that still use it must go to a member. The one that asked for the removal gets its answer
         // first.
         controller.removal().thenRun(() -> timers().once(LAST_ANSWERS, this::stop));

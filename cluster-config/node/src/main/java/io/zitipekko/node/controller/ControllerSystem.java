@@ -170,9 +170,10 @@ final class ControllerSystem {
                                         .thenCompose(m -> {
                                             model.complete(m);
                                             certificates.open();
-                                            return m.endRestoredLogins(clock.instant())
+                                            return m.finishRestore(view -> former(file).plan(view, clock.instant()), clock.instant())
                                                     .thenApply(restored -> {
                                                         if (restored) {
+former(file).discard();
                                                             var _ = started.thenAccept(running -> running.context()
                                                                     .events()
                                                                     .publish(new BackupRestored(clock.instant())));
@@ -196,6 +197,10 @@ final class ControllerSystem {
                 .exceptionallyCompose(failure -> shutDown(system, file)
                         .handle((done, _) -> done)
                         .thenCompose(_ -> CompletableFuture.failedFuture(failure)));
+    }
+
+    private static FormerData former(ControllerConfig file) {
+        return new FormerData(file.dataDir());
     }
 
     private static RemovalQuestion question(ActorSystem<?> system, MemberEndpoint door, ControllerConfig file) {

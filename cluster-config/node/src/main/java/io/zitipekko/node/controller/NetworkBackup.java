@@ -1,5 +1,10 @@
 package io.zitipekko.node.controller;
 
+import io.zitipekko.config.section.BackupSettings;
+import io.zitipekko.node.age.OneTimeKey;
+import io.zitipekko.node.age.PrivateKeys;
+
+
 import io.zitipekko.actors.controller.history.store.HistoryFile;
 import io.zitipekko.actors.controller.settings.HistorySettings;
 import io.zitipekko.config.ConfigPaths;
@@ -34,13 +39,16 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Writes one ZIP archive that restores a network alone: a copy of the data directory, the config files, and the keys and
+ * Writes one ZIP archive that restores a network alone: a copy of the data directory with its history, the config files, and the keys and
  * certificates that they name. The archive's top is the folder that holds the data directory. Files from elsewhere are under
  * {@code external/}. The config files in the archive name the paths in the archive. {@link NetworkRestore} reads it. Blocks.
  */
 public final class NetworkBackup {
     static final String CONTROLLER_FILE = "controller.yml";
     static final String ROUTER_FILE = "router.yml";
+
+    /** The start of the names of temporary folders. */
+    public static final String WORK = ".backup";
 
     private static final int MAX_PEM = 1 << 20;
 
@@ -55,7 +63,8 @@ public final class NetworkBackup {
     private final Set<Path> leftOut = new HashSet<>();
     private final List<Path> configFiles = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
-    private boolean withHistory;
+
+    private boolean keepsNeededKeys;
 
     public NetworkBackup(Path controllerFile) {
         data = absolute(ControllerConfigReader.readDataDir(controllerFile));
@@ -69,13 +78,7 @@ public final class NetworkBackup {
         configFiles.add(routerFile);
     }
 
-    /** Adds this controller's history, if it has one. */
-    public void addHistory() {
-        withHistory = hasHistory(data);
-    }
-
-    /** Whether this data directory has a history, which a backup leaves out unless it is added. */
-    public static boolean hasHistory(Path data) {
+    static boolean hasHistory(Path data) {
         return Files.exists(history(data));
     }
 
@@ -94,11 +97,11 @@ public final class NetworkBackup {
     }
 
     /**
-     * Takes the keys of root CAs out of the files added so far, and returns their paths.
+     * Takes the keys of root CAs out of the files added so far. {@link #writeTo} does so unless it encrypts.
      *
      * @throws NodeException if a node needs such a key
      */
-    public List<Path> leaveOutRootKeys() {
+    public void leaveOutRootKeys() {
         Map<Path, String> texts = new TreeMap<>();
         for (Path file : files.values()) {
             try {
@@ -113,14 +116,24 @@ public final class NetworkBackup {
                 .filter(file -> roots.isIn(file, texts.getOrDefault(file, "")))
                 .toList();
         for (Path key : keys) {
-            if (needed.contains(key) || configs.containsKey(key.toString())) {
+            if (!needed.contains(key) && !configs.containsKey(key.toString())) {
+                leftOut.add(key);
+            } else if (!keepsNeededKeys) {
                 throw new NodeException("the root key in " + key + " cannot be left out, because a config file uses"
                         + " it: sign with an intermediate CA, or encrypt the backup instead");
             }
         }
-        leftOut.addAll(keys);
-        files.values().removeAll(keys);
-        return keys;
+        files.values().removeAll(leftOut);
+    }
+
+    /** For an archive that stays with the data, and so gives nobody a key who could not read it already: a root key with which the controller signs is no obstacle. */
+    public void keepNeededKeys() {
+        keepsNeededKeys = true;
+    }
+
+    /** The keys of root CAs that the archive lacks. */
+    public List<Path> leftOut() {
+        return leftOut.stream().sorted().toList();
     }
 
     /** The name of a path from a config file in the archive; empty if the archive does not get it. */
@@ -215,29 +228,73 @@ public final class NetworkBackup {
                 .collect(Collectors.joining("/"));
     }
 
-    /** Only its owner can read the archive, and it appears only when it is complete. No other copy of the keys is written. */
-    public void writeTo(Path archive, Optional<Recipients> recipients) {
+    /**
+     * Only its owner can read the archive, and it appears only when it is complete and has opened. No other copy of the keys stays.
+     *
+     * @param recipients age public keys, or files with them; empty for no encryption
+     */
+    public void writeTo(Path archive, List<String> recipients) {
         if (Files.exists(archive, LinkOption.NOFOLLOW_LINKS)) {
             throw new NodeException(archive + " already exists: choose another name");
         }
-        StoreCopy.requireOutside(data, archive);
+        if (!absolute(archive).startsWith(data.resolve(BackupSettings.FOLDER))) {
+            StoreCopy.requireOutside(data, archive);
+        }
+        // The check needs a key, and the operator's is on another machine.
+        Optional<OneTimeKey> key = recipients.isEmpty() ? Optional.empty() : Optional.of(new OneTimeKey());
+        Optional<Recipients> all = key.map(own -> Recipients.of(Stream.concat(recipients.stream(), Stream.of(own.recipient())).toList()));
+        if (all.isEmpty()) {
+            // Whoever moves that key offline must not leave copies of it behind.
+            leaveOutRootKeys();
+        }
         try (StoreView view = StoreView.of(data);
-                WorkFolder work = new WorkFolder(absolute(archive).resolveSibling(""), ".backup")) {
+                WorkFolder work = new WorkFolder(absolute(archive).resolveSibling(""), WORK);
+                WorkFolder clear = new WorkFolder(all.isEmpty() ? work.path() : scratch(data), WORK)) {
             Path part = work.path().resolve("archive");
             try (FileChannel file = work.create(part)) {
-                zip(view, recipients.isPresent() ? recipients.get().encrypting(file) : file);
+                zip(view, all.isPresent() ? all.get().encrypting(file) : file, clear.path());
             }
             // The encryption has written its last chunk only when it has closed the file.
             try (FileChannel file = FileChannel.open(part, StandardOpenOption.WRITE)) {
                 file.force(true);
             }
+            NetworkRestore.check(part, key.map(OneTimeKey::keys).orElse(PrivateKeys.NONE), clear.path());
             WholeFile.move(part, archive);
         } catch (IOException | UncheckedIOException e) {
             throw new NodeException("cannot write " + archive + ": " + Explanation.of(e), e);
         }
     }
 
-    private void zip(StoreView view, WritableByteChannel archive) throws IOException {
+    /** Where the content of an encrypted archive may lie for a moment. Only the data directory is sure to be private and writable. */
+    private static Path scratch(Path data) throws IOException {
+        Path folder = data.resolve(BackupSettings.FOLDER);
+        return Files.isDirectory(folder) ? folder : ownedLike(data, Files.createDirectory(folder, WorkFolder.mode("rwx------")));
+    }
+
+    /** Root may make the backup of a service. */
+    private static Path ownedLike(Path original, Path created) throws IOException {
+        if (!Files.getOwner(created).equals(Files.getOwner(original))) {
+            Files.setOwner(created, Files.getOwner(original));
+        }
+        return created;
+    }
+
+    /** Writes only the data directory with its history, as a folder. */
+    public void copyTo(Path folder) {
+        keepNeededKeys();
+        leaveOutRootKeys();
+        StoreCopy.copy(data, folder, leftOut);
+        if (hasHistory(data)) {
+            try {
+                Files.createDirectories(history(folder).resolveSibling(""), WorkFolder.mode("rwx------"));
+                HistoryFile.copy(history(data), history(folder));
+            } catch (IOException e) {
+                throw new NodeException("the history cannot be copied to " + folder + ": " + Explanation.of(e), e);
+            }
+        }
+    }
+
+    private void zip(StoreView view, WritableByteChannel archive, Path scratch) throws IOException {
         try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(Channels.newOutputStream(archive)))) {
             for (Map.Entry<String, String> config : configs.entrySet()) {
                 zip.putNextEntry(new ZipEntry(config.getKey()));
@@ -264,14 +321,12 @@ public final class NetworkBackup {
                         new ZipEntry(file.getKey()).setLastModifiedTime(Files.getLastModifiedTime(file.getValue())));
                 Files.copy(file.getValue(), zip);
             }
-            if (withHistory) {
-                // Not beside the archive, where it would lie unencrypted.
-                try (WorkFolder work = new WorkFolder(data.resolve(HistorySettings.FOLDER), ".backup")) {
-                    Path copy = work.path().resolve(HistoryFile.NAME);
-                    HistoryFile.copy(history(data), copy);
-                    zip.putNextEntry(new ZipEntry(name(history(data))));
-                    Files.copy(copy, zip);
-                }
+            if (hasHistory(data)) {
+                Path copy = scratch.resolve(HistoryFile.NAME);
+                HistoryFile.copy(history(data), copy);
+                zip.putNextEntry(new ZipEntry(name(history(data))));
+                Files.copy(copy, zip);
+                Files.delete(copy);
             }
         }
     }

@@ -1,5 +1,9 @@
 package io.zitipekko.node.controller;
 
+import java.time.Instant;
+import io.zitipekko.actors.controller.raft.folder.NetworkMarker;
+
+
 import io.zitipekko.actors.controller.history.store.HistoryFile;
 import io.zitipekko.actors.controller.raft.RaftLogException;
 import io.zitipekko.actors.controller.raft.folder.StoreFolder;
@@ -34,11 +38,20 @@ public final class NetworkRestore {
     }
 
     /**
-     * Restores into a new or empty folder, and points the config files at it. A failure leaves the folder empty.
+     * Where ended access comes from.
      *
-     * @return the controller's config file
+     * @param data the home, the data directory or a later backup of the network before the restore
+     * @param revoked names of identities and people, who are revoked in any case
      */
-    public static Path restore(Path archive, PrivateKeys keys, Path folder) {
+    public record Former(Optional<Path> data, List<String> revoked) {
+        public static final Former NONE = new Former(Optional.empty(), List.of());
+    }
+
+    /** @param notes what an operator should know about the keys */
+    public record Restored(Path controllerFile, FormerData.Outlook outlook, List<String> notes) {}
+
+    /** Restores into a new or empty folder, and points the config files at it. A failure leaves the folder empty. */
+    public static Restored restore(Path archive, PrivateKeys keys, Path folder, Former former) {
         Path target = folder.toAbsolutePath().normalize();
         MinimalConfigs.requireUsable(target);
         try {
@@ -51,6 +64,9 @@ public final class NetworkRestore {
                 throw new NodeException(target
                         + " is not empty, and a restore overwrites nothing: move it away, or choose another folder");
             }
+            if (former.data().isPresent()) {
+                attributes(former.data().get());
+            }
             Files.createDirectories(target.resolveSibling(""));
             Files.createDirectories(target, WorkFolder.mode("rwx------"));
             try (WorkFolder unpacked = new WorkFolder(target, ".restore")) {
@@ -59,15 +75,17 @@ public final class NetworkRestore {
                 for (String name : List.of(NetworkBackup.CONTROLLER_FILE, NetworkBackup.ROUTER_FILE)) {
                     point(work.resolve(name), target);
                 }
+                FormerData.Outlook outlook = new FormerData(dataIn(work)).keep(former.data(), keys, former.revoked(), Instant.now());
+                List<String> notes = new ReplacedKeyFiles(work, outlook.view()).replace(former.data());
                 // No controller can start before its config file is there.
                 for (Path part : list(work).stream()
                         .sorted(Comparator.comparing(path -> path.endsWith(NetworkBackup.CONTROLLER_FILE)))
                         .toList()) {
                     WholeFile.move(part, target.resolve(part.getFileName()));
                 }
+                return new Restored(target.resolve(NetworkBackup.CONTROLLER_FILE), outlook, notes);
             }
-            return target.resolve(NetworkBackup.CONTROLLER_FILE);
-        } catch (IOException e) {
+        } catch (IOException | RaftLogException e) {
             throw new NodeException("cannot restore " + archive + " to " + target + ": " + Explanation.of(e), e);
         }
     }
@@ -87,7 +105,7 @@ public final class NetworkRestore {
             }
             try (WorkFolder folder =
                     new WorkFolder(Path.of(System.getProperty("java.io.tmpdir")), "ziti-pekko-backup")) {
-                Unpacking.run(backup, keys, folder, name -> name.matches("[^/]+/raft/.*"));
+                Unpacking.run(backup, keys, folder, name -> name.matches("[^/]+/(raft/.*|" + NetworkMarker.FILE + ")"));
                 return work.apply(dataIn(folder.path()));
             }
         } catch (IOException e) {
@@ -100,7 +118,7 @@ public final class NetworkRestore {
      *
      * @throws NodeException if a restore from it would fail
      */
-    public static void check(Path archive, PrivateKeys keys, Path parent) {
+    static void check(Path archive, PrivateKeys keys, Path parent) {
         try (WorkFolder folder = new WorkFolder(parent, ".backup")) {
             Unpacking.run(archive, keys, folder, _ -> true);
             ConfigPaths.values(folder.path().resolve(NetworkBackup.CONTROLLER_FILE));

@@ -30,8 +30,7 @@ final class RootKeys {
             Path ca = file.resolve("../..").normalize();
             String name = String.valueOf(ca.getFileName());
             boolean ofCa = file.endsWith("certs/" + name + ".cert") || file.endsWith("certs/" + name + ".chain.pem");
-            for (X509Certificate each :
-                    read(text, "CERTIFICATE", pem -> Pem.certificates(pem).getFirst())) {
+            for (X509Certificate each : certificates(text)) {
                 boolean selfSigned = each.getSubjectX500Principal().equals(each.getIssuerX500Principal());
                 if (each.getBasicConstraints() >= 0 && (selfSigned || (ofCa && name.equals("root-ca")))) {
                     publicKeys.add(ByteBuffer.wrap(each.getPublicKey().getEncoded()));
@@ -60,6 +59,11 @@ final class RootKeys {
     boolean isIn(String text) {
         return read(text, "PRIVATE KEY", pem -> KeyPairs.of(Pem.privateKey(pem)).getPublic()).stream()
                 .anyMatch(key -> publicKeys.contains(ByteBuffer.wrap(key.getEncoded())));
+    }
+
+    /** Those that can be read. */
+    static List<X509Certificate> certificates(String text) {
+        return read(text, "CERTIFICATE", pem -> Pem.certificates(pem).getFirst());
     }
 
     private static <T> List<T> read(String text, String type, Function<String, T> parse) {

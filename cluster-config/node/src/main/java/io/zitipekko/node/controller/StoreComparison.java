@@ -155,9 +155,13 @@ public final class StoreComparison {
             ModelView view,
             List<String> fields,
             Map<String, Difference> byName) {
-        String name = name(entity, view);
-        String id = entity.id().value();
-        byName.put(name + "\n" + id, new Difference(change, type.name(), id, name, fields));
+        Difference difference = difference(change, type, entity, view, fields);
+        byName.put(difference.name() + "\n" + difference.id(), difference);
+    }
+
+    /** @param view has the entity */
+    static Difference difference(String change, EntityType<?> type, Entity entity, ModelView view, List<String> fields) {
+        return new Difference(change, type.name(), entity.id().value(), name(entity, view), fields);
     }
 
     private static String name(Entity entity, ModelView view) {

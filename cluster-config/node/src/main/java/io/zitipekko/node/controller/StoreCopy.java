@@ -1,5 +1,8 @@
 package io.zitipekko.node.controller;
 
+import java.util.Set;
+
+
 import io.zitipekko.node.NodeException;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
@@ -22,12 +25,17 @@ public final class StoreCopy {
      * @throws NodeException when there is nothing to copy or the target is not writable
      */
     public static void copy(Path data, Path target) {
+        copy(data, target, Set.of());
+    }
+
+    /** @param leftOut files in {@code data} */
+    static void copy(Path data, Path target, Set<Path> leftOut) {
         try (StoreView view = StoreView.of(data)) {
             if (Files.exists(target)) {
                 throw new NodeException(target + " already exists: choose another folder");
             }
             requireOutside(data, target);
-            write(view, data, target);
+            write(view, data, target, leftOut);
         } catch (IOException e) {
             throw new NodeException("the data directory cannot be copied to " + target + ": " + Explanation.of(e), e);
         }
@@ -39,7 +47,7 @@ public final class StoreCopy {
         }
     }
 
-    private static void write(StoreView view, Path data, Path target) throws IOException {
+    private static void write(StoreView view, Path data, Path target, Set<Path> leftOut) throws IOException {
         try {
             Files.createDirectories(target);
             if (Files.getFileStore(target).supportsFileAttributeView(PosixFileAttributeView.class)) {
@@ -50,6 +58,9 @@ public final class StoreCopy {
                 Files.createDirectories(target.resolve(folder));
             }
             for (StoreView.File file : view.files()) {
+                if (leftOut.contains(data.resolve(file.path()))) {
+continue;
+}
                 Path copy = target.resolve(file.path());
                 try (OutputStream out = Files.newOutputStream(createLike(data.resolve(file.path()), copy))) {
                     file.content().writeTo(out);

@@ -1,5 +1,8 @@
 package io.zitipekko.node.controller;
 
+import io.zitipekko.config.section.BackupSettings;
+
+
 import io.zitipekko.actors.controller.raft.folder.LogTail;
 import io.zitipekko.actors.controller.raft.folder.NetworkMarker;
 import io.zitipekko.actors.controller.raft.folder.StoreFolder;
@@ -35,6 +38,9 @@ final class StoreView implements Closeable {
      */
     private static final Set<String> LEFT_OUT =
             Set.of("lock", "in_use.lock", "circuits.json", "client.tar.gz", "client.tar.gz.tmp", "client.tar.gz.list");
+
+    /** The history is large, and a copy of its open file would be damaged. The others are no state of the network. */
+    private static final Set<String> NOT_COPIED = Set.of(HistorySettings.FOLDER, BackupSettings.FOLDER, FormerData.FOLDER, FormerData.SUCCEEDED);
 
     interface Content {
         void writeTo(OutputStream out) throws IOException;
@@ -81,8 +87,7 @@ final class StoreView implements Closeable {
         folders.addAll(paths(data, Files::isDirectory));
         for (Path path : paths(data, Files::isRegularFile)) {
             Path file = data.resolve(path);
-            // The history is large, and a copy of its open file would be damaged.
-            if (LEFT_OUT.contains(path.getFileName().toString()) || path.startsWith(HistorySettings.FOLDER)) {
+            if (LEFT_OUT.contains(path.getFileName().toString())) {
                 continue;
             }
             Content content;
@@ -121,7 +126,11 @@ final class StoreView implements Closeable {
 
     private static List<Path> paths(Path folder, Predicate<Path> kind) throws IOException {
         try (Stream<Path> all = Files.walk(folder)) {
-            return all.filter(kind).map(folder::relativize).sorted().toList();
+            return all.filter(kind)
+                    .map(folder::relativize)
+                    .filter(path -> !NOT_COPIED.contains(path.getName(0).toString()))
+                    .sorted()
+                    .toList();
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }

@@ -1,5 +1,9 @@
 package io.zitipekko.node.router;
 
+import java.nio.charset.StandardCharsets;
+import java.net.URLEncoder;
+
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -116,6 +120,37 @@ public final class RouterEnrollment {
         if (authorities.status() != 200) {
             throw refused(issuer + " did not send its CA bundle (status " + authorities.status() + ")", authorities);
         }
+        String query = "method=" + method + "&token=" + claims.getJWTID() + parameters;
+        return enroll(file, http, new Request(query, claims.getSubject(), MachineName.read()), newKey, controllers(claims));
+    }
+
+    /**
+     * Enrolls one of the {@code ownRouters} of the first controller in the router's file.
+     *
+     * @param roots those of the network
+     */
+    public static String enrollOwn(RouterConfig file, String name, String token, List<X509Certificate> roots) {
+        String base = "https://"
+                + file.endpoints().stream()
+                        .findFirst()
+                        .orElseThrow(() -> new NodeException("the config file names no controller: set ctrl.endpoint"))
+                        .hostAndPort();
+        PinnedHttp http = PinnedHttp.under(RootPins.of(roots), base, file.proxy())
+                .orElseThrow(() -> new NodeException(base + " is no controller of the network with this root CA"));
+        String query = "method=ownRouter&token=" + URLEncoder.encode(token, StandardCharsets.UTF_8);
+        return enroll(file, http, new Request(query, name, name), Optional.empty(), List.of());
+    }
+
+    /** @param query has the token */
+    private record Request(String query, String commonName, String name) {
+        @Override
+        public String toString() {
+            return "Request[" + name + "]";
+        }
+    }
+
+    /** @param controllers count only if the file names none */
+    private static String enroll(RouterConfig file, PinnedHttp http, Request request, Optional<Pkcs11Url> newKey, List<TransportAddress> controllers) {
         Path certFile = path(file.identity().cert(), "identity.cert");
         Path serverCertFile = path(file.identity().serverCert(), "identity.server_cert");
         Path caFile = path(file.identity().ca(), "identity.ca");
@@ -127,8 +162,8 @@ public final class RouterEnrollment {
         Optional<Path> keyFile = newKey.map(_ -> path(file.identity().key(), "identity.key"));
         keyFile.ifPresent(PkiFolder::requireWritable);
         KeyPair keys = newKey.isPresent() ? KeyPairs.p256(newKey) : keys(file);
-        Csr csr = Csr.create(subject(file.csr(), claims.getSubject()), names(file.csr()), keys);
-        JsonNode data = post(http, method, claims.getJWTID(), parameters, csr);
+        Csr csr = Csr.create(subject(file.csr(), request.commonName()), names(file.csr()), keys);
+        JsonNode data = post(http, request, csr);
         String cert = required(data, "cert");
         // The token of a fleet names no router. Only the certificate tells the id.
         String id = CertificateNames.commonName(Pem.certificates(cert).getFirst());
@@ -139,7 +174,7 @@ public final class RouterEnrollment {
         PkiFolder.write(serverCertFile, serverCert, "rw-------");
         PkiFolder.write(caFile, ca, "rw-------");
         new EndpointsFile(file.endpointsFile())
-                .write(file.endpoints().isEmpty() ? controllers(claims) : file.endpoints(), http.hasControllerId());
+                .write(file.endpoints().isEmpty() ? controllers : file.endpoints(), http.hasControllerId());
         return id;
     }
 
@@ -247,15 +282,15 @@ public final class RouterEnrollment {
         return new AlternativeNames(csr.dnsNames(), csr.ipAddresses(), csr.uris(), csr.emails());
     }
 
-    private static JsonNode post(PinnedHttp http, String method, String token, String parameters, Csr csr) {
+    private static JsonNode post(PinnedHttp http, Request request, Csr csr) {
         String body = JSON.createObjectNode()
                 .put("certCsr", csr.pem())
                 .put("serverCertCsr", csr.pem())
-                .put("name", MachineName.read())
+                .put("name", request.name())
                 .toString();
         HttpAnswer answer = http.send(
                 "POST",
-                "/edge/client/v1/enroll?method=" + method + "&token=" + token + parameters,
+                "/edge/client/v1/enroll?" + request.query(),
                 "application/json",
                 body);
         try {

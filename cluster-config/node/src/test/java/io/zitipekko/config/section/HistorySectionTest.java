@@ -16,10 +16,9 @@ final class HistorySectionTest {
     }
 
     @Test
-    void aServersDefaultYieldsToTheFile() {
-        assertThat(read(Map.of()).isOn()).isFalse();
-        assertThat(read(Map.of()).onByDefault().isOn()).isTrue();
-        assertThat(read(Map.of("enabled", false)).onByDefault().isOn()).isFalse();
+    void itIsOnUnlessTheFileTurnsItOff() {
+        assertThat(read(Map.of()).isOn()).isTrue();
+        assertThat(read(Map.of("enabled", false)).isOn()).isFalse();
     }
 
     @Test

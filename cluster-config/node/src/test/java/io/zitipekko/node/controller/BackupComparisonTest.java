@@ -1,5 +1,9 @@
 package io.zitipekko.node.controller;
 
+import java.util.List;
+import io.zitipekko.actors.model.type.Restores;
+
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -54,7 +58,7 @@ class BackupComparisonTest {
     @Test
     void doubtsAHomeFromTheOtherSideOfARestore() {
         ModelView former = after(Samples.put(Samples.service("db")));
-        ModelView restored = after(HistoryLosses.ofRestore("ctrl1", Instant.EPOCH, former, RESTORED));
+        ModelView restored = after(Restores.note("ctrl1", Instant.EPOCH, List.of(), former, RESTORED));
 
         assertThat(BackupComparison.doubtAboutOrder(restored, former).orElseThrow())
                 .startsWith("is from before the restore at " + RESTORED);
@@ -106,9 +110,9 @@ class BackupComparisonTest {
     void aRestoreOfAFolderOrOfNothingCreatesNoHome() {
         Path target = folder.resolve("target");
 
-        assertThatThrownBy(() -> NetworkRestore.restore(folder, PrivateKeys.NONE, target))
+        assertThatThrownBy(() -> NetworkRestore.restore(folder, PrivateKeys.NONE, target, NetworkRestore.Former.NONE))
                 .hasMessageContaining("is a folder");
-        assertThatThrownBy(() -> NetworkRestore.restore(folder.resolve("typo.zip"), PrivateKeys.NONE, target))
+        assertThatThrownBy(() -> NetworkRestore.restore(folder.resolve("typo.zip"), PrivateKeys.NONE, target, NetworkRestore.Former.NONE))
                 .hasMessageContaining("no such file");
         assertThat(target).doesNotExist();
     }
@@ -122,7 +126,7 @@ class BackupComparisonTest {
 
         assertThatThrownBy(() -> BackupComparison.of(pipe, folder, PrivateKeys.NONE))
                 .hasMessageContaining("is a pipe");
-        assertThatThrownBy(() -> NetworkRestore.restore(pipe, PrivateKeys.NONE, folder.resolve("target")))
+        assertThatThrownBy(() -> NetworkRestore.restore(pipe, PrivateKeys.NONE, folder.resolve("target"), NetworkRestore.Former.NONE))
                 .hasMessageContaining("is a pipe");
     }
 }

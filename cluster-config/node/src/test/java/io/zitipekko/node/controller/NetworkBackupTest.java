@@ -1,5 +1,8 @@
 package io.zitipekko.node.controller;
 
+import io.zitipekko.actors.model.writer.InMemoryModel;
+
+
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -38,7 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class NetworkBackupTest {
-    private static final String SEGMENT = "ctrl1-data/raft/group/current/log_0-9";
+    private static final String SEGMENT = "ctrl1-data/raft/group/current/large";
     private static final String ROOT_KEY = "pki/root-ca/keys/root-ca.key";
 
     @TempDir
@@ -48,7 +51,7 @@ class NetworkBackupTest {
     private Path config;
     private Path archive;
     private Path target;
-    private Recipients recipients;
+    private List<String> recipients;
     private PrivateKeys keys;
 
     @BeforeEach
@@ -58,12 +61,12 @@ class NetworkBackupTest {
         config = home.resolve("controller.yml");
         byte[] log = new byte[200_000];
         new Random(1).nextBytes(log);
-        Files.createDirectories(home.resolve(SEGMENT).getParent());
+        DataFolders.write(home.resolve("ctrl1-data"), InMemoryModel.create().view());
         Files.write(home.resolve(SEGMENT), log);
         archive = Files.createDirectory(folder.resolve("backups")).resolve("net.zip.age");
         target = folder.resolve("target");
         KeyPair pair = new X25519KeyPairGenerator().generateKeyPair();
-        recipients = Recipients.of(List.of(pair.getPublic().toString()));
+        recipients = List.of(pair.getPublic().toString());
         keys = PrivateKeys.read(
                 List.of(Files.write(folder.resolve("key"), pair.getPrivate().getEncoded())));
     }
@@ -80,8 +83,8 @@ class NetworkBackupTest {
 
     @Test
     void anEncryptedArchiveIsTheOnlyFileWrittenAndRestoresEverything() throws IOException {
-        new NetworkBackup(config).writeTo(archive, Optional.of(recipients));
-        NetworkRestore.restore(archive, keys, target);
+        new NetworkBackup(config).writeTo(archive, recipients);
+        NetworkRestore.restore(archive, keys, target, NetworkRestore.Former.NONE);
 
         assertThat(files(archive.getParent())).containsExactly("net.zip.age");
         assertThat(Files.readString(archive, ISO_8859_1)).doesNotContain("controller.yml");
@@ -89,9 +92,8 @@ class NetworkBackupTest {
         assertThat(target.resolve(ROOT_KEY)).hasSameBinaryContentAs(home.resolve(ROOT_KEY));
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aHistoryInUseIsInTheArchiveOnlyIfItIsAdded(boolean added) throws Exception {
+    @Test
+    void aHistoryInUseIsInTheArchiveAndInAFolder() throws Exception {
         Path history = Files.createDirectories(home.resolve("ctrl1-data/history"));
         HistoryRecord record = HistoryRecord.of(Instant.now(), HistoryRecord.Kind.GRANT, HistoryRecord.Result.OK)
                 .detail("incident 412")
@@ -100,18 +102,14 @@ class NetworkBackupTest {
         try (HistoryFile open = HistoryFile.open(history.resolve(HistoryFile.NAME), 1)) {
             open.add(record, "grants", "");
             open.commit(Instant.now(), false);
-            if (added) {
-                backup.addHistory();
-            }
-            backup.writeTo(archive, Optional.of(recipients));
+            backup.copyTo(folder.resolve("copy"));
+            backup.writeTo(archive, recipients);
         }
-        NetworkRestore.restore(archive, keys, target);
+        NetworkRestore.restore(archive, keys, target, NetworkRestore.Former.NONE);
 
         assertThat(files(history)).containsExactly(HistoryFile.NAME);
-        assertThat(NetworkBackup.hasHistory(target.resolve("ctrl1-data"))).isEqualTo(added);
-        if (added) {
-            assertThat(Files.readString(target.resolve("ctrl1-data/history/history.db"), ISO_8859_1))
-                    .contains("incident 412");
+        for (Path data : List.of(target.resolve("ctrl1-data"), folder.resolve("copy"))) {
+            assertThat(Files.readString(data.resolve("history/history.db"), ISO_8859_1)).contains("incident 412");
         }
     }
 
@@ -123,9 +121,9 @@ class NetworkBackupTest {
                 "events: {all: {subscriptions: [{type: grant}], handler: {type: file, format: json, path: %s}}}\n"
                         .formatted(log),
                 StandardOpenOption.APPEND);
-        new NetworkBackup(config).writeTo(archive, Optional.of(recipients));
+        new NetworkBackup(config).writeTo(archive, recipients);
 
-        Path restored = NetworkRestore.restore(archive, keys, target);
+        Path restored = NetworkRestore.restore(archive, keys, target, NetworkRestore.Former.NONE).controllerFile();
 
         assertThat(Files.readString(restored))
                 .contains(target.resolve("logs/events.json").toString());
@@ -148,7 +146,7 @@ class NetworkBackupTest {
 
             NetworkBackup backup = ServerHome.backupOf(config);
             backup.leaveOutRootKeys();
-            backup.writeTo(archive, Optional.of(recipients));
+            backup.writeTo(archive, recipients);
             assertThatThrownBy(server::lock).hasMessageContaining("is in use");
 
             // The JVM still takes a lost lock for valid, so only the kernel can tell.
@@ -157,14 +155,16 @@ class NetworkBackupTest {
                 assertThat(locks).as("%s", file).contains(":" + Files.getAttribute(file, "unix:ino") + " ");
             }
         }
-        NetworkRestore.restore(archive, keys, target);
+        NetworkRestore.restore(archive, keys, target, NetworkRestore.Former.NONE);
         assertThat(new ServerHome(target).exists()).isTrue();
     }
 
     @Test
     void theBackupOfAnEarlierReleaseIsDatedByItsLog() throws IOException {
         Instant written = Instant.parse("2026-12-24T18:00:00Z");
-        Files.setLastModifiedTime(home.resolve(SEGMENT), FileTime.from(written));
+        for (String file : files(home.resolve("ctrl1-data"))) {
+Files.setLastModifiedTime(home.resolve("ctrl1-data").resolve(file), FileTime.from(written));
+}
         Files.writeString(home.resolve("ctrl1-data/network"), "node=ctrl1\nbackup=true\n");
 
         assertThat(NetworkMarker.timeOfBackup(home.resolve("ctrl1-data"))).contains(written);
@@ -172,10 +172,10 @@ class NetworkBackupTest {
 
     @Test
     void aComparisonUnpacksNoKeyAndLeavesNothing() {
-        new NetworkBackup(config).writeTo(archive, Optional.of(recipients));
+        new NetworkBackup(config).writeTo(archive, recipients);
 
         Path unpacked = NetworkRestore.withData(archive, keys, data -> {
-            assertThat(files(data.getParent())).containsExactly(SEGMENT);
+            assertThat(files(data.getParent())).contains(SEGMENT).allMatch(file -> file.matches("ctrl1-data/(raft/.*|network)"));
             return data.getParent();
         });
 
@@ -184,19 +184,19 @@ class NetworkBackupTest {
 
     @Test
     void aChangeInTheLastByteRestoresNothing() throws IOException {
-        new NetworkBackup(config).writeTo(archive, Optional.of(recipients));
+        new NetworkBackup(config).writeTo(archive, recipients);
         byte[] bytes = Files.readAllBytes(archive);
         bytes[bytes.length - 1] ^= 1;
         Files.write(archive, bytes);
 
-        assertThatThrownBy(() -> NetworkRestore.restore(archive, keys, target)).hasMessageContaining("was changed");
+        assertThatThrownBy(() -> NetworkRestore.restore(archive, keys, target, NetworkRestore.Former.NONE)).hasMessageContaining("was changed");
 
         assertThat(target).isEmptyDirectory();
     }
 
     @Test
     void anArchiveThatWasTruncatedBeforeItsEncryptionRestoresNothing() throws IOException {
-        new NetworkBackup(config).writeTo(archive, Optional.of(recipients));
+        new NetworkBackup(config).writeTo(archive, recipients);
         byte[] zip;
         try (InputStream clear = keys.open(archive)) {
             zip = clear.readAllBytes();
@@ -204,25 +204,25 @@ class NetworkBackupTest {
         int lastEntry = new String(zip, ISO_8859_1).lastIndexOf("PK\3\4");
         for (int size : List.of(lastEntry, zip.length / 2)) {
             try (OutputStream out = Channels.newOutputStream(
-                    recipients.encrypting(Channels.newChannel(Files.newOutputStream(archive))))) {
+                    Recipients.of(recipients).encrypting(Channels.newChannel(Files.newOutputStream(archive))))) {
                 out.write(zip, 0, size);
             }
 
-            assertThatThrownBy(() -> NetworkRestore.restore(archive, keys, target))
+            assertThatThrownBy(() -> NetworkRestore.restore(archive, keys, target, NetworkRestore.Former.NONE))
                     .hasMessageContaining("not an intact archive");
             assertThat(target).isEmptyDirectory();
         }
     }
 
     @Test
-    void theRootKeyIsLeftOutUnderAnyNameAndInAnyForm() throws IOException {
+    void anUnencryptedArchiveLacksTheRootKeyUnderAnyNameAndInAnyForm() throws IOException {
         Path copy = Files.copy(home.resolve(ROOT_KEY), home.resolve("pki/intermediate-ca/keys/spare"));
         Path encrypted = Files.writeString(home.resolve(ROOT_KEY + ".gpg"), "encrypted");
         NetworkBackup backup = new NetworkBackup(config);
 
-        assertThat(backup.leaveOutRootKeys()).containsExactlyInAnyOrder(home.resolve(ROOT_KEY), copy, encrypted);
-        backup.writeTo(archive, Optional.empty());
-        NetworkRestore.restore(archive, PrivateKeys.NONE, target);
+        backup.writeTo(archive, List.of());
+        assertThat(backup.leftOut()).containsExactlyInAnyOrder(home.resolve(ROOT_KEY), copy, encrypted);
+        NetworkRestore.restore(archive, PrivateKeys.NONE, target, NetworkRestore.Former.NONE);
 
         assertThat(files(target))
                 .filteredOn(file -> file.contains("/keys/"))
@@ -240,9 +240,33 @@ class NetworkBackupTest {
         for (String key : List.of(home.resolve(ROOT_KEY).toString(), inline)) {
             Files.writeString(config, text.replace(named, key));
 
-            assertThatThrownBy(() -> new NetworkBackup(config).leaveOutRootKeys())
+            assertThatThrownBy(() -> new NetworkBackup(config).writeTo(archive, List.of()))
                     .hasMessageContaining("cannot be left out");
         }
+    }
+
+    @Test
+    void anArchiveThatStaysWithTheDataKeepsARootKeyThatTheControllerNeeds() throws IOException {
+        Files.writeString(config, Files.readString(config).replace("intermediate-ca/certs/intermediate-ca", "root-ca/certs/root-ca")
+                .replace("intermediate-ca/keys/intermediate-ca", "root-ca/keys/root-ca"));
+        NetworkBackup backup = new NetworkBackup(config);
+
+        backup.keepNeededKeys();
+        backup.writeTo(archive, List.of());
+
+        NetworkRestore.restore(archive, PrivateKeys.NONE, target, NetworkRestore.Former.NONE);
+        assertThat(target.resolve(ROOT_KEY)).exists();
+    }
+
+    @Test
+    void backupsInsideTheDataDirectoryAreNotBackedUpAgain() throws IOException {
+        Path inside = Files.createDirectory(home.resolve("ctrl1-data/backups"));
+        new NetworkBackup(config).writeTo(inside.resolve("first.zip"), List.of());
+        new NetworkBackup(config).writeTo(inside.resolve("second.zip"), List.of());
+
+        NetworkRestore.restore(inside.resolve("second.zip"), PrivateKeys.NONE, target, NetworkRestore.Former.NONE);
+
+        assertThat(target.resolve("ctrl1-data/backups")).doesNotExist();
     }
 
     @Test
@@ -252,7 +276,7 @@ class NetworkBackupTest {
 
         try (StoreView view = StoreView.of(home.resolve("ctrl1-data"))) {
             Files.delete(home.resolve(SEGMENT));
-            view.files().get(0).content().writeTo(copy);
+            view.files().stream().filter(file -> file.path().endsWith("large")).findFirst().orElseThrow().content().writeTo(copy);
         }
 
         assertThat(copy.toByteArray()).isEqualTo(segment);

@@ -25,6 +25,7 @@ class NetworkRestoreTest {
             zip.putNextEntry(new ZipEntry("controller.yml"));
             zip.write(config.getBytes(StandardCharsets.UTF_8));
             zip.putNextEntry(new ZipEntry(other));
+            zip.putNextEntry(new ZipEntry("data/raft/group/current/"));
         }
         return archive;
     }
@@ -36,7 +37,7 @@ class NetworkRestoreTest {
         Path target = folder.resolve("target");
 
         Path restored = NetworkRestore.restore(
-                archive(config.replace("%s", "pki/a.pem"), "pki/a.pem"), PrivateKeys.NONE, target);
+                archive(config.replace("%s", "pki/a.pem"), "pki/a.pem"), PrivateKeys.NONE, target, NetworkRestore.Former.NONE).controllerFile();
 
         assertThat(Files.readString(restored))
                 .isEqualTo(config.replace("%s", "\"" + target.resolve("pki/a.pem") + "\""));
@@ -49,7 +50,7 @@ class NetworkRestoreTest {
                 "../../../outside", "pki/../../x", folder.resolve("outside").toString(), "..\\x")) {
             Path archive = archive("v: 3", name);
 
-            assertThatThrownBy(() -> NetworkRestore.restore(archive, PrivateKeys.NONE, target))
+            assertThatThrownBy(() -> NetworkRestore.restore(archive, PrivateKeys.NONE, target, NetworkRestore.Former.NONE))
                     .hasMessageContaining("leads outside");
 
             assertThat(target).isEmptyDirectory();
@@ -62,7 +63,7 @@ class NetworkRestoreTest {
         Path archive = archive("v: 3", "data/network");
         Files.write(archive, Arrays.copyOf(Files.readAllBytes(archive), 100));
 
-        assertThatThrownBy(() -> NetworkRestore.restore(archive, PrivateKeys.NONE, folder.resolve("target")))
+        assertThatThrownBy(() -> NetworkRestore.restore(archive, PrivateKeys.NONE, folder.resolve("target"), NetworkRestore.Former.NONE))
                 .hasMessageContaining("not an intact archive");
     }
 }

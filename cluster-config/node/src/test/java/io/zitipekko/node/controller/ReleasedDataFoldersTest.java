@@ -467,7 +467,7 @@ class ReleasedDataFoldersTest {
     private void assertHistory(ModelView view) {
         RecordedHistory history = UntimedHistory.start(
                 new HistorySettings(
-                        Optional.of(true),
+                        true,
                         data.resolve(HistorySettings.FOLDER),
                         HistorySettings.DEFAULT_AGE,
                         HistorySettings.DEFAULT_SIZE),

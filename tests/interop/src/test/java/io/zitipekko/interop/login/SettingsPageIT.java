@@ -1,5 +1,8 @@
 package io.zitipekko.interop.login;
 
+import io.zitipekko.actors.model.type.Restores;
+
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -178,8 +181,8 @@ final class SettingsPageIT extends AdministratorsBrowser {
 
     @Test
     @Order(5)
-    void theSettingsShowTheBackups() {
-        open("settings", "Set backup.enabled");
+    void theSettingsShowTheBackupsAndWhatIsClosed() {
+        open("settings", "its config file turns them off", "An administrator can log in with a password", "Strict mode is off");
 
         Instant now = Instant.now();
         network.controller()
@@ -194,11 +197,16 @@ final class SettingsPageIT extends AdministratorsBrowser {
         checks();
 
         Model model = network.controller().context().model();
-        Change restore = HistoryLosses.ofRestore("ctrl1", now.minusSeconds(3600), model.view(), now);
+        Change restore = Restores.note("ctrl1", now.minusSeconds(3600), List.of("<b>db</b> was deleted"), model.view(), now);
         model.propose(new Proposal(List.of(restore), Proposal.Author.CONTROLLER))
                 .toCompletableFuture()
                 .join();
-        checks("The network was restored from a backup", "revoke again");
+        checks("This network was restored from a backup, and serves only administrators", "are missing");
+        open("confirm-restore", "<b>db</b> was deleted", "Default Admin", "ops confirm-restore");
+        checks();
+        press("Confirm the restore", "The network serves everybody again");
+        assertThat(Restores.awaitConfirmation(model.view())).isFalse();
+        open("overview", "The network was restored from a backup", "has confirmed the restore");
     }
 
     @Test

@@ -102,7 +102,7 @@ final class ReplacedServersIT {
         servers.remove(2).close();
         await().atMost(PATIENCE).until(() -> run(3, "ops cluster list").contains("unreachable"));
         await().atMost(PATIENCE)
-                .until(() -> cli(3).refusal("ops", "cluster", "remove", id(4)).contains("would have no quorum"));
+                .until(() -> cli(3).refusal("ops", "cluster", "remove", id(4), "--yes").contains("would have no quorum"));
         assertThat(replace(2, traffic)).contains("loses the connections and logins");
         assertThat(replace(3, traffic)).isEmpty();
 
@@ -149,7 +149,13 @@ final class ReplacedServersIT {
     /** Gives the warnings of the removal. */
     private String replace(int number, EchoTraffic traffic) {
         int next = number + 1;
-        Commands.Result removal = cli(next).attempt("ops", "cluster", "remove", id(number));
+        boolean dead = !servers.containsKey(number);
+        if (dead) {
+            assertThat(cli(next).refusal("ops", "cluster", "remove", id(number))).contains("loses the connections", "nothing changed", "--yes");
+        }
+        Commands.Result removal = dead
+                ? cli(next).attempt("ops", "cluster", "remove", id(number), "--yes")
+                : cli(next).attempt("ops", "cluster", "remove", id(number));
         assertThat(removal.code()).as(removal.err()).isZero();
         Optional.ofNullable(servers.remove(number)).ifPresent(Commands.Background::close);
         run(next, "edge delete edge-router " + ServerHome.routerName(config(number)));

@@ -731,6 +731,7 @@ class ServerIT {
         assertThat(cli.refusal("server", "--home", home.toString(), "--address", "other.example.net"))
                 .contains("has the address localhost:" + PORT);
         assertThat(serve()).contains("You are logged in");
+        run("ops", "confirm-restore", "--yes");
 
         ActorSystem<Void> system = TracedSystem.ofApplication("application", LocalSystem.config("ziti-application"));
         try {
@@ -751,7 +752,8 @@ class ServerIT {
                         .map(folder.toRealPath()::resolve)
                         .toList());
         up("after the restore", invite("carol"));
-        assertThat(mode(folder.resolve("whole/pki/root-ca/keys/root-ca.key"))).isEqualTo("rw-------");
+        assertThat(folder.resolve("whole/pki/root-ca/keys")).as("of the unencrypted archive").doesNotExist();
+assertThat(mode(folder.resolve("whole/pki/intermediate-ca/keys/intermediate-ca.key"))).isEqualTo("rw-------");
         assertThat(cli.refusal("controller", "restore", archive.toString(), home.toString()))
                 .contains("is not empty");
         assertThat(run("controller", "compare", archive.toString(), encrypted, key)

@@ -107,6 +107,7 @@ final class ScheduledBackupsIT {
         assertThat(Instant.parse(missing.group(1))).isBetween(began, Instant.now());
         Commands other = new Commands(Files.createDirectory(folder.resolve("other")));
         try (Commands.Background _ = other.server(restored).serving()) {
+            other.run("ops", "confirm-restore", "--yes");
             assertThat(other.run("history", "--service", "db")).contains("created service 'db'");
             assertThat(other.attempt("status").out()).containsPattern("warning +backups +none yet");
             assertThat(other.attempt("history").toString())
@@ -121,7 +122,7 @@ final class ScheduledBackupsIT {
             Commands.Result status = other.attempt("status");
             assertThat(status.code()).isOne();
             assertThat(status.out())
-                    .containsPattern("warning +restore .* from " + missing.group(1) + " to .* revoke again")
+                    .containsPattern("warning +restore .* from " + missing.group(1) + " to .* has confirmed")
                     .containsPattern("PROBLEM +backups")
                     .containsPattern("warning +config .*controller.yml: line .* remove the line '---'");
             await().untilAsserted(() -> assertThat(other.attempt("status").out())
@@ -131,7 +132,7 @@ final class ScheduledBackupsIT {
 
     private ScheduledBackups schedule(Path home, String section) throws IOException {
         Path file = Files.writeString(home.resolve("controller.yml"), section, StandardOpenOption.APPEND);
-        return new ScheduledBackups(file, ControllerConfigReader.readOnce(file).ofServer(), () -> now);
+        return new ScheduledBackups(file, ControllerConfigReader.readOnce(file), () -> now);
     }
 
     private BackupsBody after(Duration time, ScheduledBackups backups) {

@@ -1,5 +1,8 @@
 package io.zitipekko.actors.controller.diagnosis;
 
+import io.zitipekko.actors.model.type.Restores;
+
+
 import static io.zitipekko.actors.controller.diagnosis.Names.quoted;
 import static io.zitipekko.actors.controller.diagnosis.Step.Kind.ENROLLMENT;
 import static io.zitipekko.actors.controller.diagnosis.Step.Kind.LOGIN;
@@ -168,6 +171,8 @@ record LoginSteps(ModelView view, Identity identity, boolean connected, Instant 
                 LOGIN.failed(name() + " runs OpenZiti's tunneler, which provider '" + provider() + "' does not allow")
                         .fix(
                                 "Let its owner join with 'up URL', or allow OpenZiti's tunnelers with 'sso update NAME --apps'.");
+            case RESTORE_UNCONFIRMED ->
+                LOGIN.failed(Restores.WAITING).fix("End again what has ended since the backup, and confirm:", "ops confirm-restore");
             case SSO_LOGIN_EXPIRED ->
                 LOGIN.failed("the SSO login of " + name() + " expired at "
                                 + LoginPeriods.end(view, identity.id()).orElseThrow())

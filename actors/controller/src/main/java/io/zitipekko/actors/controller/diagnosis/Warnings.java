@@ -1,5 +1,8 @@
 package io.zitipekko.actors.controller.diagnosis;
 
+import io.zitipekko.actors.model.type.Restores;
+
+
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.EdgeRouter;
@@ -31,7 +34,8 @@ final class Warnings {
                         .map(text -> "router " + Names.quoted(router.name()) + " reports: " + text))
                 .limit(MOST_OF_ROUTERS);
         return Stream.of(
-                        HistoryLosses.restores(view).stream()
+                        Restores.all(view).stream()
+.filter(restore -> restore.reasons().isEmpty())
                                 .filter(restore ->
                                         restore.at().plus(RESTORE_SHOWN_FOR).isAfter(now))
                                 .map(Warnings::of),
@@ -41,13 +45,14 @@ final class Warnings {
                 .toList();
     }
 
-    private static WarningBody of(HistoryLosses.Restore restore) {
+    private static WarningBody of(Restores.Restore restore) {
         return new WarningBody(
                 "restore",
                 "the network was restored from a backup, so all changes from "
                         + restore.backup().truncatedTo(ChronoUnit.SECONDS) + " to "
                         + restore.at().truncatedTo(ChronoUnit.SECONDS)
-                        + " are missing: revoke again whoever was revoked in that time, and repeat the other changes."
+                        + " are missing: repeat those that you need."
+                        + (restore.confirmedBy().isEmpty() ? "" : " " + Names.quoted(restore.confirmedBy()) + " has confirmed the restore.")
                         + " This warning ends " + RESTORE_SHOWN_FOR.toDays() + " days after the restore");
     }
 }

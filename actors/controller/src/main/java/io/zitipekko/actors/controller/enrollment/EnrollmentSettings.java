@@ -1,5 +1,9 @@
 package io.zitipekko.actors.controller.enrollment;
 
+import java.util.Optional;
+import io.zitipekko.actors.controller.settings.OwnRouterSettings;
+
+
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
@@ -13,4 +17,8 @@ import java.util.function.Supplier;
  *     each token
  */
 public record EnrollmentSettings(
-        Duration identityTokens, Duration routerTokens, Supplier<List<String>> controlAddresses) {}
+        Duration identityTokens, Duration routerTokens, Supplier<List<String>> controlAddresses, Optional<OwnRouterSettings> ownRouters) {
+    public EnrollmentSettings(Duration identityTokens, Duration routerTokens, Supplier<List<String>> controlAddresses) {
+        this(identityTokens, routerTokens, controlAddresses, Optional.empty());
+    }
+}

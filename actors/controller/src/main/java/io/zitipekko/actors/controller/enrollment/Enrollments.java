@@ -57,6 +57,8 @@ public final class Enrollments {
     public static final String METHOD_UPDB = "updb";
     public static final String METHOD_EROTT = "erott";
     public static final String METHOD_TROTT = "trott";
+    /** Ours, see {@link OwnRouterEnrollments}. */
+    public static final String METHOD_OWN_ROUTER = "ownRouter";
 
     private static final int LONGEST_TOKEN = 256;
     private static final int NAMES_TRIED = 5;
@@ -342,6 +344,15 @@ public final class Enrollments {
         return signing.run(
                         () -> signRouter(live(token, METHOD_EROTT, METHOD_TROTT), clientCsrPem, serverCsrPem, source))
                 .thenCompose(signed -> use(signed, own, source));
+    }
+
+    /** Enrolls one of the controller's {@link OwnRouterSettings}. */
+    public CompletionStage<EnrolledRouter> enrollOwnRouter(
+            String token, String name, String clientCsrPem, String serverCsrPem, Proposal.Source source) {
+        return settings.ownRouters()
+                .map(own -> new OwnRouterEnrollments(own, model, authority, signing, names, ids, clock))
+                .orElseThrow(EnrollmentException::invalidToken)
+                .enroll(token, name, clientCsrPem, serverCsrPem, source);
     }
 
     /** The token of a fleet, signed with this controller's key; empty if routers cannot enroll with it now. */

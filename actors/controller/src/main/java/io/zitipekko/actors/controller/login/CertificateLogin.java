@@ -162,6 +162,7 @@ public final class CertificateLogin {
                             proved,
                             Reason.APPS_FORBIDDEN,
                             name + " runs OpenZiti's tunneler, which its SSO provider does not allow");
+                case RESTORE_UNCONFIRMED -> LoginCheck.Failed.untilConfirmed(identity.id(), proved.authenticatorId());
                 case SSO_LOGIN_EXPIRED ->
                     refused(proved, Reason.LOGIN_EXPIRED, "the SSO login of " + person + " has expired");
                 // Clients then offer a login at the provider, which is the only way back.

@@ -1,5 +1,8 @@
 package io.zitipekko.actors.controller.login;
 
+import io.zitipekko.actors.model.type.Restores;
+
+
 import io.zitipekko.actors.controller.event.access.TokenSubject;
 import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.ClaimedId;
@@ -72,7 +75,7 @@ public sealed interface LoginCheck {
      * @param authenticatorId authenticator to which the credential seems to belong; null if unknown
      * @param token result for the tokens of external signers; {@link TokenAnswer#MISSING} for other credentials
      * @param subject whom the refused token names; null unless it was verified
-     * @param told what the caller may learn; null unless it has proved the key of a trusted certificate
+     * @param told what the caller may learn; null unless it has proved its credential
      * @param code that of a {@link Reason} or a {@link LoginRefusal}; empty for none
      */
     record Failed(
@@ -136,6 +139,11 @@ public sealed interface LoginCheck {
 
         public Failed(String reason, Authenticator authenticator) {
             this(reason, authenticator.identityId(), authenticator.id());
+        }
+
+        /** The credential is right, but a restore awaits its confirmation. */
+        public static Failed untilConfirmed(IdentityId identity, AuthenticatorId authenticator) {
+            return new Failed(new LoginRefusal(LoginRefusal.Reason.RESTORE_UNCONFIRMED, Restores.WAITING), identity, authenticator);
         }
     }
 }

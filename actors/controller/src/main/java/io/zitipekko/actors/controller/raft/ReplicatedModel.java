@@ -1,5 +1,10 @@
 package io.zitipekko.actors.controller.raft;
 
+import io.zitipekko.actors.model.Change;
+import java.util.function.Function;
+import io.zitipekko.actors.model.type.Restores;
+
+
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.KnownControllers;
 import io.zitipekko.actors.controller.cluster.RemovedMembers;
@@ -343,22 +348,27 @@ public final class ReplicatedModel implements Model, AutoCloseable {
                         executor);
     }
 
-    /** Ends all logins if the data is from a backup. Call it before the controller serves. Completes with whether it is. */
-    public CompletionStage<Boolean> endRestoredLogins(Instant now) {
-        return folder.marker().isRestored()
-                ? RestoredLogins.end(this, now, executor)
-                        .thenComposeAsync(_ -> noteRestore(now), executor)
-                        .thenRunAsync(folder.marker()::loginsEnded, executor)
-                        .thenApply(_ -> true)
-                : CompletableFuture.completedStage(false);
+    /**
+     * Finishes a restore, if the data is from a backup. Call it before the controller serves. Completes with whether it is.
+     *
+     * @param plan may block
+     */
+    public CompletionStage<Boolean> finishRestore(Function<ModelView, RestorePlan> plan, Instant now) {
+        if (!folder.marker().isRestored()) {
+            return CompletableFuture.completedStage(false);
+        }
+        return CompletableFuture.supplyAsync(() -> plan.apply(view()), executor)
+                .thenCompose(planned -> planned.carryOut(this, executor)
+                        .thenComposeAsync(_ -> RestoredLogins.end(this, now, executor), executor)
+                        .thenComposeAsync(_ -> noteRestore(planned.reasons(), now), executor))
+                .thenRunAsync(folder.marker()::restoreFinished, executor)
+                .thenApply(_ -> true);
     }
 
-    private CompletionStage<?> noteRestore(Instant now) {
-        return folder.marker()
-                .backupTime()
-                .map(backup -> HistoryLosses.ofRestore(cluster().self(), backup, view(), now))
-                .<CompletionStage<?>>map(loss -> propose(new Proposal(List.of(loss), Proposal.Author.CONTROLLER)))
-                .orElse(CompletableFuture.completedStage(null));
+    private CompletionStage<?> noteRestore(List<String> reasons, Instant now) {
+        Instant backup = folder.marker().backupTime().orElse(Instant.EPOCH);
+        Change note = Restores.note(cluster().self(), backup, reasons, view(), now);
+        return propose(new Proposal(List.of(note), Restores.AUTHOR));
     }
 
     @Override

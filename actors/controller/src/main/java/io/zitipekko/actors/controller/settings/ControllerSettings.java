@@ -60,6 +60,7 @@ public record ControllerSettings(
         Optional<Duration> maxStaleness,
         Optional<PublicName> publicName,
         HistorySettings history,
+        Optional<OwnRouterSettings> ownRouters,
         ListenerLimits listenerLimits,
         ChannelOptions controlChannels)
         implements ControllerSettingsBuilder.With {
@@ -99,6 +100,7 @@ public record ControllerSettings(
                 Optional.empty(),
                 Optional.empty(),
                 HistorySettings.OFF,
+Optional.empty(),
                 ListenerLimits.DEFAULT,
                 ChannelOptions.CONTROL.forListener());
     }

@@ -10,22 +10,21 @@ import java.util.Optional;
 /**
  * The history of one controller.
  *
- * @param enabled empty if the config file does not say, which counts as off
  * @param maxSize bytes of its file
  * @param ageIsFixed whether the config file has the {@code maxAge}, so that the stored period does not count
  */
 public record HistorySettings(
-        Optional<Boolean> enabled, Path folder, Duration maxAge, long maxSize, boolean ageIsFixed) {
+        boolean isOn, Path folder, Duration maxAge, long maxSize, boolean ageIsFixed) {
     /** In the data directory. */
     public static final String FOLDER = "history";
 
     public static final Duration DEFAULT_AGE = Duration.ofDays(30);
     public static final long DEFAULT_SIZE = 1L << 30;
     public static final HistorySettings OFF =
-            new HistorySettings(Optional.of(false), Path.of(FOLDER), DEFAULT_AGE, DEFAULT_SIZE);
+            new HistorySettings(false, Path.of(FOLDER), DEFAULT_AGE, DEFAULT_SIZE);
 
-    public HistorySettings(Optional<Boolean> enabled, Path folder, Duration maxAge, long maxSize) {
-        this(enabled, folder, maxAge, maxSize, false);
+    public HistorySettings(boolean isOn, Path folder, Duration maxAge, long maxSize) {
+        this(isOn, folder, maxAge, maxSize, false);
     }
 
     /** How long records are kept in this state. */
@@ -33,16 +32,8 @@ public record HistorySettings(
         return ageIsFixed ? maxAge : HistoryPeriods.of(entities).orElse(maxAge);
     }
 
-    public boolean isOn() {
-        return enabled.orElse(false);
-    }
-
     /** For a command that changes a stopped controller's store: it adds to a history, and begins none. */
     public HistorySettings ifBegun() {
-        return Files.isDirectory(folder) ? onByDefault() : OFF;
-    }
-
-    public HistorySettings onByDefault() {
-        return new HistorySettings(Optional.of(enabled.orElse(true)), folder, maxAge, maxSize, ageIsFixed);
+        return Files.isDirectory(folder) ? this : OFF;
     }
 }

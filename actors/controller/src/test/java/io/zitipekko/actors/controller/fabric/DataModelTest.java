@@ -1,5 +1,9 @@
 package io.zitipekko.actors.controller.fabric;
 
+import io.zitipekko.actors.model.type.HistoryLosses;
+import io.zitipekko.actors.model.type.Restores;
+
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -91,6 +95,23 @@ class DataModelTest {
                 .orElseThrow();
         assertThat(message.headers().string(ControlHeader.DATA_MODEL_SUBSCRIPTION_ID))
                 .contains("s1");
+    }
+
+    @Test
+    void routersSeeEveryIdentityAsDisabledUntilARestoreIsConfirmed() {
+        network.change(Restores.note("ctrl1", Samples.THEN, List.of("a reason"), network.model.view(), Samples.THEN));
+
+        assertThat(subscribe(0, "", "s1").getEventsList())
+                .filteredOn(Event::hasIdentity)
+                .isNotEmpty()
+                .allMatch(event -> event.getIdentity().getDisabled());
+
+        network.change(Restores.confirm(network.model.view().all(HistoryLosses.TYPE).iterator().next(), "root", Samples.THEN).getFirst());
+
+        assertThat(router.expect(ControlContentType.DATA_STATE, DataState.parser(), state -> state.getEndIndex() == network.model.view().index()).getEventsList())
+                .filteredOn(Event::hasIdentity)
+                .isNotEmpty()
+                .noneMatch(event -> event.getIdentity().getDisabled());
     }
 
     @Test

@@ -20,9 +20,12 @@ import java.util.stream.Collectors;
 
 /** The entity type of the records that were lost with a controller, or by a restore. */
 public final class HistoryLosses {
+    /** Each login and each dial asks whether there is one. */
+    static final EntityType.Key<HistoryLoss> UNCONFIRMED = new EntityType.Key<>("unconfirmed", Restores::unconfirmedKey);
 
     public static final EntityType<HistoryLoss> TYPE = EntityType.named(
                     "history-losses", HistoryLoss.class, ControllerId::new)
+            .key(UNCONFIRMED)
             .build();
 
     /** On the controller's own entry, because the leader removes it, and may be another one by then. */
@@ -31,37 +34,7 @@ public final class HistoryLosses {
     /** If the removal does not follow, the controller may take over older records of another one. */
     private static final Duration HANDOVER_COUNTS_FOR = Duration.ofMinutes(2);
 
-    /** The tag of a loss by a restore. It is a tag, because controllers of every release keep those. */
-    private static final String BACKUP = "restoredBackupOf";
-
-    /** The network has gone back to {@code backup} at the time {@code at}, and lacks all that happened between. */
-    public record Restore(String controller, Instant backup, Instant at) {}
-
     private HistoryLosses() {}
-
-    /** Repeating it for the same backup only moves its end. */
-    public static Change ofRestore(String controller, Instant backup, Entities entities, Instant now) {
-        ControllerId id = new ControllerId("restore-" + backup.toEpochMilli());
-        HistoryLoss loss =
-                new HistoryLoss(id, Entity.Meta.created(now, Map.of(BACKUP, backup.toString())), controller, null);
-        return new Change.Put<>(TYPE, loss, entities.get(TYPE, id).orElse(null));
-    }
-
-    /** The oldest comes first. */
-    public static List<Restore> restores(Entities entities) {
-        return entities.all(TYPE).stream()
-                .filter(HistoryLosses::isOfRestore)
-                .map(loss -> new Restore(
-                        loss.controller(),
-                        Instant.parse(String.valueOf(loss.meta().tags().get(BACKUP))),
-                        loss.meta().createdAt()))
-                .sorted(Comparator.comparing(Restore::at))
-                .toList();
-    }
-
-    private static boolean isOfRestore(HistoryLoss loss) {
-        return loss.meta().tags().containsKey(BACKUP);
-    }
 
     /** Notes that another controller has this one's records up to a time. */
     public static Change handedOver(Controller controller, Instant at) {
@@ -96,7 +69,7 @@ public final class HistoryLosses {
      */
     public static List<HistoryLoss> all(Entities entities, Set<String> members, Instant now) {
         List<HistoryLoss> losses = new ArrayList<>(entities.all(TYPE));
-        losses.removeIf(HistoryLosses::isOfRestore);
+        losses.removeIf(Restores::isOne);
         Set<String> named = losses.stream().map(HistoryLoss::controller).collect(Collectors.toSet());
         entities.all(RemovedControllers.TYPE).stream()
                 .filter(removed -> !named.contains(removed.id().value()))

@@ -214,7 +214,7 @@ final class DataModelChange {
                 entityChanged(
                         Identities.TYPE,
                         change,
-                        (action, identity) -> DataModelEvents.identity(action, identity, now),
+                        (action, identity) -> DataModelEvents.identity(action, identity, after, now),
                         puts::add);
             } else if (change.type() == Services.TYPE) {
                 changedServices.add((ServiceId) change.id());

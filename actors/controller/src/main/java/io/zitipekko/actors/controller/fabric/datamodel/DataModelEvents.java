@@ -1,5 +1,8 @@
 package io.zitipekko.actors.controller.fabric.datamodel;
 
+import io.zitipekko.actors.model.type.Restores;
+
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
@@ -53,7 +56,8 @@ final class DataModelEvents {
                 .build();
     }
 
-    static DataState.Event identity(Action action, Identity identity, Instant now) {
+    /** While a restore awaits its confirmation, routers must serve nobody. */
+    static DataState.Event identity(Action action, Identity identity, Entities entities, Instant now) {
         DataState.Identity.Builder wire = DataState.Identity.newBuilder()
                 .setId(identity.id().value())
                 .setName(identity.name())
@@ -61,7 +65,7 @@ final class DataModelEvents {
                 .setDefaultHostingCost(identity.defaultHostingCost())
                 .putAllServiceHostingCosts(identity.serviceHostingCosts())
                 .setAppDataJson(json(identity.appData()))
-                .setDisabled(identity.disabled(now));
+                .setDisabled(identity.disabled(now) || Restores.awaitConfirmation(entities));
         identity.serviceHostingPrecedences().forEach((s, p) -> wire.putServiceHostingPrecedences(s, precedence(p)));
         identity.serviceConfigs()
                 .forEach((service, configs) -> wire.putServiceConfigs(

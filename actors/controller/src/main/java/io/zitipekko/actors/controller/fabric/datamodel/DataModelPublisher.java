@@ -1,5 +1,8 @@
 package io.zitipekko.actors.controller.fabric.datamodel;
 
+import io.zitipekko.actors.model.type.Restores;
+
+
 import io.zitipekko.actors.controller.fabric.FabricContext;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.controller.status.RouterStatus.SyncStatus;
@@ -138,7 +141,7 @@ public final class DataModelPublisher extends AbstractBehavior<DataModelPublishe
     private final Set<DataModelSnapshot.Form> failed = EnumSet.noneOf(DataModelSnapshot.Form.class);
     /**
      * The index of the model when this process started. 0 if routers may still have keys that were withdrawn: only a
-     * snapshot takes these away.
+     * snapshot takes these away. Also 0 after a restore, because a router's index may be from before it.
      */
     private long startIndex;
 
@@ -166,7 +169,7 @@ public final class DataModelPublisher extends AbstractBehavior<DataModelPublishe
         super(context);
         this.state = state;
         this.view = state.model().view();
-        this.startIndex = signingKeys.mayHaveWithdrawn() ? 0 : view.index();
+        this.startIndex = signingKeys.mayHaveWithdrawn() || !Restores.all(view).isEmpty() ? 0 : view.index();
         this.signingKeys = signingKeys;
         this.nanos = nanos;
         this.timers = timers;
@@ -334,11 +337,13 @@ public final class DataModelPublisher extends AbstractBehavior<DataModelPublishe
         if (sameHistory && commit.after().index() <= view.index()) {
             return this;
         }
-        if (sameHistory && !commit.gap() && commit.after().index() == view.index() + 1) {
+        // A restore's confirmation changes every identity at the routers.
+        boolean confirmed = Restores.awaitConfirmation(view) != Restores.awaitConfirmation(commit.after());
+        if (sameHistory && !confirmed && !commit.gap() && commit.after().index() == view.index() + 1) {
             record(commit);
             enabledAt = enablesRouter(commit) ? commit.after().index() : enabledAt;
         } else {
-            // A whole state was installed and commits were skipped, so there are no single changes to send.
+            // There are no single changes to send, so routers get a snapshot.
             log.clear();
         }
         if (!sameHistory) {

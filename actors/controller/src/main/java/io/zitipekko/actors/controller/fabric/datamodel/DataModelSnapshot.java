@@ -94,7 +94,7 @@ final class DataModelSnapshot {
         SelectedNumbers numbers = view.policies().selectedNumbers();
         numbers.identities()
                 .forEach(id -> out.add(DataModelEvents.identity(
-                        Action.CREATE, view.get(Identities.TYPE, id).orElseThrow(), now)));
+                        Action.CREATE, view.get(Identities.TYPE, id).orElseThrow(), view, now)));
         numbers.services()
                 .forEach(id -> out.add(DataModelEvents.service(
                         Action.CREATE, view.get(Services.TYPE, id).orElseThrow())));

@@ -1,5 +1,8 @@
 package io.zitipekko.actors.controller.history.query;
 
+import io.zitipekko.actors.model.type.Restores;
+
+
 import io.zitipekko.actors.controller.cluster.ClusterMember;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.history.HistoryPage;
@@ -70,7 +73,7 @@ public record RemovalGaps(
                         .add(new HistoryPage.Gap(from, to, HistoryPage.Cause.REMOVED, Named.NONE, 0));
             }
         }
-        for (HistoryLosses.Restore restore : HistoryLosses.restores(model.get())) {
+        for (Restores.Restore restore : Restores.all(model.get())) {
             if (!restore.at().isBefore(since)
                     && (query.until() == null || restore.backup().isBefore(query.until()))) {
                 gaps.computeIfAbsent(restore.controller(), _ -> new ArrayList<>())

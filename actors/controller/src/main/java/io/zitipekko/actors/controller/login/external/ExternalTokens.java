@@ -1,5 +1,8 @@
 package io.zitipekko.actors.controller.login.external;
 
+import io.zitipekko.actors.model.policy.verdict.EndCause;
+
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.nimbusds.jwt.JWTClaimsSet;
 import io.zitipekko.actors.controller.event.access.TokenSubject;
@@ -266,7 +269,9 @@ public final class ExternalTokens {
     private LoginCheck admit(ExternalJwtSigner signer, Identity identity, String claim, ModelView view) {
         AuthenticatorId authenticator = new AuthenticatorId(AUTHENTICATOR + signer.id());
         if (Verdicts.ofNextLogin(view, identity.id(), clock.instant()) instanceof Verdict.Ended ended) {
-            return new LoginCheck.Failed(
+            return ended.why() == EndCause.RESTORE_UNCONFIRMED
+                    ? LoginCheck.Failed.untilConfirmed(identity.id(), authenticator)
+                    : new LoginCheck.Failed(
                     "identity " + identity.id() + " may not log in: its "
                             + ended.why().text(),
                     identity.id(),

@@ -1,5 +1,8 @@
 package io.zitipekko.actors.controller.login.password;
 
+import io.zitipekko.actors.model.policy.verdict.EndCause;
+
+
 import io.zitipekko.actors.controller.login.LoginAttempts;
 import io.zitipekko.actors.controller.login.LoginCheck;
 import io.zitipekko.actors.controller.work.BoundedWork;
@@ -77,7 +80,10 @@ public final class PasswordLogin {
                 || !(authenticator.get().credential() instanceof Authenticator.Password stored)) {
             return refuse(password, new LoginCheck.Failed(Reason.Code.UNKNOWN_USER.with()));
         }
-        if (Verdicts.ofNextLogin(view, identity.get().id(), clock.instant()) instanceof Verdict.Ended ended) {
+        Verdict verdict = Verdicts.ofNextLogin(view, identity.get().id(), clock.instant());
+        // Only the right password learns of the wait. Otherwise the answer would show which users exist.
+        boolean waits = verdict.endedBy(EndCause.RESTORE_UNCONFIRMED);
+        if (!waits && verdict instanceof Verdict.Ended ended) {
             return refuse(
                     password,
                     new LoginCheck.Failed(
@@ -109,7 +115,7 @@ public final class PasswordLogin {
                         ? strengthen(id, stored, password).thenApply(_ -> outcome)
                         : CompletableFuture.completedStage(outcome))
                 .thenApply(outcome -> switch (outcome) {
-                    case RIGHT -> passed;
+                    case RIGHT -> waits ? LoginCheck.Failed.untilConfirmed(identity.get().id(), id) : passed;
                     case WRONG ->
                         new LoginCheck.Failed(
                                 Reason.Code.WRONG_PASSWORD.with(identity.get().id()), authenticator.get());

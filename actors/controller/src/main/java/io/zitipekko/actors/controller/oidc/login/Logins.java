@@ -164,7 +164,7 @@ public final class Logins {
             LoginCheck.Failed failed = (LoginCheck.Failed) check;
             reports.failed(failed, method, remote);
             return CompletableFuture.completedFuture(
-                    method == Method.EXTERNAL_TOKEN
+                    method == Method.EXTERNAL_TOKEN && failed.told() == null
                             ? new LoginStep.Refused(failed.reason(), failed.token(), signers(), null)
                             : new LoginStep.Refused(failed.reason(), null, List.of(), failed.told()));
         }

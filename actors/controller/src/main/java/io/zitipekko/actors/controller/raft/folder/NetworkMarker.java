@@ -173,12 +173,12 @@ public final class NetworkMarker {
         }
     }
 
-    /** Whether the data is from a backup, and its logins are still to be ended. */
+    /** Whether the data is from a backup, and its restore is still to be finished. */
     public boolean isRestored() {
         return values.getProperty(RESTORED) != null;
     }
 
-    public void loginsEnded() {
+    public void restoreFinished() {
         if (values.remove(RESTORED) != null) {
             values.remove(BACKUP_TIME);
             save();

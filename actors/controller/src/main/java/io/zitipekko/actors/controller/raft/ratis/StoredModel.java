@@ -1,5 +1,8 @@
 package io.zitipekko.actors.controller.raft.ratis;
 
+import io.zitipekko.actors.controller.raft.folder.LogTail;
+
+
 import io.zitipekko.actors.controller.raft.RaftLogException;
 import io.zitipekko.actors.controller.raft.entry.LogEntry;
 import io.zitipekko.actors.controller.raft.entry.Replica;
@@ -45,6 +48,16 @@ public final class StoredModel {
         }
     }
 
+    /** Whether {@link #read} stops at a damaged record, although others follow it. Blocks. */
+    public static boolean endsEarly(Path dataDir) throws IOException {
+        for (Path file : StoredLog.files(segments(dataDir))) {
+            if (isOpen(file) && !LogTail.accepts(Files.readAllBytes(file))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Verifies the checksums of all that {@link #read} reads. It builds no model, for which a running controller has no memory. Blocks. */
     public static void check(Path dataDir) throws IOException {
         Path segments = segments(dataDir);
@@ -88,10 +101,11 @@ public final class StoredModel {
     private static void apply(LogEntryProto entry, Replica replica) {
         if (entry.hasStateMachineLogEntry()) {
             try {
-                replica.apply(
-                        LogEntry.decode(
-                                entry.getStateMachineLogEntry().getLogData().toByteArray()),
-                        0);
+                LogEntry decoded = LogEntry.decode(entry.getStateMachineLogEntry().getLogData().toByteArray());
+                if (decoded.baseIndex() > replica.state().index()) {
+                    throw new IOException("the changes after index " + replica.state().index() + " are missing");
+                }
+                replica.apply(decoded, 0);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

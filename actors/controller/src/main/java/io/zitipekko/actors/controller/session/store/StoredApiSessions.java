@@ -122,7 +122,7 @@ public record StoredApiSessions(
         reports.failed(failed, method, request.remoteAddress());
         return CompletableFuture.completedFuture(new AuthenticationResult.Refused(
                 failed.reason(),
-                method == Method.EXTERNAL_TOKEN ? failed.token() : null,
+                method == Method.EXTERNAL_TOKEN && failed.told() == null ? failed.token() : null,
                 failed.told(),
                 failed.code()));
     }

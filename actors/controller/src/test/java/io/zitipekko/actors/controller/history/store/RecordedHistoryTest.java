@@ -1102,7 +1102,7 @@ class RecordedHistoryTest {
 
     private void start(long maxSize) {
         history = RecordedHistory.start(
-                new HistorySettings(Optional.of(true), folder, HistorySettings.DEFAULT_AGE, maxSize),
+                new HistorySettings(true, folder, HistorySettings.DEFAULT_AGE, maxSize),
                 events,
                 model::view,
                 () -> now,

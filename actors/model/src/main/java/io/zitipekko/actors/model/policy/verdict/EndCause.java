@@ -8,6 +8,7 @@ public enum EndCause {
     PERSON_DEACTIVATED("person is deactivated"),
     MAY_NOT_JOIN("person may no longer join"),
     APPS_FORBIDDEN("SSO provider does not allow apps"),
+    RESTORE_UNCONFIRMED("network awaits an administrator's confirmation of a restore"),
     SSO_LOGIN_EXPIRED("SSO login has expired"),
     /** All logins of the identity or person were ended. */
     LOGGED_OUT("identity was logged out everywhere"),

@@ -1,5 +1,8 @@
 package io.zitipekko.actors.model.policy.verdict;
 
+import io.zitipekko.actors.model.type.Restores;
+
+
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.ApiSession;
 import io.zitipekko.actors.model.entity.ApiSessionCertificate;
@@ -159,11 +162,16 @@ public final class Verdicts {
 
     private static Verdict enabled(ModelView view, IdentityId id, Instant ssoLogin, Instant now) {
         Device device = view.get(Devices.TYPE, id).orElse(null);
+        if (device != null && Apps.forbiddenBy(view, id).isPresent()) {
+            return new Verdict.Ended(EndCause.APPS_FORBIDDEN);
+        }
+        // Before the end of an SSO login, so that no client asks its user for a login that would be refused.
+        if (Restores.awaitConfirmation(view)
+                && view.get(Identities.TYPE, id).filter(Identity::admin).isEmpty()) {
+            return new Verdict.Ended(EndCause.RESTORE_UNCONFIRMED);
+        }
         if (device == null) {
             return Verdict.UNLIMITED;
-        }
-        if (Apps.forbiddenBy(view, id).isPresent()) {
-            return new Verdict.Ended(EndCause.APPS_FORBIDDEN);
         }
         if (device.loggedOutAt() != null) {
             boolean left = Devices.owner(view, id)
@@ -290,6 +298,7 @@ public final class Verdicts {
                 .filter(revocation ->
                         revocation.ends(portal.loginAt()) && !EarlierRevocations.spares(revocation, portal.earlier()));
         return of(person)
+                .and(unless(Restores.awaitConfirmation(view), EndCause.RESTORE_UNCONFIRMED))
                 .and(unless(
                         Leavers.includes(view, person, now) || (domain != null && !provider.admitsDomain(domain)),
                         EndCause.MAY_NOT_JOIN))
@@ -388,7 +397,9 @@ public final class Verdicts {
                             EndCause.SERVICE_SESSION_ENDED));
         }
         RouterId router = use.router().orElse(null);
-        return verdict.and(permission(view, origin, identity, use, now))
+        // An administrator may log in to confirm, but may be one who was revoked.
+        return verdict.and(unless(Restores.awaitConfirmation(view), EndCause.RESTORE_UNCONFIRMED))
+                .and(permission(view, origin, identity, use, now))
                 .and(unless(
                         router != null && !view.policies().mayUse(identity, use.service(), router, use.type()),
                         EndCause.ROUTER_NOT_PERMITTED));

@@ -1,5 +1,8 @@
 package io.zitipekko.actors.model.type.people;
 
+import java.util.stream.Stream;
+
+
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.entity.Identity;
@@ -40,6 +43,20 @@ public final class SsoAdministrators {
         return group != null
                 && GroupNames.inSettings(entities, provider, group).equals(key)
                 && GroupNames.renamed(entities, provider, group).isEmpty();
+    }
+
+    /** All who are not shut out, as {@code revoke} takes them: the admin groups' known members, and the other administrators. */
+    public static List<String> withOthers(Entities entities) {
+        Stream<String> identities = entities.all(Identities.TYPE).stream()
+                .filter(identity -> identity.admin() && !isOne(identity) && !identity.disabled(Instant.MAX))
+                .map(Identity::name);
+        Stream<String> people = entities.all(People.TYPE).stream()
+                .filter(person -> !person.blocked()
+                        && SsoProviders.of(entities, person)
+                                .filter(provider -> includes(entities, provider, person))
+                                .isPresent())
+                .map(person -> ReservedAttributes.PERSON + person.name());
+        return Stream.concat(identities, people).sorted().toList();
     }
 
     /** Empty until the first login. */

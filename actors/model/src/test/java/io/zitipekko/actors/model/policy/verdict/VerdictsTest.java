@@ -1,5 +1,9 @@
 package io.zitipekko.actors.model.policy.verdict;
 
+import io.zitipekko.actors.model.type.HistoryLosses;
+import io.zitipekko.actors.model.type.Restores;
+
+
 import static io.zitipekko.actors.model.Samples.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -150,6 +154,23 @@ final class VerdictsTest {
 
     private PortalOrigin portal(String domain) {
         return PortalOrigin.of(view(), alice(), SsoProviders.of(view(), alice()).orElseThrow(), domain, START);
+    }
+
+    @Test
+    void untilARestoreIsConfirmedOnlyAdministratorsLogInAndNobodyUsesAService() {
+        Origin root = new Origin.NextLogin(new IdentityId("root"));
+        Origin[] others = allOfAlice();
+        world.change(put(Samples.administrator("root")), Restores.note("ctrl1", START, List.of("a reason"), view(), world.now));
+
+        assertEnded(EndCause.RESTORE_UNCONFIRMED, others);
+        assertEnded(EndCause.RESTORE_UNCONFIRMED, new Origin.Tunneler(KIOSK));
+        assertHold(root);
+        assertThat(Verdicts.of(view(), root, DIAL, world.now)).isEqualTo(new Verdict.Ended(EndCause.RESTORE_UNCONFIRMED));
+
+        world.change(Restores.confirm(view().all(HistoryLosses.TYPE).iterator().next(), "root", world.now));
+
+        assertHold(others);
+        assertThat(Verdicts.of(view(), root, DIAL, world.now).holds()).isTrue();
     }
 
     private Origin[] allOfAlice() {

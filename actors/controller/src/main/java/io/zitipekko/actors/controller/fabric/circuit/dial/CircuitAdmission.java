@@ -1,5 +1,8 @@
 package io.zitipekko.actors.controller.fabric.circuit.dial;
 
+import io.zitipekko.actors.model.type.Restores;
+
+
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.zitipekko.actors.controller.session.DialAuthorizer;
 import io.zitipekko.actors.controller.session.DialDecision;
@@ -67,6 +70,9 @@ public record CircuitAdmission(Model model, DialAuthorizer authorizer) {
         Optional<EdgeRouter> router = view.get(EdgeRouters.TYPE, routerId).filter(EdgeRouter::active);
         if (router.isEmpty()) {
             return new Refused(EdgeErrorCode.INTERNAL, RetryHint.DEFAULT, "unknown router " + routerId);
+        }
+        if (Restores.awaitConfirmation(view)) {
+            return new Refused(EdgeErrorCode.ACCESS_DENIED, RetryHint.DEFAULT, Restores.WAITING);
         }
         Verdict verdict = switch (request.contentType()) {
             case ControlContentType.CREATE_CIRCUIT_V2_REQUEST -> {
@@ -177,6 +183,9 @@ public record CircuitAdmission(Model model, DialAuthorizer authorizer) {
         Optional<EdgeRouter> router = view.get(EdgeRouters.TYPE, routerId).filter(EdgeRouter::active);
         if (router.isEmpty()) {
             return new Refused(EdgeErrorCode.INTERNAL, RetryHint.DEFAULT, "unknown router " + routerId);
+        }
+        if (Restores.awaitConfirmation(view)) {
+            return new Refused(EdgeErrorCode.ACCESS_DENIED, RetryHint.DEFAULT, Restores.WAITING);
         }
         if (dialer.id().value().equals(routerId.value())) {
             return forTunneler(
