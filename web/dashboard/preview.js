@@ -16,8 +16,8 @@ const EFFECTS = [
   ['needsPosture', 'warn', 'must now pass a posture check to', ''],
   ['skipsPosture', 'warn', 'may now', ' without a posture check'],
   ['lacksRouter', 'warn', 'cannot', ' yet: no router in common'],
-  ['lifted', 'warn', 'may', ' unverified, so nobody needs a verified connection to it'],
-  ['liftedByGrants', 'warn', 'may', ' unverified, so nobody needs a verified connection to it until a grant expires'],
+  ['lifted', 'warn', 'may', ' unverified and without a trusted router, so a hostile router could pose as them'],
+  ['liftedByGrants', 'warn', 'may', ' unverified and without a trusted router, so a hostile router could pose as them until a grant expires'],
 ];
 
 /** @type {(text: string) => HTMLElement} */

@@ -172,7 +172,7 @@ export function editProvider(existing) {
     } else {
       name.value = (await data('providers', {})).length === 0 ? 'company' : '';
       boundOnly.checked = true;
-      apps.checked = (await manage('GET', 'trusted-routers')).enabled;
+      apps.checked = (await manage('GET', 'trusted-routers')).routers.length > 0;
       choose();
       update(uris, await redirectUris());
     }

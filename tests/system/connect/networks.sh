@@ -46,6 +46,18 @@ start hotel dnsmasq -k --no-resolv --no-hosts --conf-file=/dev/null --pid-file= 
 asks_hotel() { [[ "$(getent hosts "$1")" == 192.0.2.1* ]]; }
 unasked() { ! asks_hotel "$1" || fail "the local DNS server has answered for $1"; }
 
+# The hotel's LAN has the addresses of a service's subnet, and a server at three of them.
+ip netns add hotel
+ip link add wlan type veth peer name lan netns hotel
+ip address add 10.1.0.50/16 dev wlan
+ip link set wlan up
+ip -n hotel link set lan up
+for address in 10.1.0.1 10.1.2.3 10.1.9.9; do ip -n hotel address add $address/16 dev lan; done
+ip route add default via 10.1.0.1
+mkdir -p www/hotel
+echo hotel >www/hotel/index.html
+start web-hotel ip netns exec hotel python3 -m http.server 80 --directory www/hotel
+
 say 'two networks with the same service, and with addresses that overlap'
 for network in work other; do
   mkdir -p "www/$network"
@@ -115,6 +127,8 @@ proxy=()
 start up "$program" up --home laptop
 await 'other is reached' leads db.other.ziti other
 leads mail.corp.test other
+leads 10.1.9.9 other
+leads 10.1.0.1 hotel
 for name in db.ziti wiki.corp.test 10.1.2.3; do nowhere "$name"; done
 for name in db.ziti own.ziti portal.vendor.test; do unasked "$name"; done
 asks_hotel www.vendor.test

@@ -11,7 +11,8 @@ import picocli.CommandLine.Option;
 public final class LiftingConsent {
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask before a grant disables 'verified: auto'. Only a terminal is asked.")
+            description =
+                    "Do not ask before a grant lets an untrusted router pose as its holder. Only a terminal is asked.")
     boolean yes;
 
     /**

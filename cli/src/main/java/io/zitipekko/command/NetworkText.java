@@ -2,7 +2,7 @@ package io.zitipekko.command;
 
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.auth.ApiException;
-import io.zitipekko.transport.refusal.RootCommands;
+import io.zitipekko.transport.refusal.ShellCommands;
 import io.zitipekko.transport.text.Explanation;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -30,12 +30,12 @@ public final class NetworkText {
     }
 
     public static boolean hasCommand(String text) {
-        return RootCommands.areIn(text);
+        return ShellCommands.isForRoot(text);
     }
 
-    /** The text as one line, up to any command for root. */
+    /** The text as one line, up to any command. */
     public static String of(String text) {
         String line = BLANKS.matcher(text).replaceAll(" ").strip();
-        return TerminalText.line(RootCommands.cut(line));
+        return TerminalText.line(ShellCommands.cut(line));
     }
 }

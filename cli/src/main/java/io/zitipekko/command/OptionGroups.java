@@ -48,7 +48,7 @@ public final class OptionGroups {
               Accounts on this server: built-in admin
               Provider: preset client-secret-file groups-claim trust-claims scopes replaces force
               Logins: login-period bound-only device-codes auth-policy
-              OpenZiti's tunnelers: apps app-grants
+              OpenZiti's tunnelers: apps
               Trial login: device no-trial
             expose
               Common options: on to ssh allow name port dry-run

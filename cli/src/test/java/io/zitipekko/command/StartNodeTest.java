@@ -108,7 +108,8 @@ class StartNodeTest {
         controllerProgram();
         program("stat", "#!/bin/sh\necho '524288 * 4096'\n");
         smallestFile("ctrl1", "a.example:1280");
-        Map<String, String> variables = new HashMap<>(Map.of("ZITI_PEKKO_ADDRESS", "a.example:1280", "ZITI_PEKKO_TRUSTED", "r1,net-router-*"));
+        Map<String, String> variables =
+                new HashMap<>(Map.of("ZITI_PEKKO_ADDRESS", "a.example:1280", "ZITI_PEKKO_TRUSTED", "r1,net-router-*"));
         start("controller", variables);
         String token = Files.readString(folder.resolve("router-token"));
 
@@ -333,7 +334,7 @@ class StartNodeTest {
         Files.writeString(folder.resolve("router/ca"), "");
         Files.writeString(folder.resolve("calls"), "");
         Map<String, String> variables = new HashMap<>(ENROLLING);
-variables.put("ZITI_PEKKO_PUBLIC", publicAddresses);
+        variables.put("ZITI_PEKKO_PUBLIC", publicAddresses);
         start("token", variables);
         start("router", variables);
         return Files.readString(folder.resolve("router.yml"));

@@ -104,6 +104,10 @@ final class FakeController implements AutoCloseable {
     volatile boolean autoVerified;
 
     volatile boolean lifted;
+    /** The same for an identity without the mark. */
+    volatile boolean vouching;
+
+    final List<String> routersWithoutProof = new CopyOnWriteArrayList<>();
     /** Further headers of each answer. */
     final Map<String, String> headers = new ConcurrentHashMap<>();
     /** The status for a call, in place of its answer. */
@@ -345,6 +349,7 @@ final class FakeController implements AutoCloseable {
     /** Null if it is not allowed. */
     private @Nullable String peer(JsonNode query) {
         if (query.path("unproved").asBoolean()) {
+            routersWithoutProof.add(query.path("router").asText());
             return lifted ? "" : null;
         }
         String name =
@@ -374,7 +379,8 @@ final class FakeController implements AutoCloseable {
                         .append("{\"id\":\"" + id(name) + "\",\"name\":\"" + name + "\",\"encryptionRequired\":"
                                 + encrypted + ",\"permissions\":" + permissions
                                 + (verifies ? ",\"verifiable\":true" : "") + ",\"bindOnAllRouters\":" + bindOnAllRouters
-                                + ",\"autoVerified\":" + autoVerified + ",\"config\":" + config
+                                + ",\"autoVerified\":" + autoVerified + ",\"vouching\":" + vouching + ",\"config\":"
+                                + config
                                 + ",\"postureQueries\":"
                                 + postureQueries + "}");
             }

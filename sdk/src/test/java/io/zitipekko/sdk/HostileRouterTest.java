@@ -149,8 +149,8 @@ class HostileRouterTest {
 
     @ParameterizedTest
     @CsvSource({
-        "dialer, true, a verified connection is required between ends",
-        "host, true, a verified connection is required between ends",
+        "dialer, true, is required unless a controller vouches for the host",
+        "host, true, is required unless a controller vouches for the dialer",
         "dialer, false, no controller has said",
         "host, false, no controller has said"
     })
@@ -184,6 +184,20 @@ class HostileRouterTest {
         ZitiContext alice = identity("alice");
         get(alice.knownService("echo"));
         return alice;
+    }
+
+    @Test
+    void anEndWithoutTheMarkAsksTooAndNamesTheRouterThatHasAnswered() {
+        host(identity("server"), BindOptions.DEFAULTS.withMaxRouters(1));
+        controller.vouching = true;
+        KeySwap swap = new KeySwap(router.hostKeys.get("echo"));
+        router.tampering = swap;
+
+        assertThatThrownBy(() -> echo(identity("alice"), DialOptions.DEFAULTS))
+                .hasMessageContaining("unless a controller vouches for the host");
+
+        assertThat(swap.read()).isEmpty();
+        assertThat(controller.routersWithoutProof).containsOnly("router-1");
     }
 
     @Test

@@ -95,13 +95,18 @@ final class CurrentIdentityRoutes {
         List<EdgeRouter> routers = RouterJson.inOrder(ids, view);
         if (request.parameter("limit").isPresent()) {
             return Lists.answer(
-                    request, query, routers, ROUTERS, view, router -> RouterJson.listed(router, context.fabric()));
+                    request,
+                    query,
+                    routers,
+                    ROUTERS,
+                    view,
+                    router -> RouterJson.listed(router, view, context.fabric()));
         }
         // SDKs take the first page for the whole list, so it has all routers unless the caller sets a limit.
         ArrayNode out = Json.array();
         Page.of(routers, query, Window.whole(query), ROUTERS, view)
                 .items()
-                .forEach(router -> out.add(RouterJson.listed(router, context.fabric())));
+                .forEach(router -> out.add(RouterJson.listed(router, view, context.fabric())));
         return Lists.whole(out);
     }
 

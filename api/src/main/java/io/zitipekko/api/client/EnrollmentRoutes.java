@@ -1,8 +1,5 @@
 package io.zitipekko.api.client;
 
-import io.zitipekko.api.http.RestoreGate;
-
-
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.enrollment.Enrollments;
@@ -12,6 +9,7 @@ import io.zitipekko.api.entity.ControllerJson;
 import io.zitipekko.api.http.ApiRoutes;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.api.http.RequestContext;
+import io.zitipekko.api.http.RestoreGate;
 import io.zitipekko.api.http.answer.ApiError;
 import io.zitipekko.api.http.answer.ApiErrors;
 import io.zitipekko.api.http.answer.ApiResponse;
@@ -77,7 +75,12 @@ final class EnrollmentRoutes {
         // This token is in a file of the operator, so no backup brings an old one back.
         if (expected.equals(Enrollments.METHOD_OWN_ROUTER)) {
             return enrollments()
-                    .enrollOwnRouter(token, text(body.name()), text(body.certCsr()), text(body.serverCertCsr()), request.source())
+                    .enrollOwnRouter(
+                            token,
+                            text(body.name()),
+                            text(body.certCsr()),
+                            text(body.serverCertCsr()),
+                            request.source())
                     .thenApply(EnrollmentRoutes::answer);
         }
         RestoreGate.checkEnrollment(expected.equals(CA) || expected.equals(TOKEN) ? "" : token, context.view());

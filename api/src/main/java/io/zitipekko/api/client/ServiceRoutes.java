@@ -86,13 +86,17 @@ final class ServiceRoutes {
     /**
      * @param type what the peer does: {@code Bind} or {@code Dial}
      * @param unproved in place of a certificate: asks whether the peer needs no proof
+     * @param router name of the router through which the caller has dialed a host without proof
+     * @param identityId of the certificate when a connection was opened that resumes now
      */
     record PeerBody(
             @Nullable String type,
             @Nullable String certificate,
             @Nullable Boolean unproved,
             @Nullable String instance,
-            @Nullable String trial) {}
+            @Nullable String trial,
+            @Nullable String router,
+            @Nullable String identityId) {}
 
     /** Our own operation (protocol/02 section 15.8). */
     private CompletionStage<ApiResponse> verifyPeer(RequestContext request) {
@@ -109,7 +113,9 @@ final class ServiceRoutes {
                                     request.variable("id"), hosts, Objects.requireNonNullElse(body.certificate(), "")))
                     .about(
                             Objects.requireNonNullElse(body.instance(), ""),
-                            Objects.requireNonNullElse(body.trial(), ""));
+                            Objects.requireNonNullElse(body.trial(), ""))
+                    .through(Objects.requireNonNullElse(body.router(), ""))
+                    .provedBy(Objects.requireNonNullElse(body.identityId(), ""));
         } catch (IllegalArgumentException e) {
             throw ApiErrors.couldNotValidate("certificate", String.valueOf(e.getMessage()), "");
         }
@@ -209,7 +215,8 @@ final class ServiceRoutes {
         // The request does not say what the routers are for, and a host cannot bind at those of a grant.
         boolean hosts = view.policies().allows(identity, service.id(), PolicyType.BIND)
                 && !view.policies().routers(identity, service.id()).isEmpty()
-                && !Vouching.confines(view, identity, service);
+                && (!view.policies().allows(identity, service.id(), PolicyType.DIAL)
+                        || view.policies().hasGrant(identity, service.id()));
         List<RouterId> shared =
                 List.copyOf(Vouching.routers(view, identity, service.id(), hosts ? PolicyType.BIND : PolicyType.DIAL));
         ObjectNode out = Json.object();

@@ -1,9 +1,5 @@
 package io.zitipekko.api.diagnosis;
 
-import io.zitipekko.bodies.RestoreBody;
-import io.zitipekko.api.management.RestoreRoutes;
-
-
 import io.zitipekko.actors.controller.diagnosis.Answer;
 import io.zitipekko.actors.controller.diagnosis.DeviceVerdict;
 import io.zitipekko.actors.controller.diagnosis.Diagnosis;
@@ -35,11 +31,13 @@ import io.zitipekko.api.http.answer.ApiErrors;
 import io.zitipekko.api.http.answer.ApiResponse;
 import io.zitipekko.api.http.caller.Access;
 import io.zitipekko.api.management.ManagementApi;
+import io.zitipekko.api.management.RestoreRoutes;
 import io.zitipekko.bodies.ExplanationBody;
 import io.zitipekko.bodies.HealthBody;
 import io.zitipekko.bodies.PublicUrlBody;
 import io.zitipekko.bodies.ReasonBody;
 import io.zitipekko.bodies.RequestableService;
+import io.zitipekko.bodies.RestoreBody;
 import io.zitipekko.bodies.StatusBody;
 import io.zitipekko.bodies.destination.DialedAddress;
 import io.zitipekko.transport.address.TransportAddress;
@@ -265,7 +263,8 @@ public final class DiagnosisRoutes {
 
     private ApiResponse status(HealthBody health) {
         String noDirectPaths = DirectRule.refusal(context.api().model().view()).orElse("");
-        List<RestoreBody> restores = RestoreRoutes.unconfirmed(context.api().model().view());
+        List<RestoreBody> restores =
+                RestoreRoutes.unconfirmed(context.api().model().view());
         return ApiResponse.ok(new StatusBody(
                 health.healthy() && restores.isEmpty(),
                 health,
@@ -274,7 +273,7 @@ public final class DiagnosisRoutes {
                 diagnosis.backups(),
                 diagnosis.restartsDue(),
                 diagnosis.warnings(),
-restores));
+                restores));
     }
 
     private <E extends Entity> E named(

@@ -1,12 +1,11 @@
 package io.zitipekko.api.http;
 
-import io.zitipekko.api.http.answer.ApiError;
-import io.zitipekko.actors.model.type.Enrollments;
-import java.time.Instant;
 import io.zitipekko.actors.model.ModelView;
-import java.util.regex.Pattern;
+import io.zitipekko.actors.model.type.Enrollments;
 import io.zitipekko.actors.model.type.Restores;
-
+import io.zitipekko.api.http.answer.ApiError;
+import java.time.Instant;
+import java.util.regex.Pattern;
 
 /**
  * Refuses the requests without a session while a restore awaits its confirmation. Their tokens and passwords may have been used or
@@ -49,6 +48,7 @@ public final class RestoreGate {
     }
 
     private static ApiError refusal() {
-        return ApiError.of("RESTORE_UNCONFIRMED", 503, Restores.WAITING + ": try again later").withHeader("Retry-After", "30");
+        return ApiError.of("RESTORE_UNCONFIRMED", 503, Restores.WAITING + ": try again later")
+                .withHeader("Retry-After", "30");
     }
 }

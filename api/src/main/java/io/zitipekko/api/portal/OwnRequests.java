@@ -44,8 +44,9 @@ record OwnRequests(RequestChanges changes) {
     private static String warning(UnprovenDevices unproven, AccessRequest request, Service service, boolean own) {
         Stream<String> lifting = unproven.lifting(request.holder(), service).stream()
                 .filter(_ -> !own)
-                .map(_ -> "If the requester has or adds one of OpenZiti's tunnelers, as on a phone, " + service.name()
-                        + " stops asking any client to prove who it is until the grant ends.");
+                .map(_ ->
+                        "If the requester has or adds one of OpenZiti's tunnelers, as on a phone, a hostile router could pose as it,"
+                                + " because no trusted router leads to " + service.name() + ".");
         return Stream.concat(lifting, unproven.refusal(request.holder(), service).stream())
                 .collect(Collectors.joining(" "));
     }

@@ -1,9 +1,5 @@
 package io.zitipekko.api.oidc;
 
-import java.time.Instant;
-import io.zitipekko.actors.model.type.Restores;
-
-
 import static io.zitipekko.api.oidc.SsoNetwork.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +10,7 @@ import io.zitipekko.actors.controller.login.account.NewCredentials;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.type.Restores;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.api.http.Json;
@@ -23,6 +20,7 @@ import io.zitipekko.transport.identity.LoginNonce.Purpose;
 import io.zitipekko.transport.pki.KeyPairs;
 import java.security.KeyPair;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -102,12 +100,14 @@ final class AccountsTest {
         clerk.setUp(clerk.link(clerk.request()));
         network.world.change(Restores.note("ctrl1", Instant.EPOCH, List.of("a reason"), view(), Instant.now()));
         try {
-            assertThat(refusal(network.administer(boss.token(Purpose.ADMINISTER)))).isEmpty();
+            assertThat(refusal(network.administer(boss.token(Purpose.ADMINISTER))))
+                    .isEmpty();
 
             assertThat(body(clerk.join(KeyPairs.p256()))).contains(Restores.WAITING);
             assertThat(body(network.openPortal(clerk.token(Purpose.PORTAL)))).contains(Restores.WAITING);
         } finally {
-            assertThat(refusal(network.administer("POST", "unconfirmed-restores/restore-0/confirm", Json.object()))).isEmpty();
+            assertThat(refusal(network.administer("POST", "unconfirmed-restores/restore-0/confirm", Json.object())))
+                    .isEmpty();
         }
         assertThat(refusal(clerk.join(KeyPairs.p256()))).isEmpty();
     }

@@ -9,12 +9,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.nimbusds.jwt.SignedJWT;
 import io.zitipekko.actors.controller.event.access.AuthenticationEvent;
 import io.zitipekko.actors.model.Samples;
-import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Person;
-import io.zitipekko.actors.model.policy.AutoVerification;
+import io.zitipekko.actors.model.id.ConfigId;
 import io.zitipekko.actors.model.type.RequestPolicies;
 import io.zitipekko.actors.model.type.people.People;
-import io.zitipekko.actors.model.type.trust.VouchingModes;
+import io.zitipekko.actors.model.type.trust.TrustedRouters;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.api.oidc.LoginClient.Answer;
 import io.zitipekko.api.oidc.SsoNetwork.Provider;
@@ -26,6 +26,7 @@ import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.CertificateSubject;
 import io.zitipekko.transport.pki.Csr;
 import io.zitipekko.transport.pki.KeyPairs;
+import io.zitipekko.transport.verified.Verification;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -35,7 +36,6 @@ import java.security.KeyPair;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLContext;
@@ -144,12 +144,14 @@ final class AppsTest {
 
     @Test
     void withTrustedRoutersANewProviderAllowsThem() {
-        VouchingModes.turn(true, net.world.model.view(), Instant.now()).forEach(net.world::change);
+        EdgeRouter router = Samples.router("guarded", false);
+        net.world.change(Samples.put(router));
+        TrustedRouters.add(net.world.model.view(), router, "", Instant.now()).forEach(net.world::change);
         try {
             assertThat(allowsApps(net.add(net.settings().put("anyone", true).without("allowsApps"))))
                     .isTrue();
         } finally {
-            VouchingModes.turn(false, net.world.model.view(), Instant.now()).forEach(net.world::change);
+            TrustedRouters.remove(net.world.model.view(), router).forEach(net.world::change);
         }
     }
 
@@ -232,27 +234,14 @@ final class AppsTest {
     }
 
     @Test
-    void grantsWorkOnTheAppsOfANewProvider() {
-        Provider without = net.add(net.settings().put("anyone", true).put("allowsApps", false));
-        allowApps(without, true);
-        assertThat(List.of(company("hal"), without)).map(this::hasAppGrants).containsExactly(true, false);
-    }
-
-    private boolean hasAppGrants(Provider provider) {
-        return net.manage("GET", "/" + provider.id, Json.object())
-                .json()
-                .at("/data/appGrants")
-                .asBoolean();
-    }
-
-    @Test
     void aPreviewAndAPlanSayThatAGrantLiftsVerification() {
         Provider company = company("iris");
         device(net.enroll(unbound(company), keys, "?name=mac"));
         String iris = company.person("iris").id().value();
-        net.world.change(Samples.put(Samples.service("crm").withEncryptionRequired(true)));
+        net.world.change(Samples.put(Samples.service("crm").withEncryptionRequired(false)));
+        net.world.change(Samples.untrustedRouter());
         ObjectNode file = Json.object();
-        file.withObject("/file/services/crm/tags").put(AutoVerification.TAG, AutoVerification.AUTO);
+        file.withObject("/file/services/crm").put("encryptionRequired", true);
         net.administer(
                 "POST",
                 "grants",
@@ -269,18 +258,17 @@ final class AppsTest {
 
         assertThat(plan.at("/liftedByGrants/groups/0/identities/0").asText()).contains("iris", "mac");
         assertThat(plan.at("/lifted/pairs").asInt()).isZero();
-        assertThat(preview.path("warning").asText()).contains("disables its verification", "on mac");
+        assertThat(preview.path("warning").asText()).contains("No trusted router leads to crm", "pose as mac");
         assertThat(preview.path("liftsVerification").asBoolean()).isTrue();
     }
 
     @Test
     void aRequestAndAGrantSayThatTheyWillNotWorkOnAnApp() {
         Provider company = company("gina");
-        net.manage("PATCH", "/" + company.id, Json.object().put("appGrants", false));
         LoginClient app = new LoginClient(device(net.enroll(unbound(company), keys, "?name=mac")), net.world.port);
-        net.world.change(Samples.put(Samples.service("db")
-                .withEncryptionRequired(true)
-                .withMeta(Entity.Meta.created(Samples.THEN, Map.of(AutoVerification.TAG, AutoVerification.AUTO)))));
+        net.world.change(
+                Samples.put(Samples.config("always", Verification.CONFIG_TYPE, "{}")),
+                Samples.put(Samples.service("db").withConfigs(List.of(new ConfigId("always")))));
         net.world.add(RequestPolicies.TYPE, Samples.requestPolicy("ask", "@db", "#all", "#leads"));
         ObjectNode wish = Json.object().put("durationSeconds", 60).put("reason", "incident");
 

@@ -330,7 +330,8 @@ final class FreshLoginTest {
                 "POST",
                 "people/invite",
                 Json.object()
-                        .put("name", company.person(user).name()).put("expiresAt", now().plusSeconds(600).toString()));
+                        .put("name", company.person(user).name())
+                        .put("expiresAt", now().plusSeconds(600).toString()));
     }
 
     private Joined accept(String invitation) {

@@ -10,6 +10,7 @@ import io.zitipekko.actors.controller.history.Named;
 import io.zitipekko.actors.controller.history.query.ClusterHistory;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.Config;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Identity;
@@ -33,7 +34,6 @@ import io.zitipekko.actors.model.id.RequestPolicyId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.ServicePolicyId;
 import io.zitipekko.actors.model.id.SsoProviderId;
-import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.type.Configs;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.RequestPolicies;
@@ -57,6 +57,7 @@ import io.zitipekko.transport.pki.Csr;
 import io.zitipekko.transport.pki.KeyPairs;
 import io.zitipekko.transport.ssh.SshNames;
 import io.zitipekko.transport.ssh.SshPublicKey;
+import io.zitipekko.transport.verified.Verification;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
@@ -233,7 +234,7 @@ final class OwnPageTest {
 
     /** They may ask for an hour, and the group leads decides. */
     private void requestable(String name, String requesters) {
-        service(name, Map.of(AutoVerification.TAG, AutoVerification.AUTO));
+        service(name, Map.of());
         net.world.add(
                 RequestPolicies.TYPE,
                 new RequestPolicy(
@@ -411,13 +412,16 @@ final class OwnPageTest {
     @Test
     void anApproverLearnsBeforehandThatAGrantLiftsVerificationAndItThenWorksOnAnApp() {
         requestable("invoices", "#group:audit");
+        net.world.change(
+                Samples.put(Samples.router("branch", false)),
+                Samples.put(Samples.serviceEdgeRouterPolicy(
+                        "invoices", Semantic.ANY_OF, List.of("@invoices"), List.of("@branch"))));
         Tab tab = new Tab("anke", "audit");
         String id = tab.ask("invoices", 60).json().at("/data/id").asText();
         Tab lead = new Tab("lena", "leads");
 
         assertThat(tab.get("askable/invoices").path("warning").asText()).isEmpty();
-        assertThat(lead.get("requests/" + id).path("warning").asText())
-                .contains("invoices stops asking any client to prove who it is");
+        assertThat(lead.get("requests/" + id).path("warning").asText()).contains("no trusted router leads to invoices");
         assertThat(tab.get("requests/" + id).path("warning").asText()).isEmpty();
 
         lead.data("POST", "requests/" + id + "/approve", "{}");
@@ -430,7 +434,10 @@ final class OwnPageTest {
     @Test
     void requesterAndApproverLearnBeforehandThatAGrantCannotWorkOnAnApp() {
         requestable("vault", "#group:ops");
-        net.manage("PATCH", "/" + company.id, Json.object().put("appGrants", false));
+        Service vault = view().get(Services.TYPE, new ServiceId("vault")).orElseThrow();
+        net.world.change(
+                Samples.put(Samples.config("always", Verification.CONFIG_TYPE, "{}")),
+                Samples.replace(Services.TYPE, vault, vault.withConfigs(List.of(new ConfigId("always")))));
         Tab tab = new Tab("otto", "ops");
         assertThat(tab.get("askable/vault").path("warning").asText()).isEmpty();
         String host = tab.get(tab.addApp().path()).path("host").asText();
@@ -441,7 +448,6 @@ final class OwnPageTest {
         assertThat(lead.get("requests/" + id).path("warning").asText()).contains("will not work on " + host);
         lead.data("POST", "requests/" + id + "/approve", "{}");
         assertThat(tab.get("services").at("/rows/0/access/refused/0").asText()).isEqualTo(host);
-        net.manage("PATCH", "/" + company.id, Json.object().put("appGrants", true));
     }
 
     @Test

@@ -1,9 +1,8 @@
 package io.zitipekko.command.cluster;
 
 import io.zitipekko.command.CommandFailure;
-import java.io.Console;
 import io.zitipekko.command.Invocation;
-
+import java.io.Console;
 
 /** The question before a step that cannot be undone. */
 final class Confirmation {
@@ -16,7 +15,8 @@ final class Confirmation {
         }
         Console console = Invocation.console();
         if (console == null || !"yes".equals(console.readLine("Continue? Type 'yes': "))) {
-            throw new CommandFailure("aborted, nothing changed" + (console == null ? " (without a terminal, confirm with --yes)" : ""));
+            throw new CommandFailure(
+                    "aborted, nothing changed" + (console == null ? " (without a terminal, confirm with --yes)" : ""));
         }
     }
 }

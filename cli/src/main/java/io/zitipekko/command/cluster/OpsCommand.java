@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.raft.ratis.SoleMember;
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.FullPackage;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
@@ -22,7 +21,6 @@ import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.management.ManagementException;
 import io.zitipekko.node.controller.ClusterRecovery;
-import java.io.Console;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +30,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code ops cluster …}: the controllers of a network, over the API with the saved log-in. */
-@Command(name = "ops", description = "Operate the controller cluster, confirm a restore, and verify, export or import a network.")
+@Command(
+        name = "ops",
+        description = "Operate the controller cluster, confirm a restore, and verify, export or import a network.")
 @Subcommands({
     OpsCommand.Cluster.class,
     ConfirmRestore.class,

@@ -1,10 +1,8 @@
 package io.zitipekko.command.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.TerminalText;
-import java.io.Console;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -24,7 +22,8 @@ final class Removal {
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Accept that records are lost, if the controller cannot hand them over. Without a terminal, the command fails otherwise.")
+            description =
+                    "Accept that records are lost, if the controller cannot hand them over. Without a terminal, the command fails otherwise.")
     boolean yes;
 
     private boolean warned;

@@ -8,6 +8,7 @@ import io.zitipekko.command.joined.NetworksFile;
 import io.zitipekko.sdk.auth.SessionToken;
 import io.zitipekko.sdk.http.HttpAnswer;
 import io.zitipekko.sdk.json.JsonText;
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.identity.LoginNonce;
 import io.zitipekko.transport.identity.LoginRefusal;
 import io.zitipekko.transport.refusal.PlainText;
@@ -16,6 +17,7 @@ import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.SslContexts;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,6 +33,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The SSO login of a person's device, as a controller tells it. The device's certificate proves who asks, also after the
@@ -134,6 +137,26 @@ public record PersonLogin(
                     .isPresent();
         } catch (DateTimeException unreadable) {
             return false;
+        }
+    }
+
+    /** The servers of the provider that a new login needs. */
+    public List<HostPort> providerServers() {
+        return Stream.of("openIdConfigurationUrl", "externalAuthUrl")
+                .flatMap(field -> server(signer.path(field).asText()).stream())
+                .distinct()
+                .toList();
+    }
+
+    private static Optional<HostPort> server(String text) {
+        try {
+            URI url = new URI(text);
+            int usualPort = "http".equalsIgnoreCase(url.getScheme()) ? 80 : 443;
+            return Optional.ofNullable(url.getHost())
+                    .flatMap(host -> HostPort.tryParse(
+                            host.toLowerCase(Locale.ROOT) + ":" + (url.getPort() < 0 ? usualPort : url.getPort())));
+        } catch (URISyntaxException _) {
+            return Optional.empty();
         }
     }
 

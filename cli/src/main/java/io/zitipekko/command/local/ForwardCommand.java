@@ -57,7 +57,8 @@ public final class ForwardCommand implements Callable<Integer> {
             throw new CommandFailure("no port: name one, such as db:15432. 'forward' alone lists them");
         }
         if (ports.isEmpty()) {
-            list(LocalTunneler.require(LocalTunneler.Request.FORWARDS, JsonNodeFactory.instance.objectNode()));
+            list(LocalTunneler.rowsOfAll(LocalTunneler.Request.FORWARDS)
+                    .orElseThrow(() -> new CommandFailure(UpIdentity.notRunning())));
             return 0;
         }
         ArrayNode changed = JsonNodeFactory.instance.arrayNode();

@@ -1,11 +1,14 @@
 package io.zitipekko.command.local;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.node.agent.TunnelerClient;
 import io.zitipekko.sdk.json.JsonText;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** The commands' requests to a tunneler. Each call blocks, and returns nothing if no tunneler runs. */
@@ -54,18 +57,60 @@ public final class LocalTunneler {
      * @throws CommandFailure with the tunneler's reason, if it has no response
      */
     public static Optional<JsonNode> ask(Request request, String service, String address) {
-        ObjectNode question = JsonNodeFactory.instance
-                .objectNode()
-                .put("request", request.name())
-                .put("service", service)
-                .put("address", address);
-        return TunnelerClient.ask(JsonText.of(question)).map(LocalTunneler::data);
+        ObjectNode question = question(request).put("service", service).put("address", address);
+        return ask(question);
+    }
+
+    /** Of several tunnelers, the one that has the service gets the question. */
+    private static Optional<JsonNode> ask(ObjectNode question) {
+        String text = JsonText.of(question);
+        String service = question.path("service").asText();
+        List<Path> sockets = service.isEmpty() ? List.of() : TunnelerClient.sockets();
+        String way = JsonText.of(question(Request.WAY).put("service", service));
+        return sockets.stream()
+                .filter(socket -> sockets.size() > 1
+                        && TunnelerClient.ask(socket, way)
+                                .filter(response -> JsonText.orMissing(response)
+                                        .path("data")
+                                        .has("intercept"))
+                                .isPresent())
+                .findFirst()
+                .flatMap(socket -> TunnelerClient.ask(socket, text))
+                .or(() -> TunnelerClient.ask(text))
+                .map(LocalTunneler::data);
+    }
+
+    private static ObjectNode question(Request request) {
+        return JsonNodeFactory.instance.objectNode().put("request", request.name());
+    }
+
+    /** The responses of all tunnelers that serve this user. */
+    public static List<JsonNode> askAll(Request request) {
+        return TunnelerClient.askAll(JsonText.of(question(request))).stream()
+                .map(LocalTunneler::data)
+                .toList();
+    }
+
+    /** The rows of all those tunnelers, as one array. */
+    public static Optional<JsonNode> rowsOfAll(Request request) {
+        return askAll(request).stream().reduce((first, more) -> ((ArrayNode) first).addAll((ArrayNode) more));
+    }
+
+    /** Asks the tunneler of this state directory. */
+    public static Optional<JsonNode> ask(Path home, Request request) {
+        String about = JsonText.of(question(Request.ABOUT));
+        return TunnelerClient.sockets().stream()
+                .filter(socket -> TunnelerClient.ask(socket, about)
+                        .filter(response -> data(response).path("home").asText().equals(home.toString()))
+                        .isPresent())
+                .findFirst()
+                .flatMap(socket -> TunnelerClient.ask(socket, JsonText.of(question(request))))
+                .map(LocalTunneler::data);
     }
 
     /** @throws CommandFailure also if no tunneler runs */
     public static JsonNode require(Request request, ObjectNode arguments) {
-        return TunnelerClient.ask(JsonText.of(arguments.deepCopy().put("request", request.name())))
-                .map(LocalTunneler::data)
+        return ask(arguments.deepCopy().put("request", request.name()))
                 .orElseThrow(() -> new CommandFailure(UpIdentity.notRunning()));
     }
 

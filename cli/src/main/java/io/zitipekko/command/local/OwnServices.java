@@ -41,7 +41,7 @@ public final class OwnServices {
 
     /** Asks the tunneler. If none runs, logs in itself. */
     public static JsonNode list() {
-        Optional<JsonNode> rows = LocalTunneler.ask(LocalTunneler.Request.SERVICES);
+        Optional<JsonNode> rows = LocalTunneler.rowsOfAll(LocalTunneler.Request.SERVICES);
         if (rows.isPresent() && UpIdentity.areSeveral()) {
             TunnelerStatus.ask().stream()
                     .flatMap(status -> status.engine().identities().stream())

@@ -8,6 +8,7 @@ import io.zitipekko.version.ProductVersion;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
@@ -28,12 +29,18 @@ public final class StatusScreen {
 
     /** Prints the text, and returns the exit code. Returns nothing, and prints nothing, if no tunneler has one. */
     public static OptionalInt print() {
-        String response = TunnelerClient.ask(REQUEST + Launcher.typed()).orElse("");
-        if (!response.startsWith("0\n") && !response.startsWith("1\n")) {
-            return OptionalInt.empty();
+        List<String> responses = TunnelerClient.askAll(REQUEST + Launcher.typed());
+        StringBuilder text = new StringBuilder();
+        int code = 0;
+        for (String response : responses) {
+            if (!response.startsWith("0\n") && !response.startsWith("1\n")) {
+                return OptionalInt.empty();
+            }
+            text.append(text.isEmpty() ? "" : System.lineSeparator()).append(response, 2, response.length());
+            code = Math.max(code, response.charAt(0) - '0');
         }
-        Invocation.out().print(response.substring(2));
-        return OptionalInt.of(response.charAt(0) - '0');
+        Invocation.out().print(text);
+        return responses.isEmpty() ? OptionalInt.empty() : OptionalInt.of(code);
     }
 
     /** The tunneler's end. Empty for another request. */

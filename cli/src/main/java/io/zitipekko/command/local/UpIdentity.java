@@ -2,7 +2,6 @@ package io.zitipekko.command.local;
 
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Launcher;
-import io.zitipekko.node.agent.TunnelerSocket;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
@@ -57,7 +56,13 @@ public final class UpIdentity {
      * @throws CommandFailure if there is none or several, or if this user cannot read it
      */
     public static Path file() {
-        if (TunnelerSocket.hasSeveral()) {
+        // The machine's tunneler gives way to the user's own.
+        if (LocalTunneler.askAll(LocalTunneler.Request.ABOUT).stream()
+                        .filter(about -> about.findValuesAsText("file").stream()
+                                .map(Path::of)
+                                .anyMatch(Files::isReadable))
+                        .count()
+                > 1) {
             throw new CommandFailure("this user runs several tunnelers: choose an identity with -i FILE");
         }
         return readable().orElseThrow(() -> {

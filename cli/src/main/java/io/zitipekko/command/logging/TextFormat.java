@@ -3,7 +3,7 @@ package io.zitipekko.command.logging;
 import ch.qos.logback.classic.pattern.Abbreviator;
 import ch.qos.logback.classic.pattern.TargetLengthBasedClassNameAbbreviator;
 import io.zitipekko.transport.logging.LogField;
-import io.zitipekko.transport.refusal.RootCommands;
+import io.zitipekko.transport.refusal.ShellCommands;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ final class TextFormat {
             .withZone(ZoneId.systemDefault());
     private static final Abbreviator LOGGER = new TargetLengthBasedClassNameAbbreviator(24);
 
-    /** These repeat what the network says, and never advise a command for root. So a message gets one line, and no such command. */
+    /** These repeat what the network says, and never advise a command. So a message gets one line, and no command. */
     private static final List<String> CLIENT_LIBRARIES =
             List.of("io.zitipekko.sdk.", "io.zitipekko.actors.tunneler.", "io.zitipekko.transport.");
 
@@ -32,7 +32,7 @@ final class TextFormat {
 
     static List<String> lines(LogEntry entry, boolean withTime) {
         boolean ofClient = CLIENT_LIBRARIES.stream().anyMatch(entry.logger()::startsWith);
-        UnaryOperator<String> shown = ofClient ? RootCommands::cut : UnaryOperator.identity();
+        UnaryOperator<String> shown = ofClient ? ShellCommands::cut : UnaryOperator.identity();
         String message = ofClient ? BLANKS.matcher(entry.message()).replaceAll(" ") : entry.message();
         String text = entry.exception() == null ? message : message + "\n" + entry.stackTrace();
         String[] parts = text.stripTrailing().split("\r?\n", -1);
@@ -55,7 +55,7 @@ final class TextFormat {
             String key = entry.fields().containsKey(field.nameKey()) ? field.nameKey() : field.idKey();
             String value = entry.fields().get(key);
             if (value != null && !hasWord(entry.message(), value)) {
-                text.append(' ').append(key).append('=').append(quoted(RootCommands.cut(value)));
+                text.append(' ').append(key).append('=').append(quoted(ShellCommands.cut(value)));
             }
         }
         return text.toString();

@@ -61,11 +61,12 @@ final class PlanOutput {
                 hasChanges() ? PlanOutput::println : line -> Invocation.err().println(TerminalText.line(line));
         printGrants(out);
         if (isLifted()) {
-            out.accept("Verification is disabled by identities that 'up' has not enrolled:");
+            out.accept(
+                    "Verification is disabled for identities that 'up' has not enrolled, because no trusted router connects them:");
             printEffect(report.lifted(), "! %s may %s %s without proof", out);
             printEffect(report.liftedByGrants(), "! %s may %s %s without proof, until a grant ends", out);
             out.accept(
-                    "  That is usual for SDK programs and OpenZiti's apps. See 'Verified connections' in the manual.");
+                    "  A hostile router could pose as them. Name the routers that you trust with 'trusted-routers --add ROUTER'.");
             out.accept("");
         }
     }

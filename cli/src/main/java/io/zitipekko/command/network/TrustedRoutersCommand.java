@@ -1,8 +1,6 @@
 package io.zitipekko.command.network;
 
-import io.zitipekko.bodies.SsoProviderBody;
 import io.zitipekko.bodies.TrustedRoutersBody;
-import io.zitipekko.bodies.json.Bodies;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.TerminalText;
@@ -12,26 +10,17 @@ import io.zitipekko.management.ManagementException;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code trusted-routers}: the routers through which controllers vouch for OpenZiti's tunnelers. */
 @Command(
         name = "trusted-routers",
         description =
-                "Show or change the trusted routers. While they are on, OpenZiti's tunnelers and SDKs reach an exposed service"
-                        + " only through them, and disable no verification. A server's own router is always trusted.")
+                "Show or change the trusted routers. OpenZiti's tunnelers and SDKs cannot prove themselves, so they use only these for"
+                        + " an encrypted service, unless the policies give them none. A server's own router is always trusted.")
 public final class TrustedRoutersCommand implements Runnable {
     private static final String PATH = "trusted-routers";
-
-    @Parameters(
-            arity = "0..1",
-            paramLabel = "on|off",
-            description = "The new state. A network that 'server' creates has them on.")
-    @Nullable
-    String wanted;
 
     @Option(
             names = "--add",
@@ -50,10 +39,6 @@ public final class TrustedRoutersCommand implements Runnable {
 
     @Override
     public void run() {
-        if (wanted != null && !wanted.matches("on|off")) {
-            throw new CommandFailure("'" + wanted
-                    + "' is no state of trusted routers (expected: on or off). To trust a router, use --add");
-        }
         ManagementClient client = SavedLogin.load().client();
         // OpenZiti's controller is refused before any change.
         client.getOwn(PATH);
@@ -61,26 +46,7 @@ public final class TrustedRoutersCommand implements Runnable {
         List<String> toRemove = paths(client, removed);
         toAdd.forEach(path -> change(() -> client.call("PUT", path, null)));
         toRemove.forEach(path -> change(() -> client.call("DELETE", path, null)));
-        if (wanted != null) {
-            TrustedRoutersBody.Request request = new TrustedRoutersBody.Request(wanted.equals("on"));
-            change(() -> client.call("PUT", PATH, Bodies.json(request)));
-        }
-        TrustedRoutersBody state = client.get(PATH, TrustedRoutersBody.class);
-        print(state);
-        if ("on".equals(wanted)) {
-            printForbidding(client);
-        }
-    }
-
-    private static void printForbidding(ManagementClient client) {
-        client.list("sso-providers", "limit 500")
-                .path("data")
-                .valueStream()
-                .map(provider -> Bodies.read(provider, SsoProviderBody.class))
-                .filter(provider -> !provider.allowsApps())
-                .forEach(provider -> PlanOutput.println("The people of '" + provider.name()
-                        + "' may not join with OpenZiti's tunnelers. To allow that: "
-                        + PlanOutput.command("sso", "update", provider.name(), "--apps")));
+        print(client.get(PATH, TrustedRoutersBody.class));
     }
 
     private static List<String> paths(ManagementClient client, List<String> routers) {
@@ -103,13 +69,13 @@ public final class TrustedRoutersCommand implements Runnable {
 
     private static void print(TrustedRoutersBody state) {
         PrintStream out = Invocation.out();
-        out.println(
-                state.enabled()
-                        ? "Trusted routers are on. OpenZiti's tunnelers and SDKs reach exposed services only through them."
-                        : "Trusted routers are off. Each of OpenZiti's tunnelers and SDKs disables 'verified: auto' for its services.");
-        if (state.routers().isEmpty()) {
-            out.println("No router is trusted. Add one with --add ROUTER.");
+        if (!state.enabled()) {
+            out.println("This controller uses no trusted routers until you upgrade it.");
         }
+        out.println(
+                state.routers().isEmpty()
+                        ? "No router is trusted, so each could pose as one of OpenZiti's tunnelers and SDKs. Add one with --add ROUTER."
+                        : "The trusted routers, which carry the keys of OpenZiti's tunnelers and SDKs:");
         state.routers()
                 .forEach(router -> out.println("  "
                         + TerminalText.line(router.name()

@@ -147,7 +147,8 @@ public final class PkiCommand {
 
         @Option(
                 names = "--derive-key",
-                description = "Derive its key from the issuer's, so that this command gives the same key on every machine.")
+                description =
+                        "Derive its key from the issuer's, so that this command gives the same key on every machine.")
         boolean derived;
 
         @Override

@@ -27,11 +27,13 @@ enum DeviceReach {
      * @param file null for the identity of {@code up}
      */
     static DeviceReach find(@Nullable Path file, boolean asIs) {
-        Optional<JsonNode> about = LocalTunneler.ask(LocalTunneler.Request.ABOUT);
+        Optional<JsonNode> about = LocalTunneler.askAll(LocalTunneler.Request.ABOUT).stream()
+                .filter(each -> file == null || has(each, file))
+                .findFirst();
         if (file == null && about.isEmpty()) {
             throw new CommandFailure(UpIdentity.notRunning());
         }
-        if (about.isEmpty() || (file != null && !has(about.get(), file))) {
+        if (about.isEmpty()) {
             return NO_TUNNELER;
         }
         if (asIs) {

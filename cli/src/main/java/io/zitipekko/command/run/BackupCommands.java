@@ -1,20 +1,14 @@
 package io.zitipekko.command.run;
 
-import io.zitipekko.node.controller.FormerData;
-import org.jspecify.annotations.Nullable;
-import java.io.PrintStream;
-import io.zitipekko.actors.model.type.people.SsoAdministrators;
-import io.zitipekko.node.controller.StoreComparison;
-import io.zitipekko.command.Table;
-import io.zitipekko.command.TerminalText;
-
-
 import io.zitipekko.actors.controller.raft.folder.NetworkMarker;
+import io.zitipekko.actors.model.type.people.SsoAdministrators;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.KnownHomes;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.Progress;
+import io.zitipekko.command.Table;
+import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.systemd.HandedOver;
 import io.zitipekko.command.systemd.ServerUnit;
 import io.zitipekko.command.systemd.Unit;
@@ -23,18 +17,20 @@ import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.local.ServerHome;
 import io.zitipekko.node.age.PrivateKeys;
-import io.zitipekko.node.age.Recipients;
+import io.zitipekko.node.controller.FormerData;
 import io.zitipekko.node.controller.NetworkBackup;
 import io.zitipekko.node.controller.NetworkRestore;
-import io.zitipekko.node.controller.StoreCopy;
+import io.zitipekko.node.controller.StoreComparison;
 import io.zitipekko.transport.system.OperatingSystem;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -46,8 +42,9 @@ final class BackupCommands {
 
     @Command(
             name = "backup",
-            description = "Write one archive that restores the network: data, history, PKI and config files. Safe while the"
-                    + " controller is running.")
+            description =
+                    "Write one archive that restores the network: data, history, PKI and config files. Safe while the"
+                            + " controller is running.")
     static final class Backup implements Runnable {
         @Parameters(
                 index = "0",
@@ -70,7 +67,9 @@ final class BackupCommands {
         @HandedOver
         List<String> recipients = List.of();
 
-        @Option(names = "--without-root-key", description = "Leave out the root CA's key, which no node needs. An unencrypted archive never has it.")
+        @Option(
+                names = "--without-root-key",
+                description = "Leave out the root CA's key, which no node needs. An unencrypted archive never has it.")
         boolean withoutRootKey;
 
         /** Every backup has the history. The handbook of 0.7.0 had this option. */
@@ -103,9 +102,10 @@ final class BackupCommands {
                 backup.copyTo(target);
             }
             Invocation.out()
-                    .println("backup written to " + target + "; to restore it, stop the controller, rename " + data
-                            + " to end in .old, and put this folder in its place"
-                            + ". In an HA cluster, never restore a single member: add it again with an empty data directory");
+                    .println(
+                            "backup written to " + target + "; to restore it, stop the controller, rename " + data
+                                    + " to end in .old, and put this folder in its place"
+                                    + ". In an HA cluster, never restore a single member: add it again with an empty data directory");
             Invocation.err()
                     .println("warning: this folder has only the data, which is useless without the PKI and the config"
                             + " file: for one archive with all three, choose a name that ends in .zip");
@@ -148,8 +148,9 @@ final class BackupCommands {
 
     @Command(
             name = "restore",
-            description = "Restore a network from an archive of 'controller backup'. Overwrites nothing. Access that has ended in the"
- + " former data stays ended. Without that data, the network serves only administrators until one runs 'ops confirm-restore'.")
+            description =
+                    "Restore a network from an archive of 'controller backup'. Overwrites nothing. Access that has ended in the"
+                            + " former data stays ended. Without that data, the network serves only administrators until one runs 'ops confirm-restore'.")
     static final class Restore implements Runnable {
         @Parameters(index = "0", paramLabel = "BACKUP.zip", description = "The archive.")
         @HandedOver
@@ -164,19 +165,22 @@ final class BackupCommands {
         @Option(
                 names = "--former",
                 paramLabel = "PATH",
-                description = "The home or data directory that was in use until now, or a later backup (default: FOLDER.old).")
+                description =
+                        "The home or data directory that was in use until now, or a later backup (default: FOLDER.old).")
         @Nullable
         Path former;
 
         @Option(
                 names = "--without-former",
-                description = "Carry nothing over, for example to bring back deleted identities. The restore then needs a confirmation.")
+                description =
+                        "Carry nothing over, for example to bring back deleted identities. The restore then needs a confirmation.")
         boolean withoutFormer;
 
         @Option(
                 names = "--revoke",
                 paramLabel = "WHO",
-                description = "Revoke this identity or person:NAME before the network serves, such as a former administrator. May be repeated.")
+                description =
+                        "Revoke this identity or person:NAME before the network serves, such as a former administrator. May be repeated.")
         List<String> revoked = List.of();
 
         @Mixin
@@ -186,7 +190,9 @@ final class BackupCommands {
             if (withoutFormer && former != null) {
                 throw new CommandFailure("--former and --without-former exclude each other: leave one out");
             }
-            return Optional.ofNullable(former).or(() -> FormerData.beside(folder)).filter(_ -> !withoutFormer);
+            return Optional.ofNullable(former)
+                    .or(() -> FormerData.beside(folder))
+                    .filter(_ -> !withoutFormer);
         }
 
         @Override
@@ -194,7 +200,9 @@ final class BackupCommands {
             PrivateKeys keys = decryption.keys();
             Optional<Path> formerData = formerData();
             NetworkRestore.Restored restored = Progress.during(
-                    "restoring", () -> NetworkRestore.restore(archive, keys, folder, new NetworkRestore.Former(formerData, revoked)));
+                    "restoring",
+                    () -> NetworkRestore.restore(
+                            archive, keys, folder, new NetworkRestore.Former(formerData, revoked)));
             Path file = restored.controllerFile();
             KnownHomes.add(folder);
             Invocation.out().println("restored to " + folder);
@@ -237,15 +245,19 @@ final class BackupCommands {
         private static void print(FormerData.Outlook outlook, Optional<Path> formerData) {
             PrintStream out = Invocation.out();
             if (!outlook.carried().isEmpty()) {
-                out.println("these are carried over from " + formerData.orElseThrow() + ", so that ended access stays ended:");
+                out.println("these are carried over from " + formerData.orElseThrow()
+                        + ", so that ended access stays ended:");
                 print(outlook.carried());
             }
             List<String> administrators = SsoAdministrators.withOthers(outlook.view());
             if (administrators.isEmpty()) {
-                Invocation.err().println("warning: the restored network has no enabled administrator: restore with --without-former, or from another backup");
+                Invocation.err()
+                        .println(
+                                "warning: the restored network has no enabled administrator: restore with --without-former, or from another backup");
             }
             if (!outlook.reasons().isEmpty()) {
-                out.println("the network will serve only administrators, until one runs '" + Launcher.typed() + " ops confirm-restore' or confirms in the dashboard:");
+                out.println("the network will serve only administrators, until one runs '" + Launcher.typed()
+                        + " ops confirm-restore' or confirms in the dashboard:");
                 outlook.reasons().forEach(reason -> out.println("  " + TerminalText.line(reason)));
                 out.println("its administrators are: " + TerminalText.line(String.join(", ", administrators))
                         + ". If one must stay out, delete the restored folder, and restore with --revoke NAME");
@@ -254,7 +266,8 @@ final class BackupCommands {
 
         static void print(List<StoreComparison.Difference> differences) {
             Table table = new Table("SINCE THEN", "KIND", "ID", "NAME", "FIELDS");
-            differences.forEach(one -> table.add(one.change(), one.kind(), one.id(), one.name(), String.join(", ", one.fields())));
+            differences.forEach(
+                    one -> table.add(one.change(), one.kind(), one.id(), one.name(), String.join(", ", one.fields())));
             table.print(Invocation.out());
         }
 

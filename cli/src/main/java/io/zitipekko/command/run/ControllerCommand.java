@@ -5,7 +5,6 @@ import io.zitipekko.command.FullPackage;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Passwords;
 import io.zitipekko.command.Progress;
-import io.zitipekko.command.Table;
 import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
@@ -25,7 +24,6 @@ import java.time.Clock;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,8 +67,7 @@ public final class ControllerCommand {
         @Override
         public Integer call() {
             accepted.apply(LOG::warn);
-            return new ControllerRun(file, () -> CompletableFuture.completedFuture(null))
-                    .run(this::ready);
+            return new ControllerRun(file, () -> CompletableFuture.completedFuture(null)).run(this::ready);
         }
 
         private void ready(ControllerConfig config, ControllerNode node) {

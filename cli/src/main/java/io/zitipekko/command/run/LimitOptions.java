@@ -41,7 +41,7 @@ public final class LimitOptions {
             names = "--allow-local-target",
             paramLabel = "HOST[:PORTS]",
             description =
-                    "Let a name under a service's wildcard lead to this machine's loopback or to a link-local address. Give the name,"
+                    "Let a service's wildcard or range lead to this machine's loopback or to a link-local address. Give the name,"
                             + " a wildcard or the address. May be repeated (default: none).")
     List<String> localTargets = List.of();
 

@@ -1,13 +1,7 @@
 package io.zitipekko.command.run;
 
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.transport.text.Explanation;
-import java.io.IOException;
-import io.zitipekko.transport.identity.pem.Pem;
-import io.zitipekko.transport.text.SavedText;
-
-
 import io.zitipekko.actors.tunneler.allow.AllowList;
+import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.FullPackage;
 import io.zitipekko.command.Invocation;
 import io.zitipekko.command.TokenFile;
@@ -15,7 +9,11 @@ import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.config.RouterConfig;
 import io.zitipekko.config.RouterConfigReader;
 import io.zitipekko.node.router.RouterEnrollment;
+import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
+import io.zitipekko.transport.text.SavedText;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -54,11 +52,15 @@ public final class RouterCommand {
         @Option(
                 names = "--own",
                 paramLabel = "NAME",
-                description = "Enroll as this one of the controller's ownRouters. The token is then that of ownRouters.tokenFile.")
+                description =
+                        "Enroll as this one of the controller's ownRouters. The token is then that of ownRouters.tokenFile.")
         @Nullable
         String own;
 
-        @Option(names = "--ca", paramLabel = "FILE", description = "With --own: the certificate of the network's root CA.")
+        @Option(
+                names = "--ca",
+                paramLabel = "FILE",
+                description = "With --own: the certificate of the network's root CA.")
         @Nullable
         Path ca;
 
@@ -70,7 +72,11 @@ public final class RouterCommand {
                 throw new CommandFailure("--own and --ca need each other: pass both, or neither");
             }
             try {
-                return RouterEnrollment.enrollOwn(config, own, SavedText.read(jwt, MAX_FILE_BYTES).strip(), Pem.certificates(SavedText.readAscii(ca, MAX_FILE_BYTES)));
+                return RouterEnrollment.enrollOwn(
+                        config,
+                        own,
+                        SavedText.read(jwt, MAX_FILE_BYTES).strip(),
+                        Pem.certificates(SavedText.readAscii(ca, MAX_FILE_BYTES)));
             } catch (IOException e) {
                 throw new CommandFailure(Explanation.of(e), e);
             }

@@ -6,7 +6,6 @@ import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.type.DirectModes;
-import io.zitipekko.actors.model.type.trust.VouchingModes;
 import io.zitipekko.actors.router.RouterSettings;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.edge.login.SavedLogin;
@@ -249,8 +248,7 @@ final class RunningServer {
             // Only a new network lacks an administrator. This comes first, so that a retry repeats it.
             Model model = node.context().model();
             Instant now = node.context().clock().instant();
-            List<Change> modes = new ArrayList<>(DirectModes.turn(true, model.view(), now));
-            modes.addAll(VouchingModes.turn(true, model.view(), now));
+            List<Change> modes = DirectModes.turn(true, model.view(), now);
             if (!modes.isEmpty()) {
                 Foreground.await(model.propose(new Proposal(modes, Proposal.Author.CONTROLLER)));
             }

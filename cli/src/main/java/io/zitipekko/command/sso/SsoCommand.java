@@ -74,43 +74,20 @@ public final class SsoCommand {
         return provider.preset().equals("built-in");
     }
 
-    private static boolean hasAppGrants(SsoProviderBody provider) {
-        return provider.allowsApps() && (provider.appsVouched() || provider.appGrants());
-    }
-
-    /** What the choice about OpenZiti's apps costs, and how to change it. */
+    /** What the choice about OpenZiti's apps means, and how to change it. */
     static void printApps(SsoProviderBody provider) {
         String update = ProgramName.typed() + " sso update " + provider.name();
         long joined = provider.appDevices();
         Invocation.out()
                 .println(
                         provider.allowsApps()
-                                ? provider.appsVouched()
-                                        ? "OpenZiti's tunnelers for Macs, PCs and phones may join, through the portal."
-                                        : "OpenZiti's tunnelers may join. They cannot prove themselves to a host, so each one disables 'verified: auto'"
-                                                + " for the services that its owner may use. To forbid them:\n  "
-                                                + update
-                                                + " --no-apps"
+                                ? "OpenZiti's tunnelers for Macs, PCs and phones may join, through the portal."
                                 : "OpenZiti's tunnelers may not join, so no phone can."
                                         + (joined == 0
                                                 ? ""
                                                 : " Devices that have joined with one and are now locked out: " + joined
                                                         + ".")
-                                        + " To allow them"
-                                        + (provider.appsVouched()
-                                                ? ""
-                                                : ", although each one disables 'verified: auto' for its owner's services")
-                                        + ":\n  "
-                                        + update + " --apps");
-        if (provider.allowsApps() && !provider.appsVouched()) {
-            Invocation.out()
-                    .println(
-                            hasAppGrants(provider)
-                                    ? "A grant works on them too, and disables 'verified: auto' while it lasts. To prevent that:\n  "
-                                            + update + " --no-app-grants"
-                                    : "A grant does not work on them while its service is verified. To let grants disable"
-                                            + " 'verified: auto' while they last:\n  " + update + " --app-grants");
-        }
+                                        + " To allow them:\n  " + update + " --apps");
     }
 
     static void printCaution(SsoProviderBody provider) {
@@ -173,8 +150,7 @@ public final class SsoCommand {
                     "LOGIN PERIOD",
                     "DEVICE CODES",
                     "PEOPLE",
-                    "APPS",
-                    "APP GRANTS");
+                    "APPS");
             for (SsoProviderBody provider :
                     Bodies.readAll(SavedLogin.load().client().get(PROVIDERS + "?limit=500"), SsoProviderBody.class)) {
                 Duration period = Duration.ofSeconds(provider.loginPeriodSeconds());
@@ -190,8 +166,7 @@ public final class SsoCommand {
                                 : period.toString().substring(2).toLowerCase(Locale.ROOT),
                         provider.deviceCodes() ? "yes" : "no",
                         Integer.toString(provider.people()),
-                        provider.allowsApps() ? "yes" : "no",
-                        hasAppGrants(provider) ? "yes" : "no");
+                        provider.allowsApps() ? "yes" : "no");
             }
             output.print(table);
         }
@@ -238,7 +213,7 @@ public final class SsoCommand {
                                 "The auth policy also counts for the devices and sessions that exist. If it demands TOTP,"
                                         + " each device needs a code, and so does each login to the portal.");
             }
-            if (options.apps != null || options.appGrants != null) {
+            if (options.apps != null) {
                 printApps(changed);
             }
         }

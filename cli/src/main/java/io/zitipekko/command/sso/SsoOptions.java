@@ -85,18 +85,9 @@ final class SsoOptions {
             names = "--apps",
             negatable = true,
             description =
-                    "Allow OpenZiti's tunnelers, for Macs, PCs and phones. --no-apps also locks out those that have joined (default: yes if 'trusted-routers' is on).")
+                    "Allow OpenZiti's tunnelers, for Macs, PCs and phones. --no-apps also locks out those that have joined (default: yes if a router is trusted).")
     @Nullable
     Boolean apps;
-
-    @Option(
-            names = "--app-grants",
-            negatable = true,
-            description =
-                    "Without trusted routers, let a grant work on OpenZiti's tunnelers. It then disables 'verified: auto' while it lasts (default: yes for a"
-                            + " new provider that allows those tunnelers).")
-    @Nullable
-    Boolean appGrants;
 
     @Option(
             names = "--groups-claim",
@@ -140,7 +131,6 @@ final class SsoOptions {
                 .deviceCodes(Optional.ofNullable(deviceCodes))
                 .boundOnly(Optional.ofNullable(boundOnly))
                 .allowsApps(Optional.ofNullable(apps))
-                .appGrants(Optional.ofNullable(appGrants))
                 .groupsClaim(Optional.ofNullable("none".equals(groupsClaim) ? "" : groupsClaim))
                 .authPolicyId(Optional.ofNullable(authPolicy).map(name -> client.resolve("auth-policies", name)))
                 .loginPeriodSeconds(Optional.ofNullable(period)

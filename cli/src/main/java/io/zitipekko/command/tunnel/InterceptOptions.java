@@ -58,8 +58,8 @@ public final class InterceptOptions {
             names = {"--own-lan", "--ownLan"},
             paramLabel = "MODE",
             description =
-                    "For a network on a link of this machine that a service has too: direct or intercept (default:"
-                            + " direct).")
+                    "For a network on a link of this machine that a service has too: direct, intercept, or auto, which lets a service's subnet"
+                            + " take the LAN that has the gateway (default: auto).")
     String ownLan = "";
 
     @Option(

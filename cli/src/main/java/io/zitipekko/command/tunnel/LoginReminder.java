@@ -1,9 +1,11 @@
 package io.zitipekko.command.tunnel;
 
+import io.zitipekko.actors.tunneler.network.Networks;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.credentials.LoginState;
 import io.zitipekko.command.credentials.PersonLogin;
+import io.zitipekko.command.joined.NetworksFile;
 import io.zitipekko.command.local.TunnelerStatus.Login;
 import io.zitipekko.command.local.UpFolder;
 import io.zitipekko.command.run.Foreground;
@@ -49,6 +51,7 @@ public final class LoginReminder {
 
     private final UpFolder home;
     private final Logins logins;
+    private final Networks networks;
     private volatile Map<Path, Known> known = Map.of();
 
     /** Why no controller has answered the last question about an identity, by its key. */
@@ -60,13 +63,15 @@ public final class LoginReminder {
     // Guarded by this.
     private CompletableFuture<Void> asking = CompletableFuture.completedFuture(null);
 
-    private LoginReminder(UpFolder home, Logins logins) {
+    private LoginReminder(UpFolder home, Logins logins, Networks networks) {
+        this.networks = networks;
         this.logins = logins;
         this.home = home;
     }
 
     static LoginReminder start(RunningTunnel tunnel, Path home) {
-        LoginReminder reminder = new LoginReminder(new UpFolder(home), tunnel.logins());
+        LoginReminder reminder = new LoginReminder(
+                new UpFolder(home), tunnel.logins(), tunnel.engine().networks());
         Timers.of(tunnel.system()).every(Duration.ZERO, Duration.ofSeconds(2), () -> reminder.look(false));
         tunnel.status().showLogins(reminder::states);
         return reminder;
@@ -108,6 +113,12 @@ public final class LoginReminder {
                 Known current = current(file, now, force);
                 next.put(file, current);
                 LoginState state = current.state();
+                networks.awaitLogin(
+                        NetworksFile.key(file),
+                        state.login()
+                                .filter(_ -> state.isExpired(now))
+                                .map(PersonLogin::providerServers)
+                                .orElse(List.of()));
                 if (state.isRefused(now)
                         || state.login().filter(login -> login.isDue(now)).isPresent()) {
                     state.describe(now, command(home.path()), file)

@@ -60,10 +60,8 @@ record Departure(UpHome home, Optional<String> network, Optional<Path> identity)
     /** Another network may get the names of these ports, and also the name of their network. */
     private void removePorts(Network gone, List<Network> all) throws IOException {
         KeptForwards kept = new KeptForwards(home.folder());
-        boolean running = LocalTunneler.ask(LocalTunneler.Request.ABOUT)
-                .filter(about ->
-                        about.path("home").asText().equals(home.folder().toString()))
-                .isPresent();
+        boolean running =
+                LocalTunneler.ask(home.folder(), LocalTunneler.Request.ABOUT).isPresent();
         for (Forward port : kept.leadingTo(List.of(gone), all)) {
             if (running) {
                 LocalTunneler.require(

@@ -157,8 +157,7 @@ record UpHome(Path folder) {
 
     /** A tunneler that started on a full disk could not note its process. */
     private Optional<ProcessHandle> answeringProcess() {
-        return LocalTunneler.ask(LocalTunneler.Request.ABOUT)
-                .filter(about -> about.path("home").asText().equals(folder.toString()))
+        return LocalTunneler.ask(folder, LocalTunneler.Request.ABOUT)
                 .flatMap(about -> ProcessHandle.of(about.path("pid").asLong()));
     }
 

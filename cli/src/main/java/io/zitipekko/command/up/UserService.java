@@ -157,16 +157,14 @@ record UserService(UpHome home) {
 
     /** Another tunneler may respond in its place, such as the machine's. */
     private boolean responds() {
-        return LocalTunneler.ask(LocalTunneler.Request.ABOUT)
-                .filter(about ->
-                        about.path("home").asText().equals(home.folder().toString()))
-                .isPresent();
+        return LocalTunneler.ask(home.folder(), LocalTunneler.Request.ABOUT).isPresent();
     }
 
     private Map<String, String> problems() {
-        return responds()
-                ? TunnelerStatus.ask().map(StatusText::problemsOfIdentities).orElse(Map.of())
-                : Map.of();
+        return LocalTunneler.ask(home.folder(), LocalTunneler.Request.STATUS)
+                .map(TunnelerStatus::read)
+                .map(StatusText::problemsOfIdentities)
+                .orElse(Map.of());
     }
 
     /** Ends the start at login, and returns whether there was one. Its ports are kept. */

@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,8 +43,7 @@ class WaitingControllerTest {
         int port = FreePorts.neighbors(NetworkHome.ports(2, 1));
         home = new NetworkHome(folder, port, 1, port, 2);
         home.prepare();
-        run = new ControllerRun(
-                home.controllerFile(1), UnaryOperator.identity(), () -> CompletableFuture.completedFuture(null));
+        run = new ControllerRun(home.controllerFile(1), () -> CompletableFuture.completedFuture(null));
         command = new Thread(() -> exit.complete(run.run((_, _) -> {})));
         command.setDaemon(true);
     }

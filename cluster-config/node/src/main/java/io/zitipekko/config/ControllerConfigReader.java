@@ -1,8 +1,5 @@
 package io.zitipekko.config;
 
-import io.zitipekko.config.section.OwnRoutersSection;
-
-
 import io.zitipekko.actors.controller.event.output.EventOutputSettings;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.controller.settings.NetworkTuning;
@@ -22,6 +19,7 @@ import io.zitipekko.config.section.IdentitySection;
 import io.zitipekko.config.section.KeyFetchSection;
 import io.zitipekko.config.section.MaxStaleness;
 import io.zitipekko.config.section.OidcSection;
+import io.zitipekko.config.section.OwnRoutersSection;
 import io.zitipekko.config.section.PublicSection;
 import io.zitipekko.config.section.Section;
 import io.zitipekko.config.section.TlsSection;

@@ -1,9 +1,5 @@
 package io.zitipekko.pki;
 
-import java.util.function.Function;
-import java.nio.charset.StandardCharsets;
-
-
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.KeyText;
 import io.zitipekko.transport.identity.SpiffeId;
@@ -19,10 +15,9 @@ import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
 import io.zitipekko.transport.text.SavedText;
-import java.security.interfaces.ECPrivateKey;
-import java.security.interfaces.RSAPrivateKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,12 +25,15 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.ECPrivateKey;
+import java.security.interfaces.RSAPrivateKey;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import javax.security.auth.x500.X500Principal;
 
 /**
@@ -171,7 +169,13 @@ public final class PkiFolder {
 
     /** The same with a key that follows from the issuer's. So controllers that share only the root CA get one intermediate CA. */
     public CertificateAuthority deriveIntermediate(String issuer, String name, String trustDomain) {
-        return createIntermediate(issuer, name, trustDomain, above -> KeyPairs.derivedP256(secretOf(above.key(), issuer), ("ziti-pekko intermediate CA 1 " + name).getBytes(StandardCharsets.UTF_8)));
+        return createIntermediate(
+                issuer,
+                name,
+                trustDomain,
+                above -> KeyPairs.derivedP256(
+                        secretOf(above.key(), issuer),
+                        ("ziti-pekko intermediate CA 1 " + name).getBytes(StandardCharsets.UTF_8)));
     }
 
     /** The number alone, because the encoding of a key may differ between providers. */
@@ -179,11 +183,14 @@ public final class PkiFolder {
         return switch (key) {
             case ECPrivateKey ec -> ec.getS().toByteArray();
             case RSAPrivateKey rsa -> rsa.getPrivateExponent().toByteArray();
-            default -> throw new PkiException("no key can be derived from that of CA '" + issuer + "' (expected: an EC or RSA key in a file)");
+            default ->
+                throw new PkiException("no key can be derived from that of CA '" + issuer
+                        + "' (expected: an EC or RSA key in a file)");
         };
     }
 
-    private CertificateAuthority createIntermediate(String issuer, String name, String trustDomain, Function<CertificateAuthority, KeyPair> keys) {
+    private CertificateAuthority createIntermediate(
+            String issuer, String name, String trustDomain, Function<CertificateAuthority, KeyPair> keys) {
         requireAbsent(name);
         CertificateAuthority above = authority(issuer, "root");
         int levels = above.levelsBelow();

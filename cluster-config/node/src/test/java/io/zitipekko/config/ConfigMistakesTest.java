@@ -112,7 +112,9 @@ final class ConfigMistakesTest {
         Files.writeString(file, Files.readString(file).replace("\nedge:\n", "\nedge:\n  slowDownGuessing: false\n"));
 
         assertThat(start(ConfigText.of(file)).mistakes())
-                .singleElement().asString().endsWith("edge.slowDownGuessing has no effect");
+                .singleElement()
+                .asString()
+                .endsWith("edge.slowDownGuessing has no effect");
     }
 
     @Test

@@ -1,9 +1,5 @@
 package io.zitipekko.pki;
 
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -26,6 +22,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,14 +41,17 @@ class PkiFolderTest {
         PkiFolder first = new PkiFolder(folder.resolve("first"));
         PkiFolder other = new PkiFolder(folder.resolve("other"));
         Stream.of(first, other).forEach(pki -> pki.createRoot("root-ca", "example.net"));
-        Supplier<X509Certificate> derived = () -> first.deriveIntermediate("root-ca", "signer", "example.net").certificate();
+        Supplier<X509Certificate> derived = () ->
+                first.deriveIntermediate("root-ca", "signer", "example.net").certificate();
         X509Certificate once = derived.get();
         Files.move(folder.resolve("first/signer"), folder.resolve("moved"));
 
         assertThat(derived.get().getPublicKey())
                 .isEqualTo(once.getPublicKey())
                 .isNotEqualTo(first.authority("root-ca").certificate().getPublicKey())
-                .isNotEqualTo(other.deriveIntermediate("root-ca", "signer", "example.net").certificate().getPublicKey());
+                .isNotEqualTo(other.deriveIntermediate("root-ca", "signer", "example.net")
+                        .certificate()
+                        .getPublicKey());
     }
 
     @Test

@@ -79,8 +79,8 @@ public final class ApiAnswers {
     }
 
     /** One item of a list of services. */
-    public static ServiceDetail service(JsonNode item) {
-        return ServiceDetail.of(item);
+    public static ServiceDetail service(JsonNode item, boolean canVerify) {
+        return ServiceDetail.of(item, canVerify);
     }
 
     /** One item of a list of edge routers. */

@@ -11,14 +11,23 @@ import java.util.Optional;
  *
  * @param online whether the router was connected to a controller at the time of the request
  * @param address the router's address for TLS connections; empty when it has no valid one
+ * @param trusted whether it may carry the keys of ends that cannot prove themselves
  */
-public record EdgeRouterDetail(String name, boolean online, Optional<TransportAddress> address) {
+public record EdgeRouterDetail(String name, boolean online, Optional<TransportAddress> address, boolean trusted) {
+    /** A router that is not trusted. */
+    public EdgeRouterDetail(String name, boolean online, Optional<TransportAddress> address) {
+        this(name, online, address, false);
+    }
+
     static EdgeRouterDetail of(JsonNode data) {
         String url = data.path("supportedProtocols")
                 .path("tls")
                 .asText(data.path("urls").path("tls").asText(""));
         return new EdgeRouterDetail(
-                data.path("name").asText(), data.path("isOnline").asBoolean(true), address(url));
+                data.path("name").asText(),
+                data.path("isOnline").asBoolean(true),
+                address(url),
+                data.path("trusted").asBoolean(false));
     }
 
     /** Each router chooses its own address, so a wrong one must not hide the other routers of a list. */

@@ -63,7 +63,8 @@ public record ServiceDetail(
         this(id, name, encryptionRequired, permissions, config, List.of());
     }
 
-    static ServiceDetail of(JsonNode data) {
+    /** @param canVerify whether this end can prove itself. If it cannot, it relies on trusted routers as OpenZiti's SDKs do */
+    static ServiceDetail of(JsonNode data, boolean canVerify) {
         Set<String> permissions = new HashSet<>();
         data.path("permissions").forEach(p -> permissions.add(p.asText()));
         Map<String, JsonNode> config = new HashMap<>();
@@ -77,7 +78,8 @@ public record ServiceDetail(
                 config,
                 PostureQuery.listOf(data.path("postureQueries")),
                 data.path("verifiable").asBoolean(false),
-                data.path("autoVerified").asBoolean(false));
+                data.path("autoVerified").asBoolean(false)
+                        || canVerify && data.path("vouching").asBoolean(false));
     }
 
     /** Whether both ends of each connection must prove their identity: the service has a config {@code verified.v1}. */

@@ -67,7 +67,10 @@ record Connect(
             return send(null);
         }
         return exchanges
-                .begin(new DialTerms(service.id(), options.instance().orElse(""), options.appData()), verification)
+                .begin(
+                        new DialTerms(service.id(), options.instance().orElse(""), options.appData()),
+                        verification,
+                        way.channel().router())
                 .thenCompose(keys -> CompletableFuture.completedStage(keys)
                         .thenCompose(this::send)
                         .whenComplete((_, _) -> keys.close()))

@@ -12,11 +12,11 @@ import io.zitipekko.sdk.session.SessionKeeper;
 import io.zitipekko.transport.secret.KeyExchange;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.ActorSystem;
 import org.jspecify.annotations.Nullable;
 
@@ -117,15 +117,14 @@ final class BindCalls {
                 : login.catalog().session(terms.detail(), ServiceSession.Type.BIND);
     }
 
-    /** Whether the identity may have another router than these. All hosted services share that list. */
-    CompletionStage<Boolean> mayHaveOtherRouters(List<String> present, Duration age) {
+    /** Whether the identity may have a wanted router. All hosted services share that list. */
+    CompletionStage<Boolean> mayHaveRouter(Predicate<EdgeRouterDetail> wanted, Duration age) {
         if (login.sessions().refusal().isPresent()) {
             return CompletableFuture.completedStage(false);
         }
         return login.catalog()
                 .edgeRoutersYoungerThan(age)
                 .handle((listed, failure) -> failure != null
-                        || listed.stream()
-                                .anyMatch(router -> router.address().isPresent() && !present.contains(router.name())));
+                        || listed.stream().anyMatch(router -> router.address().isPresent() && wanted.test(router)));
     }
 }

@@ -453,14 +453,17 @@ final class Hosting extends AbstractBehavior<Hosting.Command> {
 
     private Behavior<Command> onReview(Review review) {
         scheduleReview();
-        if (isSettled() && listeners.areEnough()) {
+        boolean enough = listeners.areEnough();
+        if (isSettled() && enough && listeners.isAtTrustedRouter()) {
             return onReviewed(new Reviewed(review.pause(), false));
         }
         if (isSettled()) {
+            List<String> present = listeners.routers();
             getContext()
                     .pipeToSelf(
-                            calls.mayHaveOtherRouters(
-                                    listeners.routers(), review.pause().dividedBy(4)),
+                            calls.mayHaveRouter(
+                                    router -> !present.contains(router.name()) && (!enough || router.trusted()),
+                                    review.pause().dividedBy(4)),
                             (more, _) -> new Reviewed(review.pause(), more));
         }
         return this;

@@ -3,6 +3,7 @@ package io.zitipekko.sdk.host;
 import io.zitipekko.sdk.auth.EdgeRouterDetail;
 import io.zitipekko.sdk.auth.ServiceDetail;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** The listeners of one hosted service, and the order in which further routers are tried. Not thread-safe. */
 final class RouterListeners {
@@ -24,6 +26,9 @@ final class RouterListeners {
 
     /** The number of each router's last failure. Routers that have not failed come first, then the oldest failures. */
     private final Map<String, Integer> lastFailures = new HashMap<>();
+
+    /** The trusted routers of the last list. Clients without proof reach a host only there. */
+    private Set<String> trusted = Set.of();
 
     private int failures;
     private int failuresBeforeRound;
@@ -41,7 +46,11 @@ final class RouterListeners {
     }
 
     boolean areEnough() {
-        return bound.size() >= maxRouters;
+        return bound.size() >= maxRouters && (trusted.isEmpty() || isAtTrustedRouter());
+    }
+
+    boolean isAtTrustedRouter() {
+        return !Collections.disjoint(trusted, routers());
     }
 
     boolean isBinding() {
@@ -52,24 +61,36 @@ final class RouterListeners {
         failuresBeforeRound = failures;
     }
 
-    /** The next routers to bind to. They count as binding from now on. */
+    /** The next routers to bind to, with a trusted one even beyond the limit. They count as binding from now on. */
     List<EdgeRouterDetail> take(List<EdgeRouterDetail> routers, Predicate<EdgeRouterDetail> preferred) {
+        trusted = routers.stream()
+                .filter(EdgeRouterDetail::trusted)
+                .map(EdgeRouterDetail::name)
+                .collect(Collectors.toSet());
+        return takeOf(routers, preferred);
+    }
+
+    private List<EdgeRouterDetail> takeOf(List<EdgeRouterDetail> routers, Predicate<EdgeRouterDetail> preferred) {
         Set<String> taken = new HashSet<>(binding);
         taken.addAll(routers());
-        List<EdgeRouterDetail> next = routers.stream()
+        List<EdgeRouterDetail> free = routers.stream()
                 .filter(router -> router.address().isPresent() && !taken.contains(router.name()))
                 .sorted(Comparator.comparing((EdgeRouterDetail router) -> !preferred.test(router))
                         .thenComparing(router -> !router.online())
                         .thenComparing(this::lastFailure))
-                .limit(Math.max(0, maxRouters - taken.size()))
                 .toList();
+        List<EdgeRouterDetail> next =
+                new ArrayList<>(free.subList(0, Math.clamp(maxRouters - taken.size(), 0, free.size())));
+        if (Collections.disjoint(trusted, taken) && next.stream().noneMatch(EdgeRouterDetail::trusted)) {
+            free.stream().filter(EdgeRouterDetail::trusted).findFirst().ifPresent(next::add);
+        }
         next.forEach(router -> binding.add(router.name()));
         return next;
     }
 
     /** Like {@link #take}, but each router is tried only once in a round. */
     List<EdgeRouterDetail> takeUntried(List<EdgeRouterDetail> routers) {
-        return take(
+        return takeOf(
                 routers.stream()
                         .filter(router -> lastFailure(router) <= failuresBeforeRound)
                         .toList(),

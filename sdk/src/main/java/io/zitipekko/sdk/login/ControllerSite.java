@@ -9,6 +9,8 @@ import io.zitipekko.sdk.http.HttpAnswer;
 import io.zitipekko.sdk.http.HttpsCalls;
 import io.zitipekko.sdk.json.JsonText;
 import io.zitipekko.transport.system.MachineName;
+import io.zitipekko.transport.tls.SslEngines;
+import io.zitipekko.transport.verified.Verification;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -75,7 +77,11 @@ public record ControllerSite(HttpsCalls http, URI api) {
     /** Describes this program and its machine for the controller. */
     static ObjectNode introduction() {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
-        body.putObject("sdkInfo").put("type", "ziti-pekko-sdk").put("version", VERSION);
+        ObjectNode sdk = body.putObject("sdkInfo").put("type", "ziti-pekko-sdk").put("version", VERSION);
+        if (!SslEngines.hasHybridGroup()) {
+            // The controller then tells it only trusted routers.
+            sdk.put("branch", Verification.UNABLE_BUILD);
+        }
         body.putObject("envInfo")
                 .put("hostname", MachineName.read())
                 .put("os", System.getProperty("os.name", ""))

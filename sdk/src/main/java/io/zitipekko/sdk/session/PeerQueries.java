@@ -40,9 +40,9 @@ public final class PeerQueries {
                 .put("type", query.hosts() ? "Bind" : "Dial")
                 .put("instance", query.instance());
         if (query.chain().isEmpty()) {
-            body.put("unproved", true).put("trial", query.voucher());
+            body.put("unproved", true).put("trial", query.voucher()).put("router", query.router());
         } else {
-            body.put("certificate", Pem.write(query.chain()));
+            body.put("certificate", Pem.write(query.chain())).put("identityId", query.identity());
         }
         return keeper.authenticated(session ->
                         client.post("/services/" + query.serviceId() + "/verify-peer", body, session.token()))

@@ -156,7 +156,8 @@ public final class ServiceCatalog {
     }
 
     private ServiceDetail read(JsonNode item) {
-        ServiceDetail service = ApiAnswers.service(item);
+        ServiceDetail service = ApiAnswers.service(
+                item, keeper.certificate().map(Verification::isPossible).orElse(true));
         if (item.path("bindOnAllRouters").asBoolean() && bindOnAllRouters.size() < MOST) {
             bindOnAllRouters.add(service.id());
         } else {
@@ -382,7 +383,9 @@ public final class ServiceCatalog {
      * Empty if the service's own list is known, or if nothing keeps the identity's list up to date.
      */
     public List<EdgeRouterDetail> likelyRouters(ServiceDetail service) {
-        return !guessing || followers.get() == 0 || routers.containsKey(service.id())
+        // An end that asks no controller about its host must use only the routers that it is told.
+        boolean needsTrust = service.verifiable() && service.encryptionRequired() && !service.autoVerified();
+        return needsTrust || !guessing || followers.get() == 0 || routers.containsKey(service.id())
                 ? List.of()
                 : identityRouters.last();
     }

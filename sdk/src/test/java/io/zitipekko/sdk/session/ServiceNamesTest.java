@@ -30,7 +30,7 @@ class ServiceNamesTest {
                 answers.add(new CompletableFuture<>());
                 return answers.get(answers.size() - 1);
             },
-            ApiAnswers::service,
+            json -> ApiAnswers.service(json, false),
             Timers.withoutSystem());
 
     @Test

@@ -39,8 +39,7 @@ final class RuleSteps {
     }
 
     void changeTrust(Dice dice) {
-        String on = "on --add " + Network.ROUTER;
-        world.command("trusted-routers " + dice.oneOf(List.of(on, on, "off", "--remove " + Network.ROUTER)));
+        world.command("trusted-routers " + dice.oneOf(List.of("--add ", "--add ", "--remove ")) + Network.ROUTER);
     }
 
     private String who(Dice dice) {

@@ -77,15 +77,8 @@ final class StateClaims {
         keys.stream()
                 .filter(key -> key.works() && !AutoVerification.isOwn(network.view(), new IdentityId(key.identity)))
                 .forEach(app -> checkExplanation(app, shell));
-        boolean on = network.administrator()
-                .get(Api.MANAGEMENT + "trusted-routers")
-                .data()
-                .path("enabled")
-                .asBoolean();
-        if (on && world.sshHost.takesAnybody()) {
-            differences.putIfAbsent(
-                    Topic.RESERVED_ACCESS,
-                    "trusted routers are on, but root's shell takes a client without proof or voucher");
+        if (world.sshHost.takesAnybody()) {
+            differences.putIfAbsent(Topic.RESERVED_ACCESS, "root's shell takes a client without proof or voucher");
         }
     }
 

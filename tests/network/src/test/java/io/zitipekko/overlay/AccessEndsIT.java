@@ -1,8 +1,5 @@
 package io.zitipekko.overlay;
 
-import io.zitipekko.actors.model.type.Restores;
-
-
 import static io.zitipekko.actors.model.policy.verdict.EndCause.APPS_FORBIDDEN;
 import static io.zitipekko.actors.model.policy.verdict.EndCause.CERTIFICATE_EXPIRED;
 import static io.zitipekko.actors.model.policy.verdict.EndCause.CREDENTIAL_REFUSED;
@@ -42,6 +39,7 @@ import io.zitipekko.actors.model.policy.verdict.PortalOrigin;
 import io.zitipekko.actors.model.policy.verdict.StoredOrigin;
 import io.zitipekko.actors.model.policy.verdict.TokenOrigin;
 import io.zitipekko.actors.model.policy.verdict.Verdicts;
+import io.zitipekko.actors.model.type.Restores;
 import io.zitipekko.actors.model.type.Sessions;
 import io.zitipekko.actors.model.type.StrictModes;
 import io.zitipekko.actors.model.type.people.People;
@@ -278,8 +276,20 @@ final class AccessEndsIT {
             Files.write(data.resolve(NetworkMarker.FILE), NetworkMarker.ofBackup(data));
             net.overlay.network().startController();
             net.overlay.network().login(MiniOverlay.USER, MiniOverlay.PASSWORD);
-            assertThat(Verdicts.ofNextLogin(net.view(), victim.device, net.overlay.clock().instant()).cause()).contains(EndCause.RESTORE_UNCONFIRMED);
-            net.overlay.network().management().call("POST", "unconfirmed-restores/" + Restores.all(net.view()).getLast().id() + "/confirm", null);
+            assertThat(Verdicts.ofNextLogin(
+                                    net.view(),
+                                    victim.device,
+                                    net.overlay.clock().instant())
+                            .cause())
+                    .contains(EndCause.RESTORE_UNCONFIRMED);
+            net.overlay
+                    .network()
+                    .management()
+                    .call(
+                            "POST",
+                            "unconfirmed-restores/"
+                                    + Restores.all(net.view()).getLast().id() + "/confirm",
+                            null);
             assertThat(Verdicts.ofNextLogin(
                                     net.view(),
                                     victim.device,

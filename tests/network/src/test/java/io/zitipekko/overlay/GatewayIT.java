@@ -506,9 +506,9 @@ final class GatewayIT {
         try (WebClient.Connection socket = net.webSocket(max, "wiki")) {
             net.data(max, "DELETE", "devices/" + net.device("max"), "", session);
             socket.awaitEnd();
-}
-assertThat(net.cli.run("sso", "approve", "max@example.com")).contains("Approved max@example.com");
-net.visitor("wiki", "max");
+        }
+        assertThat(net.cli.run("sso", "approve", "max@example.com")).contains("Approved max@example.com");
+        net.visitor("wiki", "max");
 
         assertThat(max.get(wiki + "/").status()).isEqualTo(401);
     }
@@ -616,7 +616,8 @@ net.visitor("wiki", "max");
         assertThat(net.overlay.routerWire(0).open(Relay.EDGE)
                         + net.overlay.routerWire(1).open(Relay.EDGE))
                 .isEqualTo(relayed);
-        assertThat(new AutoVerification(net.view()).lifts(net.device("pia"))).isFalse();
+        assertThat(new AutoVerification(net.view()).lacksProof(net.device("pia")))
+                .isFalse();
         assertThat(pia.navigate(net.origin("checked") + "/").url().getHost()).isEqualTo(WebNetwork.DOMAIN);
         assertThat(net.data(pia, "GET", "apps/checked", "", net.portalSession("pia", "staff"))
                         .path("checked")

@@ -11,6 +11,7 @@ import com.typesafe.config.ConfigFactory;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
 import io.zitipekko.local.ThirdPartyCa;
+import io.zitipekko.sdk.TunnelerView;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.ZitiOptions;
@@ -295,6 +296,35 @@ final class VerifiedConnectionsIT {
             MiniOverlay.await(heidi.close());
             MiniOverlay.await(server.close());
             system.terminate();
+        }
+    }
+
+    @Test
+    void aConnectionResumesAfterBothEndsHaveRenewedTheirCertificates() {
+        ZitiOptions resuming = ZitiOptions.DEFAULTS.withResumeTimeout(Duration.ofHours(1));
+        ZitiContext server = MiniOverlay.await(ZitiContext.connect(
+                overlay.applications(), overlay.network().enrollIdentity("keeper", "hosts"), resuming, _ -> {}));
+        ZitiContext client = MiniOverlay.await(
+                ZitiContext.connect(overlay.applications(), overlay.client("rita"), resuming, _ -> {}));
+        try {
+            overlay.service("lasting");
+            overlay.hostEcho(server, "lasting");
+            OverlayCircuit circuit = await().atMost(MiniOverlay.PATIENCE)
+                    .ignoreExceptions()
+                    .until(() -> overlay.open(client, "lasting"), _ -> true);
+            circuit.assertEchoes("before");
+            renew(server, "keeper");
+            renew(client, "rita");
+
+            overlay.network().stopRouter(MiniOverlay.CLIENT_ROUTER);
+            overlay.network().startRouter(MiniOverlay.CLIENT_ROUTER);
+
+            circuit.assertEchoes("after");
+            assertThat(TunnelerView.of(client).waiting().counts().resumed()).isNotEmpty();
+        } finally {
+            MiniOverlay.await(client.close());
+            MiniOverlay.await(server.close());
+            overlay.network().awaitMesh();
         }
     }
 

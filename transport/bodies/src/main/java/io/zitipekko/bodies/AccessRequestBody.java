@@ -36,7 +36,7 @@ public record AccessRequestBody(
         Optional<String> comment,
 
         @Doc(
-                "Whether the grant disables automatic verification, now or once its holder has one of OpenZiti's tunnelers.")
+                "Whether the grant lets an untrusted router pose as its holder, now or once its holder has one of OpenZiti's tunnelers.")
         Optional<Boolean> liftsVerification,
 
         @Doc("That it does, or why it would not work on a device.")

@@ -49,7 +49,8 @@ public record GrantBody(
             @Doc("The holder's devices that cannot prove their identity, as the service requires.")
             List<String> withoutProof,
 
-            @Doc("Whether it disables automatic verification, now or once its holder has one of OpenZiti's tunnelers.")
+            @Doc(
+                    "Whether it lets an untrusted router pose as its holder, now or once its holder has one of OpenZiti's tunnelers.")
             boolean liftsVerification,
 
             Optional<String> warning) {}

@@ -33,9 +33,8 @@ public record SsoProviderBody(
         boolean deviceCodes,
         boolean boundOnly,
         boolean allowsApps,
-        boolean appGrants,
 
-        @Doc("The network has trusted routers on, so those tunnelers disable no verification, and grants work on them.")
+        @Doc("False only at a controller of 0.7.0 that has trusted routers off.")
         boolean appsVouched,
 
         String authPolicyId,
@@ -89,12 +88,8 @@ public record SsoProviderBody(
             @Doc("Allows only logins that are bound to the device's key. Default: true, unless deviceCodes is.")
             Optional<Boolean> boundOnly,
 
-            @Doc("Lets OpenZiti's tunnelers log in. Default: whether the network has trusted routers on.")
+            @Doc("Lets OpenZiti's tunnelers log in. Default: whether a router is trusted.")
             Optional<Boolean> allowsApps,
-
-            @Doc(
-                    "Lets a grant work on those tunnelers, by disabling automatic verification while it lasts. Trusted routers make it needless.")
-            Optional<Boolean> appGrants,
 
             Optional<String> authPolicyId,
 

@@ -22,4 +22,5 @@ public record StatusBody(
                 "A recent restore, old clients, and the mistakes in the config files of the routers and of the controller that answers.")
         List<WarningBody> warnings,
 
-@Doc("While there is one, the network serves only administrators.") List<RestoreBody> unconfirmedRestores) {}
+        @Doc("While there is one, the network serves only administrators.")
+        List<RestoreBody> unconfirmedRestores) {}

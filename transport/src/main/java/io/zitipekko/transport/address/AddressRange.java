@@ -16,6 +16,9 @@ import java.util.regex.Pattern;
  * @param address its first address; the constructor clears the bits after the prefix
  */
 public record AddressRange(InetAddress address, int prefixLength) {
+    /** The prefix length of the widest private network. */
+    public static final int WIDEST_SUBNET = 8;
+
     private static final Pattern FORM = Pattern.compile("([^/]++)(?:/([0-9]{1,3}))?");
     private static final Comparator<AddressRange> ORDER = Comparator.comparingInt(AddressRange::addressBits)
             .thenComparing(range -> range.address.getAddress(), Arrays::compareUnsigned)
@@ -79,6 +82,11 @@ public record AddressRange(InetAddress address, int prefixLength) {
 
     public boolean isSingle() {
         return prefixLength == addressBits();
+    }
+
+    /** Whether it stands for the internet, as the few very wide routes do by which VPNs replace the default one. */
+    public boolean isLikeDefaultRoute() {
+        return prefixLength < WIDEST_SUBNET;
     }
 
     public boolean contains(InetAddress other) {

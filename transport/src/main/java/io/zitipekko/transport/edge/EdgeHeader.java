@@ -108,6 +108,8 @@ public final class EdgeHeader {
     public static final int PEER_TRIAL = 1982;
     /** In the peer data that a controller sends a router's tunneler: it must ask before it goes on without proof. Our own. */
     public static final int AUTO_VERIFIED = 1983;
+    /** Of {@code VERIFY_PEER}: the identity that has proved the certificate earlier. */
+    public static final int PEER_IDENTITY = 1984;
 
     /** string on {@link EdgeContentType#CONTROLLERS}: the digest of the router's retirements, if it has any. Our own. */
     public static final int RETIREMENTS = 1989;

@@ -1,13 +1,10 @@
 package io.zitipekko.transport.pki;
 
-import java.security.AlgorithmParameters;
-import java.math.BigInteger;
-import java.security.spec.ECPrivateKeySpec;
-import io.zitipekko.transport.secret.KeyDerivation;
-
-
 import io.zitipekko.transport.pkcs11.Pkcs11Key;
 import io.zitipekko.transport.pkcs11.Pkcs11Url;
+import io.zitipekko.transport.secret.KeyDerivation;
+import java.math.BigInteger;
+import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
@@ -19,6 +16,7 @@ import java.security.spec.AlgorithmParameterSpec;
 import java.security.spec.ECGenParameterSpec;
 import java.security.spec.ECParameterSpec;
 import java.security.spec.ECPoint;
+import java.security.spec.ECPrivateKeySpec;
 import java.security.spec.ECPublicKeySpec;
 import java.security.spec.RSAKeyGenParameterSpec;
 import java.security.spec.RSAPublicKeySpec;
@@ -53,7 +51,8 @@ public final class KeyPairs {
             ECParameterSpec curve = named.getParameterSpec(ECParameterSpec.class);
             // Twice the curve's bits, so that the remainder has no bias (FIPS 186-5 appendix A.2.1).
             BigInteger random = new BigInteger(1, KeyDerivation.extract(secret, context));
-            BigInteger scalar = random.mod(curve.getOrder().subtract(BigInteger.ONE)).add(BigInteger.ONE);
+            BigInteger scalar =
+                    random.mod(curve.getOrder().subtract(BigInteger.ONE)).add(BigInteger.ONE);
             return of(KeyFactory.getInstance("EC").generatePrivate(new ECPrivateKeySpec(scalar, curve)));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this JDK cannot make a P-256 key", e);

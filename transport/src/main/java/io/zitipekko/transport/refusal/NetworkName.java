@@ -9,15 +9,15 @@ public final class NetworkName {
 
     private NetworkName() {}
 
-    /** One word, quoted unless it is plain, and up to any command for root. */
+    /** One word, quoted unless it is plain, and up to any command. */
     public static String of(String name) {
-        String word = ShellWord.of(RootCommands.cut(name));
+        String word = ShellWord.of(ShellCommands.cut(name));
         // The sentence would go on as the arguments of a name such as sudo.
-        return RootCommands.areIn(word + " -") ? "'" + word + "'" : word;
+        return ShellCommands.areIn(word + " -") ? "'" + word + "'" : word;
     }
 
     /** The same, but the words of a name such as {@code Dave Smith on laptop} need no quotes. */
     public static String ofIdentity(String name) {
-        return WORDS.matcher(name).matches() && !RootCommands.areIn(name + " -") ? name : of(name);
+        return WORDS.matcher(name).matches() && !ShellCommands.areIn(name + " -") ? name : of(name);
     }
 }

@@ -32,12 +32,12 @@ public final class DialingEnd {
     /** @param host empty unless it is verified */
     public record Agreement(SessionKeys keys, Optional<VerifiedPeer> host) {}
 
-    /** Checks a host, at its dial and at each resume. It holds no key. */
-    private record HostCheck(PeerChecks checks, PeerQuery query, boolean required)
+    /** Checks a host again at each resume. It holds no key. */
+    private record HostCheck(PeerChecks checks, PeerQuery query, Optional<VerifiedPeer> host, boolean required)
             implements Supplier<CompletionStage<Optional<VerifiedPeer>>> {
         @Override
         public CompletionStage<Optional<VerifiedPeer>> get() {
-            return checks.check(query, required);
+            return checks.checkAgain(query, host, required);
         }
     }
 
@@ -55,18 +55,27 @@ public final class DialingEnd {
         this.checks = new PeerChecks(local);
     }
 
-    /** Begins an encrypted dial. Fails with {@link VerificationException} if this end must verify, but cannot. */
+    /** The same for an end that is a router itself. */
     public CompletionStage<Exchange> begin(DialTerms terms, Verification wanted) {
+        return begin(terms, wanted, "");
+    }
+
+    /**
+     * Begins an encrypted dial. Fails with {@link VerificationException} if this end must verify, but cannot.
+     *
+     * @param router name of the router that gets the dial
+     */
+    public CompletionStage<Exchange> begin(DialTerms terms, Verification wanted, String router) {
         boolean required = wanted == Verification.REQUIRED;
         return CompletableFuture.completedStage(wanted).thenCompose(mode -> {
             Identity own = mode == Verification.OFF
                     ? null
                     : local.ready(required, "dialer").orElse(null);
             return own == null
-                    ? CompletableFuture.completedStage(new Exchange(terms, null, mode))
+                    ? CompletableFuture.completedStage(new Exchange(terms, null, mode, router))
                     : sessions.turn(terms.serviceId(), own, local.nanos().getAsLong())
                             .thenApply(_ -> {
-                                Exchange exchange = new Exchange(terms, own, mode);
+                                Exchange exchange = new Exchange(terms, own, mode, router);
                                 exchange.askAhead();
                                 return exchange;
                             });
@@ -81,12 +90,14 @@ public final class DialingEnd {
         private final byte[] terms;
         private final @Nullable Identity own;
         private final String instance;
+        private final String router;
         private final List<Candidate> offered;
         private volatile Verification mode;
         private volatile boolean classic;
         private volatile @Nullable HostCheck check;
 
-        private Exchange(DialTerms dial, @Nullable Identity own, Verification mode) {
+        private Exchange(DialTerms dial, @Nullable Identity own, Verification mode, String router) {
+            this.router = router;
             this.service = dial.serviceId();
             this.terms = dial.digest(keys.publicKey(), id, number);
             this.own = own;
@@ -161,13 +172,13 @@ public final class DialingEnd {
                 throw new VerificationException(RefusalCode.VERIFICATION_REQUIRED.phrase() + ", but " + NO_PROOF);
             }
             CompletionStage<Void> excused = mode == Verification.AUTO
-                    ? checks.excuse(query(List.of()), own == null ? local.unable("dialer") : NO_PROOF)
+                    ? checks.excuse(query(List.of()).through(router), own == null ? local.unable("dialer") : NO_PROOF)
                     : CompletableFuture.completedStage(null);
             return excused.thenApply(_ -> new Agreement(keys.asDialer(hostKey), Optional.empty()));
         }
 
         private PeerQuery query(List<X509Certificate> chain) {
-            return new PeerQuery(service, true, chain, instance, "");
+            return new PeerQuery(service, true, chain).about(instance, "");
         }
 
         private CompletionStage<Agreement> resume(Step.Resumed answer) {
@@ -222,9 +233,10 @@ public final class DialingEnd {
         }
 
         private CompletionStage<Optional<VerifiedPeer>> host(Session session) {
-            HostCheck made = new HostCheck(checks, query(session.peer), mode.needsController());
-            check = made;
-            return made.get().thenApply(host -> {
+            PeerQuery query = query(session.peer);
+            boolean required = mode.needsController();
+            return checks.check(query, required).thenApply(host -> {
+                check = new HostCheck(checks, query, host, required);
                 sessions.used(service, session);
                 return host;
             });

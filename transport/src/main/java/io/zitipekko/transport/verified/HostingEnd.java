@@ -98,9 +98,19 @@ public final class HostingEnd {
     public Function<Verification, CompletionStage<?>> again(Request dial, Admission admitted) {
         if (admitted instanceof Admission.Proved proved) {
             PeerQuery query = proved.query;
-            return mode -> checks.check(query, mode.needsController());
+            Optional<VerifiedPeer> dialer = proved.dialer();
+            return mode -> checks.checkAgain(query, dialer, mode.needsController());
         }
-        return mode -> classic(dial, mode, "the connection was opened without proof");
+        // The dial's voucher has expired by then. The keys of the resume prove that it is the same dialer.
+        return mode -> classic(
+                dial,
+                mode == Verification.AUTO ? Verification.PREFERRED : mode,
+                "the connection was opened without proof");
+    }
+
+    /** Whether this end can prove itself now. */
+    public boolean canVerify() {
+        return local.ready(false, "host").isPresent();
     }
 
     /** The only way to a connection without proof. */
@@ -108,7 +118,10 @@ public final class HostingEnd {
         return switch (mode) {
             case OFF, PREFERRED -> CompletableFuture.completedStage(CLASSIC);
             case AUTO ->
-                checks.excuse(new PeerQuery(dial.terms().serviceId(), false, List.of(), "", Voucher.shown(dial)), why)
+                checks.excuse(
+                                new PeerQuery(dial.terms().serviceId(), false, List.of())
+                                        .about("", Voucher.shown(dial)),
+                                why)
                         .thenApply(_ -> CLASSIC);
             case REQUIRED ->
                 CompletableFuture.failedStage(

@@ -18,6 +18,8 @@ final class PeerChecks {
     static final Duration FRESH = Duration.ofSeconds(30);
 
     static final Duration VALID = Duration.ofSeconds(60);
+    /** The same for the answer that a peer needs no proof. It must end soon after the service has come to require one. */
+    static final Duration EXCUSE_VALID = Duration.ofSeconds(2);
     /** How long a connection that need not be verified waits for a controller. */
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
@@ -75,11 +77,18 @@ final class PeerChecks {
                                 + "), and " + why);
             }
             if (anyone.isEmpty()) {
-                throw new VerificationException(RefusalCode.VERIFICATION_REQUIRED.phrase()
-                        + " between ends that 'up' has enrolled, but " + why);
+                throw new VerificationException(
+                        RefusalCode.VERIFICATION_REQUIRED.phrase() + " unless a controller vouches for the "
+                                + (query.hosts() ? "host" : "dialer") + ", but " + why);
             }
             return null;
         });
+    }
+
+    /** As {@link #check}, for a resume. It is enough that the identity of the first check may still use the service. */
+    CompletionStage<Optional<VerifiedPeer>> checkAgain(
+            PeerQuery query, Optional<VerifiedPeer> first, boolean required) {
+        return check(query.provedBy(first.map(VerifiedPeer::identityId).orElse("")), required);
     }
 
     /** Asks now what a {@link #check} would soon have to wait for. */
@@ -115,8 +124,9 @@ final class PeerChecks {
             }
             known = allowed.get(query);
         }
-        if (known != null && now - known.nanos() < VALID.toNanos()) {
-            if (now - known.nanos() >= FRESH.toNanos()) {
+        boolean excuse = query.chain().isEmpty();
+        if (known != null && now - known.nanos() < (excuse ? EXCUSE_VALID : VALID).toNanos()) {
+            if (now - known.nanos() >= (excuse ? EXCUSE_VALID.dividedBy(2) : FRESH).toNanos()) {
                 request(query, now);
             }
             return new Request(CompletableFuture.completedFuture(Optional.of(known.peer())), now);

@@ -19,17 +19,35 @@ import java.util.Optional;
  * @param chain leaf first
  * @param instance that the dial names, if the peer is the host; else empty
  * @param voucher {@link Voucher#shown}, if a dialer without proof has one; else empty
+ * @param router name of the router through which an SDK has dialed a host without proof; else empty
+ * @param identity of the certificate when the connection was opened, if that resumes now; else empty
  */
-public record PeerQuery(String serviceId, boolean hosts, List<X509Certificate> chain, String instance, String voucher) {
+public record PeerQuery(
+        String serviceId,
+        boolean hosts,
+        List<X509Certificate> chain,
+        String instance,
+        String voucher,
+        String router,
+        String identity) {
     /** The answer if the peer needs no proof. */
     public static final VerifiedPeer ANYONE = new VerifiedPeer("", "");
 
     public PeerQuery(String serviceId, boolean hosts, List<X509Certificate> chain) {
-        this(serviceId, hosts, chain, "", "");
+        this(serviceId, hosts, chain, "", "", "", "");
     }
 
     public PeerQuery about(String dialedInstance, String shownVoucher) {
-        return new PeerQuery(serviceId, hosts, chain, dialedInstance, shownVoucher);
+        return new PeerQuery(serviceId, hosts, chain, dialedInstance, shownVoucher, router, identity);
+    }
+
+    public PeerQuery through(String firstRouter) {
+        return new PeerQuery(serviceId, hosts, chain, instance, voucher, firstRouter, identity);
+    }
+
+    /** For a resume. The peer may have renewed its certificate since. */
+    public PeerQuery provedBy(String identityId) {
+        return new PeerQuery(serviceId, hosts, chain, instance, voucher, router, identityId);
     }
 
     /** @throws IllegalArgumentException unless the text has some certificates */
@@ -56,7 +74,8 @@ public record PeerQuery(String serviceId, boolean hosts, List<X509Certificate> c
                         : of(service, hosts, request.bodyText()))
                 .about(
                         headers.string(EdgeHeader.PEER_INSTANCE).orElse(""),
-                        headers.string(EdgeHeader.PEER_TRIAL).orElse(""));
+                        headers.string(EdgeHeader.PEER_TRIAL).orElse(""))
+                .provedBy(headers.string(EdgeHeader.PEER_IDENTITY).orElse(""));
     }
 
     /** The request of a router's tunneler. */
@@ -66,6 +85,7 @@ public record PeerQuery(String serviceId, boolean hosts, List<X509Certificate> c
                 .bool(EdgeHeader.PEER_HOSTS, hosts)
                 .string(EdgeHeader.PEER_INSTANCE, instance)
                 .string(EdgeHeader.PEER_TRIAL, voucher)
+                .string(EdgeHeader.PEER_IDENTITY, identity)
                 .build();
         return Message.of(ControlContentType.VERIFY_PEER, headers, Pem.write(chain));
     }

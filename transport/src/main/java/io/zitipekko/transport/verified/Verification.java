@@ -2,6 +2,7 @@ package io.zitipekko.transport.verified;
 
 import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.edge.EdgeHeader;
+import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.tls.SslEngines;
 import java.util.List;
 
@@ -22,6 +23,14 @@ public enum Verification {
      * identity, because routers see the session's token, and can get a certificate with it.
      */
     public static final String SESSION_CERTIFICATE_MARK = "-verified";
+
+    /** The {@code branch} in the {@code sdkInfo} of our SDK, if it lacks the native TLS engine. */
+    public static final String UNABLE_BUILD = "jdk-tls";
+
+    /** Whether an end with this certificate can prove itself on this machine. */
+    public static boolean isPossible(Identity own) {
+        return Handshake.obstacle(own).isEmpty();
+    }
 
     /**
      * Ends the query of an enrollment by {@code up} or {@code server}. It asks for the mark of an own end, unless this machine

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 
 final class PeerChecksTest {
     private static final long START = Duration.ofHours(1).toNanos();
-    private static final PeerQuery QUERY = new PeerQuery("db", true, List.of());
+    private static final PeerQuery QUERY =
+            new PeerQuery("db", true, new TestPki("net").node("db1").clientChain());
     private static final Identity OWN = new TestPki("net").node("own");
     private static final Optional<VerifiedPeer> HOST = Optional.of(new VerifiedPeer("id", "db1"));
 
@@ -54,6 +55,18 @@ final class PeerChecksTest {
         requests.get(1).complete(Optional.empty());
 
         assertThat(check()).isNotDone();
+    }
+
+    @Test
+    void theAnswerThatAHostNeedsNoProofCountsOnlyForAMoment() {
+        PeerQuery unproven = new PeerQuery("db", true, List.of());
+        checks.excuse(unproven, "none");
+        requests.get(1).complete(Optional.of(PeerQuery.ANYONE));
+        assertThat(checks.excuse(unproven, "none")).isCompleted();
+
+        nanos += Duration.ofSeconds(2).toNanos();
+
+        assertThat(checks.excuse(unproven, "none")).isNotDone();
     }
 
     @Test

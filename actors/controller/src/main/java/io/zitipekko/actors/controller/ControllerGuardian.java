@@ -310,7 +310,8 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
                 new EnrollmentSettings(
                         settings.enrollment().identity(),
                         settings.enrollment().router(),
-                        new ControlAddresses(settings.control().advertise().toString(), model), settings.ownRouters()),
+                        new ControlAddresses(settings.control().advertise().toString(), model),
+                        settings.ownRouters()),
                 settings.totpIssuer(),
                 KeyFetch.by(settings.keyFetch()),
                 settings.tokens().longest());

@@ -41,7 +41,6 @@ import io.zitipekko.actors.model.id.ConfigTypeId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RevocationId;
 import io.zitipekko.actors.model.id.ServicePolicyId;
-import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
@@ -66,12 +65,12 @@ import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.ssh.SshHosts;
 import io.zitipekko.actors.model.type.ssh.SshKeys;
 import io.zitipekko.actors.model.type.trust.OwnEnds;
+import io.zitipekko.actors.model.type.trust.TrustedRouters;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -86,8 +85,7 @@ class ChangeHistoryTest {
     private static final Named OF_ALICE = new Named("alice", "");
     private static final Author ROOT = by("identity", "root", "PATCH /edge/management/v1/x");
     private static final Author CLIENT = by("identity", "bob", "POST /edge/client/v1/enroll");
-    private static final Service DB = Samples.service("db")
-            .withMeta(Entity.Meta.created(THEN, Map.of(AutoVerification.TAG, AutoVerification.AUTO)));
+    private static final Service DB = Samples.service("db");
 
     private static final List<String> ENG = List.of("#group:eng");
 
@@ -109,8 +107,7 @@ class ChangeHistoryTest {
         InstantSource clock = InstantSource.fixed(THEN);
         model.subscribe(new ModelAudit(events, clock, ControllerCluster.alone("ctrl1"), "v1"));
         history = UntimedHistory.start(
-                new HistorySettings(
-                        true, folder, HistorySettings.DEFAULT_AGE, HistorySettings.DEFAULT_SIZE),
+                new HistorySettings(true, folder, HistorySettings.DEFAULT_AGE, HistorySettings.DEFAULT_SIZE),
                 events,
                 model::view,
                 clock);
@@ -688,7 +685,22 @@ class ChangeHistoryTest {
     }
 
     @Test
+    void trustInARouterEndsALifting() {
+        commit(ROOT, Samples.untrustedRouter());
+        commit(ROOT, put(DB), put(policy(PolicyType.DIAL, "#staff")), put(Samples.certificate("k1", "bob")));
+        commit(
+                ROOT,
+                TrustedRouters.add(model.view(), Samples.router("edge", false), "", THEN)
+                        .toArray(Change[]::new));
+
+        assertThat(liftings(query()))
+                .containsExactly(
+                        "verification of clients is required again", "verification of clients is disabled for 'bob'");
+    }
+
+    @Test
     void aKeyThatCannotProveItselfLiftsVerificationUntilItIsGone() {
+        commit(ROOT, Samples.untrustedRouter());
         commit(ROOT, put(DB), put(policy(PolicyType.DIAL, "#staff")));
         commit(CLIENT, put(Samples.certificate("k1", "bob")));
         commit(ROOT, put(Samples.identity("eve", "staff")), put(Samples.certificate("k2", "eve")));
@@ -698,35 +710,37 @@ class ChangeHistoryTest {
         assertThat(liftings(query().service(new Named("db", ""))))
                 .containsExactly(
                         "verification of clients is required again",
-                        "verification of clients is also disabled by 'eve'",
-                        "verification of clients is disabled by 'bob'");
+                        "verification of clients is also disabled for 'eve'",
+                        "verification of clients is disabled for 'bob'");
         assertThat(liftings(query().device(new Named("eve", "")))).hasSize(1);
     }
 
     @Test
     void aPolicyOrAServiceLiftsVerificationToo() {
-        commit(ROOT, put(Samples.service("db")), put(Samples.certificate("k1", "bob")));
+        commit(ROOT, Samples.untrustedRouter());
+        commit(ROOT, put(Samples.unverified(DB)), put(Samples.certificate("k1", "bob")));
         commit(ROOT, put(policy(PolicyType.BIND, "@bob")));
         assertThat(liftings(query())).as("the rule is off").isEmpty();
 
-        commit(ROOT, replace(Services.TYPE, Samples.service("db"), DB));
+        commit(ROOT, replace(Services.TYPE, Samples.unverified(DB), DB));
         commit(ROOT, delete(ServicePolicies.TYPE, "p"));
         commit(ROOT, put(policy(PolicyType.DIAL, "@bob")));
-        commit(ROOT, replace(Services.TYPE, DB, Samples.service("db")));
+        commit(ROOT, replace(Services.TYPE, DB, Samples.unverified(DB)));
 
         assertThat(liftings(query().service(new Named("db", ""))))
                 .containsExactly(
-                        "verification of clients is disabled by 'bob'",
+                        "verification of clients is disabled for 'bob'",
                         "verification of hosts is required again",
-                        "verification of hosts is disabled by 'bob'");
+                        "verification of hosts is disabled for 'bob'");
     }
 
     @Test
     void aGrantOnAnAppLiftsVerificationUntilItExpires() {
+        commit(ROOT, Samples.untrustedRouter());
         commit(
                 ROOT,
                 put(DB),
-                put(SsoProviders.TYPE, SampleProviders.named("company").withAppGrants(true)),
+                put(SsoProviders.TYPE, SampleProviders.named("company")),
                 put(Samples.certificate("k1", "laptop")));
         commit(ROOT, Grants.create(Samples.grant("g1", ALICE.id(), "db")).toArray(Change[]::new));
         commit(Grants.EXPIRY, delete(Grants.TYPE, "g1"));
@@ -734,11 +748,12 @@ class ChangeHistoryTest {
         assertThat(liftings(query().service(new Named("db", ""))))
                 .satisfiesExactly(
                         last -> assertThat(last).isEqualTo("verification of clients is required again"),
-                        first -> assertThat(first).startsWith("verification of clients is disabled by 'alice"));
+                        first -> assertThat(first).startsWith("verification of clients is disabled for 'alice"));
     }
 
     @Test
     void aFurtherLifterHasOneRecordForAllItsServices() {
+        commit(ROOT, Samples.untrustedRouter());
         Service web = Samples.service("web").withMeta(DB.meta());
         commit(ROOT, put(DB), put(web), put(Samples.certificate("k1", "bob")));
         commit(
@@ -748,11 +763,12 @@ class ChangeHistoryTest {
 
         assertThat(liftings(query().device(new Named("bob", "")))).hasSize(2);
         assertThat(liftings(query().device(new Named("eve", ""))))
-                .containsExactly("verification of clients of 'db', 'web' is also disabled by 'eve'");
+                .containsExactly("verification of clients of 'db', 'web' is also disabled for 'eve'");
     }
 
     @Test
     void aSignerLiftsVerificationForTheIdentitiesThatItsTokensMayName() {
+        commit(ROOT, Samples.untrustedRouter());
         commit(ROOT, put(DB), put(policy(PolicyType.DIAL, "@bob")));
         commit(
                 ROOT,
@@ -760,11 +776,12 @@ class ChangeHistoryTest {
                         ExternalJwtSigners.TYPE,
                         Samples.signer("s", "s").withUseExternalId(false).withEnabled(true)));
 
-        assertThat(liftings(query())).containsExactly("verification of clients is disabled by 'bob'");
+        assertThat(liftings(query())).containsExactly("verification of clients is disabled for 'bob'");
     }
 
     @Test
     void anOwnEndLiftsNothingUntilItLosesItsMark() {
+        commit(ROOT, Samples.untrustedRouter());
         Authenticator key = Samples.certificate("k1", "bob");
         commit(ROOT, put(DB), put(policy(PolicyType.DIAL, "#staff")));
         commit(CLIENT, put(key), OwnEnds.after(key, true, model.view()).get(0));
@@ -772,7 +789,7 @@ class ChangeHistoryTest {
 
         commit(CLIENT, OwnEnds.after(key, false, model.view()).get(0));
 
-        assertThat(liftings(query())).containsExactly("verification of clients is disabled by 'bob'");
+        assertThat(liftings(query())).containsExactly("verification of clients is disabled for 'bob'");
     }
 
     private static ServicePolicy policy(PolicyType type, String who) {

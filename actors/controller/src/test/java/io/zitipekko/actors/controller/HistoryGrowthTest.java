@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,8 +51,7 @@ class HistoryGrowthTest {
         model.subscribe(new ModelAudit(events, clock, ControllerCluster.alone("ctrl1"), "v1"));
         AtomicReference<Thread> writer = new AtomicReference<>();
         RecordedHistory history = UntimedHistory.start(
-                new HistorySettings(
-                        true, folder, HistorySettings.DEFAULT_AGE, HistorySettings.DEFAULT_SIZE),
+                new HistorySettings(true, folder, HistorySettings.DEFAULT_AGE, HistorySettings.DEFAULT_SIZE),
                 events,
                 model::view,
                 clock,

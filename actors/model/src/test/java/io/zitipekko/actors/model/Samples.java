@@ -74,6 +74,7 @@ import io.zitipekko.actors.model.id.ServicePolicyId;
 import io.zitipekko.actors.model.id.SessionId;
 import io.zitipekko.actors.model.id.SshKeyId;
 import io.zitipekko.actors.model.id.TerminatorId;
+import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
@@ -190,6 +191,20 @@ public final class Samples {
                 .fingerprint(fingerprint("router " + id))
                 .certPem("pem")
                 .build();
+    }
+
+    /** The router 'edge', which nobody trusts, and policies that give every router to every identity and service. */
+    public static Change[] untrustedRouter() {
+        return new Change[] {
+            put(router("edge", false)),
+            put(edgeRouterPolicy("everybody", Semantic.ANY_OF, List.of("#all"), List.of("#all"))),
+            put(serviceEdgeRouterPolicy("everything", Semantic.ANY_OF, List.of("#all"), List.of("#all")))
+        };
+    }
+
+    /** A service whose administrator has turned {@code verified: auto} off. */
+    public static Service unverified(Service service) {
+        return service.withMeta(service.meta().updated(THEN, Map.of(AutoVerification.TAG, AutoVerification.OFF)));
     }
 
     /** A service that the edge does not know. */

@@ -182,7 +182,7 @@ record LimitAnswers(ActorSystem<?> system, EngineState state, AllowedTargets tar
         TransportAddress server = config.target()
                 .server(config.client(ByteString.fromString(question.appData())).dialed());
         return config.proxy().isPresent()
-                ? CompletableFuture.completedStage(targets.blockedBehindProxy(server.host(), server.port()))
+                ? CompletableFuture.completedStage(targets.blockedBehindProxy(config.target(), server))
                 : targets.blocked(config.target(), server);
     }
 

@@ -12,7 +12,6 @@ import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.trust.TrustedRouters;
-import io.zitipekko.actors.model.type.trust.VouchingModes;
 import io.zitipekko.api.entity.Links;
 import io.zitipekko.api.entity.Shapes;
 import io.zitipekko.api.http.Json;
@@ -29,9 +28,9 @@ public final class RouterJson {
     private RouterJson() {}
 
     /** A router in the list {@code /current-identity/edge-routers}. */
-    public static ObjectNode listed(EdgeRouter router, FabricDirectory fabric) {
+    public static ObjectNode listed(EdgeRouter router, ModelView view, FabricDirectory fabric) {
         ObjectNode out = Shapes.base(router, "edge-routers", Links.below("edge-routers"));
-        out.setAll(common(router, fabric));
+        out.setAll(common(router, view, fabric));
         if (!router.appData().isEmpty()) {
             out.set("appData", Json.tree(router.appData()));
         }
@@ -42,7 +41,7 @@ public final class RouterJson {
     public static ArrayNode all(Collection<RouterId> ids, ModelView view, FabricDirectory fabric) {
         ArrayNode out = Json.array();
         inOrder(ids, view).forEach(router -> {
-            ObjectNode one = common(router, fabric);
+            ObjectNode one = common(router, view, fabric);
             one.set("urls", one.get("supportedProtocols"));
             out.add(one);
         });
@@ -51,12 +50,11 @@ public final class RouterJson {
 
     /** The enrolled edge routers with these ids, by name. Hosts bind at the first few, so those come first that apps need. */
     public static List<EdgeRouter> inOrder(Collection<RouterId> ids, ModelView view) {
-        boolean vouches = VouchingModes.isOn(view);
         return ids.stream()
                 .map(id -> view.get(EdgeRouters.TYPE, id))
                 .flatMap(Optional::stream)
                 .filter(router -> router.verified() && !router.transit())
-                .sorted(Comparator.comparing((EdgeRouter router) -> !(vouches && TrustedRouters.has(view, router.id())))
+                .sorted(Comparator.comparing((EdgeRouter router) -> !TrustedRouters.has(view, router.id()))
                         .thenComparing(EdgeRouter::name))
                 .toList();
     }
@@ -84,7 +82,7 @@ public final class RouterJson {
         return (flags >> bit & 1) == 1;
     }
 
-    private static ObjectNode common(EdgeRouter router, FabricDirectory fabric) {
+    private static ObjectNode common(EdgeRouter router, ModelView view, FabricDirectory fabric) {
         // SDKs cannot connect to a router that has not reported its listeners yet. They see it as offline.
         Optional<RouterStatus> status = fabric.router(router.id())
                 .filter(known -> !known.supportedProtocols().isEmpty());
@@ -100,6 +98,9 @@ public final class RouterJson {
         out.put("cost", router.cost());
         out.put("noTraversal", router.noTraversal());
         out.put("disabled", router.disabled());
+        if (TrustedRouters.has(view, router.id())) {
+            out.put("trusted", true);
+        }
         ArrayNode capabilities = out.putArray("capabilities");
         status.ifPresent(known -> known.capabilities().forEach(capabilities::add));
         status.ifPresent(known -> out.put("version", known.version().version()));

@@ -13,7 +13,6 @@ import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.actors.model.id.ConfigId;
 import io.zitipekko.actors.model.id.ConfigTypeId;
-import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.policy.PolicyIndex;
 import io.zitipekko.actors.model.type.ConfigTypes;
 import io.zitipekko.actors.model.type.Configs;
@@ -54,8 +53,9 @@ public final class ServiceJson {
         // Our own field: this controller has the operation verify-peer.
         out.put("verifiable", true);
         AuthenticatorId login = session.session().authenticatorId();
-        if (login != null && AutoVerification.isOn(view, service) && OwnEnds.has(view, login)) {
-            out.put("autoVerified", true);
+        // Also while the rule is off, because a router could hide that the service has come to require a proof.
+        if (service.encryptionRequired()) {
+            out.put(login != null && OwnEnds.has(view, login) ? "autoVerified" : "vouching", true);
         }
         out.put("terminatorStrategy", service.terminatorStrategy());
         out.put("maxIdleTimeMillis", service.maxIdleTimeMillis());

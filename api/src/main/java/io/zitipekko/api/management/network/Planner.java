@@ -19,7 +19,6 @@ import io.zitipekko.actors.model.policy.AccessMatrix;
 import io.zitipekko.actors.model.policy.SshAccess;
 import io.zitipekko.actors.model.policy.UnprovenDevices;
 import io.zitipekko.actors.model.policy.VerifiedServices;
-import io.zitipekko.actors.model.policy.Vouching;
 import io.zitipekko.actors.model.type.ExposedParts;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
@@ -157,13 +156,6 @@ final class Planner {
                 .flatMap(exposure -> view.find(Services.TYPE, Services.BY_NAME, exposure.service()).stream())
                 .toList();
         services.forEach(service -> warnOfUnproven(view, service));
-        services.stream()
-                .filter(service -> Vouching.keepsAppsOut(view, service))
-                .forEach(
-                        service -> findings.warning(
-                                Place.FILE,
-                                "OpenZiti's tunnelers cannot reach '" + service.name()
-                                        + "', because no trusted router leads there: add a server's router to 'via', or use 'trusted-routers --add ROUTER'"));
     }
 
     /** No policy changes, so the list of who loses access lacks these devices. */

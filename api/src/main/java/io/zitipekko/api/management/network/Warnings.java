@@ -88,10 +88,10 @@ final class Warnings {
                 findings.warning(
                         at.key("except"),
                         Reason.predicate(
-                                "is not set, so clients also reach the host itself and its private networks: cut them out, such as "
+                                "is not set, so clients also reach the host's private networks: cut them out, such as "
                                         + (exposure.target().address().contains(":")
-                                                ? "::1, fc00::/7 and fe80::/10"
-                                                : "127.0.0.0/8, 169.254.0.0/16 and 10.0.0.0/8")));
+                                                ? "fc00::/7"
+                                                : "10.0.0.0/8 and 192.168.0.0/16")));
             }
             if (exposure.list("on").isEmpty()) {
                 findings.warning(

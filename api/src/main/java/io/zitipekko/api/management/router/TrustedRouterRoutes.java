@@ -6,7 +6,6 @@ import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.trust.TrustedRouters;
-import io.zitipekko.actors.model.type.trust.VouchingModes;
 import io.zitipekko.api.http.ApiHandler;
 import io.zitipekko.api.http.ApiRoutes;
 import io.zitipekko.api.http.RequestContext;
@@ -20,13 +19,12 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/** The trusted routers, and the network's switch for them. Only administrators change either. OpenZiti has no such operations. */
+/** The trusted routers. Only administrators change them. OpenZiti has no such operations. */
 public record TrustedRouterRoutes(ManagementContext context) {
     private static final String PATH = "trusted-routers";
 
     public void addTo(ApiRoutes.Builder routes) {
         routes.get(PATH, Access.permission("router", Access.Action.READ), ApiHandler.direct(_ -> state()))
-                .put(PATH, Access.ADMIN, this::turn)
                 .put(
                         PATH + "/{id}",
                         Access.ADMIN,
@@ -41,7 +39,7 @@ public record TrustedRouterRoutes(ManagementContext context) {
     private ApiResponse state() {
         ModelView view = context.model().view();
         return ApiResponse.ok(new TrustedRoutersBody(
-                VouchingModes.isOn(view),
+                true,
                 view.all(TrustedRouters.TYPE).stream()
                         .flatMap(mark -> view
                                 .get(EdgeRouters.TYPE, mark.id())
@@ -50,20 +48,6 @@ public record TrustedRouterRoutes(ManagementContext context) {
                                 .stream())
                         .sorted(Comparator.comparing(TrustedRoutersBody.Router::name))
                         .toList()));
-    }
-
-    private CompletionStage<ApiResponse> turn(RequestContext request) {
-        boolean enabled = request.body(TrustedRoutersBody.Request.class).enabled();
-        return change(request, view -> {
-            List<Change> changes = VouchingModes.turn(enabled, view, request.now());
-            if (enabled && !changes.isEmpty() && view.count(TrustedRouters.TYPE) == 0) {
-                throw ApiErrors.couldNotValidate(
-                        "enabled",
-                        "no router is trusted, so OpenZiti's tunnelers would reach no exposed service: add one first",
-                        "true");
-            }
-            return changes;
-        });
     }
 
     private static EdgeRouter router(RequestContext request, ModelView view) {

@@ -27,7 +27,7 @@ import io.zitipekko.actors.model.type.people.ProviderUpgrade;
 import io.zitipekko.actors.model.type.people.RevokedAccounts;
 import io.zitipekko.actors.model.type.people.ScimTokens;
 import io.zitipekko.actors.model.type.people.SsoProviders;
-import io.zitipekko.actors.model.type.trust.VouchingModes;
+import io.zitipekko.actors.model.type.trust.TrustedRouters;
 import io.zitipekko.actors.model.writer.Draft;
 import io.zitipekko.actors.token.InvalidTokenException;
 import io.zitipekko.api.entity.Symbols;
@@ -131,8 +131,7 @@ public final class SsoProviderResource extends EntityResource<SsoProvider> {
                 .deviceCodes(provider.deviceCodes())
                 .boundOnly(provider.boundOnly())
                 .allowsApps(provider.allowsApps())
-                .appGrants(provider.appGrants())
-                .appsVouched(VouchingModes.isOn(view))
+                .appsVouched(true)
                 .authPolicyId(provider.authPolicyId().value())
                 .appDevices(Apps.count(view, provider))
                 .people(people(provider, view))
@@ -159,11 +158,11 @@ public final class SsoProviderResource extends EntityResource<SsoProvider> {
         Preset preset = Fields.oneOf("preset", product, SsoPresets.BY_NAME).orElse(Preset.GENERIC);
         String groupsClaim = fields.kept(body.groupsClaim(), old -> Objects.toString(old.groupsClaim(), ""))
                 .orElse("");
+        // Without a trusted router, any router could swap the keys of an app.
         boolean apps = body.allowsApps()
-                .orElse(before == null ? VouchingModes.isOn(context.model().view()) : before.allowsApps());
+                .orElse(before == null ? context.model().view().count(TrustedRouters.TYPE) > 0 : before.allowsApps());
         boolean deviceCodes =
                 fields.kept(body.deviceCodes(), SsoProvider::deviceCodes).orElse(false);
-        boolean hadAppGrants = before != null && before.appGrants();
         String authPolicy = fields.kept(
                         body.authPolicyId(), old -> old.authPolicyId().value())
                 .orElse(AuthPolicies.DEFAULT.value());
@@ -205,7 +204,6 @@ public final class SsoProviderResource extends EntityResource<SsoProvider> {
                                         ? !deviceCodes
                                         : before.boundOnly()))
                 .appsForbidden(!apps)
-                .appGrants(body.appGrants().orElse(before == null ? apps : hadAppGrants))
                 .authPolicyId(Fields.id("authPolicyId", authPolicy, AuthPolicyId::new))
                 .build();
         SsoProviders.check(provider);

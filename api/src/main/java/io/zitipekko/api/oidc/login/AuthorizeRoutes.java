@@ -114,7 +114,8 @@ public final class AuthorizeRoutes {
                             case LOGIN_EXPIRED -> "This device's login has ended. Renew it at " + context.portalUrl();
                             case APPS_FORBIDDEN ->
                                 "This network does not allow OpenZiti's tunnelers. See " + context.portalUrl();
-                            case RESTORE_UNCONFIRMED -> "This network was restored from a backup. Wait until an administrator has confirmed that";
+                            case RESTORE_UNCONFIRMED ->
+                                "This network was restored from a backup. Wait until an administrator has confirmed that";
                             default -> null;
                         })
                         .orElse("This device may not log in. Ask an administrator"))

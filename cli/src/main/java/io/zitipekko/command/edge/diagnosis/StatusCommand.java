@@ -20,8 +20,8 @@ import io.zitipekko.command.local.UpIdentity;
 import io.zitipekko.command.systemd.Rollback;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.transport.text.ProgramName;
+import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -55,25 +55,29 @@ public final class StatusCommand implements Callable<Integer> {
             return 0;
         }
         Rollback.warn();
-        Optional<JsonNode> tunneler =
-                LocalTunneler.ask(LocalTunneler.Request.STATUS).map(new ShellProxy(System.getenv())::applyTo);
+        List<JsonNode> tunnelers = LocalTunneler.askAll(LocalTunneler.Request.STATUS).stream()
+                .<JsonNode>map(new ShellProxy(System.getenv())::applyTo)
+                .toList();
         boolean administrator = SavedLogin.isChosen() || !UpIdentity.exists();
-        if (!administrator && tunneler.isEmpty()) {
+        if (!administrator && tunnelers.isEmpty()) {
             throw new CommandFailure(UpIdentity.notRunning());
         }
         // First, because it also has something to say when no controller is reachable.
-        if (!json.isRequested() && tunneler.isPresent()) {
-            new StatusText(TunnelerStatus.read(tunneler.get()), StatusText.ROWS, Invocation.out()).print();
-            Invocation.out().print(administrator ? System.lineSeparator() : "");
+        for (int i = 0; !json.isRequested() && i < tunnelers.size(); i++) {
+            new StatusText(TunnelerStatus.read(tunnelers.get(i)), StatusText.ROWS, Invocation.out()).print();
+            Invocation.out().print(administrator || i + 1 < tunnelers.size() ? System.lineSeparator() : "");
         }
         ObjectNode health = administrator
                 ? askNetwork()
                 : JsonNodeFactory.instance.objectNode().put("healthy", true);
         StatusBody network = Bodies.read(health, StatusBody.class);
         boolean healthy = network.healthy()
-                && tunneler.map(TunnelerStatus::read).map(StatusText::isHealthy).orElse(true);
+                && tunnelers.stream().map(TunnelerStatus::read).allMatch(StatusText::isHealthy);
         if (json.isRequested()) {
-            tunneler.ifPresent(status -> health.set("tunneler", status));
+            tunnelers.stream().findFirst().ifPresent(status -> health.set("tunneler", status));
+            tunnelers.stream()
+                    .skip(1)
+                    .forEach(status -> health.withArray("otherTunnelers").add(status));
             json.printData(health.put("healthy", healthy));
         } else if (administrator) {
             print(network);
@@ -106,7 +110,8 @@ public final class StatusCommand implements Callable<Integer> {
                                 "PROBLEM",
                                 "restore",
                                 "all changes from " + restore.backupAt() + " to " + restore.restoredAt()
-                                        + " are missing, so the network serves only administrators: run '" + ProgramName.typed() + " ops confirm-restore'"));
+                                        + " are missing, so the network serves only administrators: run '"
+                                        + ProgramName.typed() + " ops confirm-restore'"));
         print("controllers", health.controllers());
         print("routers", health.routers());
         network.restartsDue()

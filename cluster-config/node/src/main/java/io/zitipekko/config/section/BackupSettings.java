@@ -1,31 +1,22 @@
 package io.zitipekko.config.section;
 
-import java.nio.file.Files;
 import java.io.IOException;
-
-
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The scheduled backups of a controller.
  *
  * @param encryptTo age public keys
  */
-public record BackupSettings(
-        boolean enabled,
-        Path directory,
-        Duration every,
-        int keep,
-        List<String> encryptTo,
-        Optional<String> mistake) {
+public record BackupSettings(boolean enabled, Path directory, Duration every, int keep, List<String> encryptTo) {
     public static final Duration DEFAULT_EVERY = Duration.ofDays(1);
     public static final int DEFAULT_KEEP = 7;
     public static final String FOLDER = "backups";
-    public static final BackupSettings OFF = new BackupSettings(
-            false, Path.of(FOLDER), DEFAULT_EVERY, DEFAULT_KEEP, List.of(), Optional.empty());
+    public static final BackupSettings OFF =
+            new BackupSettings(false, Path.of(FOLDER), DEFAULT_EVERY, DEFAULT_KEEP, List.of());
 
     public BackupSettings {
         encryptTo = List.copyOf(encryptTo);
@@ -41,7 +32,10 @@ public record BackupSettings(
         Path parent = data.resolveSibling("");
         Path beside = data.resolveSibling(FOLDER);
         try {
-            return Files.notExists(data) || (Files.exists(beside) ? Files.isWritable(beside) : Files.isWritable(parent) && isOnOneDisk(parent, data))
+            return Files.notExists(data)
+                            || (Files.exists(beside)
+                                    ? Files.isWritable(beside)
+                                    : Files.isWritable(parent) && isOnOneDisk(parent, data))
                     ? beside
                     : data.resolve(FOLDER);
         } catch (IOException _) {

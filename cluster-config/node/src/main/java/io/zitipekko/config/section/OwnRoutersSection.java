@@ -1,10 +1,9 @@
 package io.zitipekko.config.section;
 
-import java.util.List;
-import java.util.Optional;
 import io.zitipekko.actors.controller.settings.OwnRouterSettings;
 import java.nio.file.Path;
-
+import java.util.List;
+import java.util.Optional;
 
 /** The section {@code ownRouters} of a controller. */
 public final class OwnRoutersSection {

@@ -3,11 +3,7 @@ package io.zitipekko.local.backup;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.section.BackupSettings;
 import io.zitipekko.local.ServerHome;
-import io.zitipekko.node.age.OneTimeKey;
-import io.zitipekko.node.age.PrivateKeys;
-import io.zitipekko.node.age.Recipients;
 import io.zitipekko.node.controller.NetworkBackup;
-import io.zitipekko.node.controller.NetworkRestore;
 import io.zitipekko.node.controller.StoreCopy;
 import io.zitipekko.transport.identity.pem.WholeFile;
 import java.io.IOException;
@@ -20,7 +16,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -71,7 +66,8 @@ final class BackupFolder {
                     StoreCopy.delete(left);
                 }
             }
-            Files.createDirectories(own, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            Files.createDirectories(
+                    own, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             requireRoom();
             Path archive = settings.directory()
                     .resolve(prefix + TIME.format(now) + (settings.encryptTo().isEmpty() ? ".zip" : ".zip.age"));
@@ -94,7 +90,10 @@ final class BackupFolder {
 
     /** A younger one may be that of a backup by hand. */
     private static boolean isAbandoned(Path work) throws IOException {
-        return Files.getLastModifiedTime(work).toInstant().plus(ScheduledBackups.LONGEST_BACKUP).isBefore(Instant.now());
+        return Files.getLastModifiedTime(work)
+                .toInstant()
+                .plus(ScheduledBackups.LONGEST_BACKUP)
+                .isBefore(Instant.now());
     }
 
     /** A folder that should be a mount, and is none, is on that disk too. */
@@ -110,7 +109,9 @@ final class BackupFolder {
     private void requireRoom() throws IOException {
         long size;
         try (Stream<Path> files = Files.walk(data)) {
-            size = files.filter(file -> !file.startsWith(data.resolve(BackupSettings.FOLDER))).mapToLong(file -> file.toFile().length()).sum();
+            size = files.filter(file -> !file.startsWith(data.resolve(BackupSettings.FOLDER)))
+                    .mapToLong(file -> file.toFile().length())
+                    .sum();
         }
         long needed = 2 * size + LEAVE_FREE;
         for (Path folder : List.of(data, settings.directory())) {

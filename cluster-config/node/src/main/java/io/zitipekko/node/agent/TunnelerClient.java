@@ -40,15 +40,80 @@ public final class TunnelerClient {
 
     static final int LONGEST_SECONDS = 45;
 
+    private static final String REFUSAL = "{\"error\":";
+
     private TunnelerClient() {}
 
     /**
-     * Blocks. This user's own tunneler comes before the machine's.
+     * Asks one tunneler after the other, until one does not refuse the request. Blocks.
      *
-     * @return empty if no tunneler runs
+     * @return empty if no tunneler runs; the first refusal if all refuse
      * @throws NodeException if one runs and does not respond
      */
     public static Optional<String> ask(String request) {
+        Optional<String> refusal = Optional.empty();
+        for (Path socket : sockets()) {
+            Optional<String> response = ask(socket, request);
+            if (response.isPresent() && !response.get().startsWith(REFUSAL)) {
+                return response;
+            }
+            refusal = refusal.isPresent() ? refusal : response;
+        }
+        return refusal;
+    }
+
+    /** The responses of all tunnelers that serve this user. Blocks. */
+    public static List<String> askAll(String request) {
+        List<String> responses = new ArrayList<>();
+        for (Path socket : sockets()) {
+            Optional<String> response = ask(socket, request);
+            if (response.isPresent()) {
+                responses.add(response.get());
+            }
+        }
+        return responses;
+    }
+
+    /** This user's own come before the machine's. A killed process may have left one. */
+    public static List<Path> sockets() {
+        try {
+            List<Path> sockets = ownSockets();
+            if (OperatingSystem.isLinux()) {
+                for (Path folder : List.of(SERVICE_FOLDER, ROOT_FOLDER)) {
+                    if (Files.exists(folder.resolve(name()))) {
+                        sockets.add(folder.resolve(name()));
+                    }
+                }
+            }
+            return sockets;
+        } catch (IOException e) {
+            throw unresponsive(e);
+        }
+    }
+
+    static List<Path> ownSockets() throws IOException {
+        List<Path> sockets = new ArrayList<>();
+        String[] names = isOwn(ownFolder()) ? ownFolder().toFile().list() : null;
+        String usual = name();
+        for (String name : names == null ? new String[0] : names) {
+            if (name.equals(usual) || name.startsWith(usual + "-")) {
+                int at = 0;
+                while (at < sockets.size()
+                        && String.valueOf(sockets.get(at).getFileName()).compareTo(name) < 0) {
+                    at++;
+                }
+                sockets.add(at, ownFolder().resolve(name));
+            }
+        }
+        return sockets;
+    }
+
+    private static NodeException unresponsive(IOException cause) {
+        return new NodeException("the tunneler does not respond: " + Explanation.of(cause), cause);
+    }
+
+    /** Empty if no tunneler has this socket any longer. Blocks. */
+    public static Optional<String> ask(Path socket, String request) {
         byte[] text = request.getBytes(UTF_8);
         if (text.length > Short.MAX_VALUE) {
             throw new NodeException(
@@ -59,20 +124,9 @@ public final class TunnelerClient {
                 .put(text)
                 .array();
         try {
-            List<Path> folders = new ArrayList<>(isOwn(ownFolder()) ? List.of(ownFolder()) : List.of());
-            if (OperatingSystem.isLinux()) {
-                folders.addAll(List.of(SERVICE_FOLDER, ROOT_FOLDER));
-            }
-            String name = name();
-            for (Path folder : folders) {
-                Optional<String> response = ask(folder.resolve(name), framed);
-                if (response.isPresent()) {
-                    return response;
-                }
-            }
-            return Optional.empty();
+            return ask(socket, framed);
         } catch (IOException e) {
-            throw new NodeException("the tunneler does not respond: " + Explanation.of(e), e);
+            throw unresponsive(e);
         }
     }
 
@@ -184,7 +238,7 @@ public final class TunnelerClient {
         return "net" + link.substring(link.indexOf('[') + 1, link.length() - 1) + ".sock";
     }
 
-    /** The socket of a tunneler that serves only this user. */
+    /** Where commands find a tunneler that serves only this user. Each adds a hyphen and its process id, except those of 0.7.0. */
     public static Path ownSocket() throws IOException {
         return ownFolder().resolve(name());
     }

@@ -5,7 +5,6 @@ import static io.zitipekko.node.agent.TunnelerClient.isOwn;
 import static io.zitipekko.node.agent.TunnelerClient.name;
 import static io.zitipekko.node.agent.TunnelerClient.ownFolder;
 
-import io.zitipekko.node.NodeException;
 import io.zitipekko.transport.system.OperatingSystem;
 import io.zitipekko.transport.text.Explanation;
 import java.io.File;
@@ -61,7 +60,7 @@ public final class TunnelerSocket {
     private TunnelerSocket() {}
 
     /**
-     * Opens the socket in place of that of an earlier tunneler. A failure is only logged.
+     * Opens the socket. One for everyone replaces that of an earlier tunneler. A failure is only logged.
      *
      * @param owner the user who owns a tunneler that is for everyone
      */
@@ -78,18 +77,16 @@ public final class TunnelerSocket {
             boolean forEveryone, boolean ofSystem, Optional<String> owner, Responses responses) {
         try {
             Optional<Path> shared = forEveryone ? sharedFolder(ofSystem) : Optional.empty();
-            note();
             if (!OperatingSystem.isLinux()) {
                 return Optional.of(LoopbackSocket.listen(
-                        createOwnFolder().resolve(name()),
-                        request -> answer(request, Sender.SELF, responses),
-                        LONGEST_REQUEST));
+                        ownSocket(), request -> answer(request, Sender.SELF, responses), LONGEST_REQUEST));
             }
             // Root must be able to ask the system's service, whose /tmp is private.
-            Path folder =
-                    shared.isPresent() ? shared.get() : ofSystem ? ProcessSocket.SERVICE_FOLDER : createOwnFolder();
+            Path socket = shared.isPresent() || ofSystem
+                    ? shared.orElse(ProcessSocket.SERVICE_FOLDER).resolve(name())
+                    : ownSocket();
             return Optional.of(ProcessSocket.listen(
-                    folder.resolve(name()),
+                    socket,
                     shared.isPresent() ? PosixFilePermissions.fromString("rwxrwxrwx") : ProcessSocket.OWNER_ONLY,
                     request -> answer(request, shared.isEmpty() ? Sender.SELF : sender(request, owner), responses),
                     LONGEST_REQUEST,
@@ -100,22 +97,18 @@ public final class TunnelerSocket {
         }
     }
 
-    private static void note() {
-        try {
-            new ProcessMarks(createOwnFolder(), name())
-                    .add(ProcessHandle.current().pid());
-        } catch (IOException e) {
-            LOG.debug("commands will not count this tunneler: {}", Explanation.of(e));
+    /** Each of a user's tunnelers has its own. This deletes those that killed processes have left. */
+    private static Path ownSocket() throws IOException {
+        Path folder = createOwnFolder();
+        String prefix = name() + "-";
+        for (Path socket : TunnelerClient.ownSockets()) {
+            String pid = String.valueOf(socket.getFileName()).replace(prefix, "");
+            if (pid.matches("\\d{1,18}")
+                    && ProcessHandle.of(Long.parseLong(pid)).isEmpty()) {
+                Files.deleteIfExists(socket);
+            }
         }
-    }
-
-    /** Whether this user runs several tunnelers, of which {@link TunnelerClient} reaches only one. */
-    public static boolean hasSeveral() {
-        try {
-            return isOwn(ownFolder()) && new ProcessMarks(ownFolder(), name()).running() > 1;
-        } catch (IOException e) {
-            throw new NodeException("cannot count this user's tunnelers: " + Explanation.of(e), e);
-        }
+        return folder.resolve(prefix + ProcessHandle.current().pid());
     }
 
     private static Optional<Path> sharedFolder(boolean ofSystem) throws IOException {
@@ -157,7 +150,7 @@ public final class TunnelerSocket {
         }
     }
 
-    private static void answer(SocketChannel request, Sender sender, Responses responses) throws IOException {
+    static void answer(SocketChannel request, Sender sender, Responses responses) throws IOException {
         ProcessRequests.read(request, ProcessSocket.MARK.length);
         int length =
                 Short.toUnsignedInt(ProcessRequests.read(request, Short.BYTES).getShort());

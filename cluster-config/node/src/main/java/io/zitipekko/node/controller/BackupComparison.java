@@ -1,13 +1,10 @@
 package io.zitipekko.node.controller;
 
-import io.zitipekko.actors.model.type.Restores;
-
-
 import io.zitipekko.actors.controller.raft.folder.NetworkMarker;
 import io.zitipekko.actors.controller.raft.folder.StoreFolder;
 import io.zitipekko.actors.controller.raft.ratis.StoredModel;
 import io.zitipekko.actors.model.ModelView;
-import io.zitipekko.actors.model.type.HistoryLosses;
+import io.zitipekko.actors.model.type.Restores;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.age.PrivateKeys;
 import io.zitipekko.transport.text.Explanation;
@@ -102,7 +99,8 @@ public record BackupComparison(List<StoreComparison.Difference> differences, Lis
 
     static List<String> homesInside(Path home) {
         return homesIn(home).stream()
-                .map(inner -> home + " has another home inside, as after 'mv' to a folder that exists. You may mean " + inner)
+                .map(inner ->
+                        home + " has another home inside, as after 'mv' to a folder that exists. You may mean " + inner)
                 .toList();
     }
 

@@ -1,36 +1,34 @@
 package io.zitipekko.node.controller;
 
-import java.util.ArrayList;
-import io.zitipekko.actors.model.type.people.Devices;
-import io.zitipekko.actors.model.entity.Entity;
-import io.zitipekko.actors.model.id.EntityId;
-import io.zitipekko.actors.model.EntityType;
-import io.zitipekko.actors.model.type.registry.EntityTypes;
-import io.zitipekko.actors.model.writer.ExaminedProposal;
-import io.zitipekko.actors.model.type.Identities;
-import io.zitipekko.actors.model.entity.Identity;
-import java.time.Instant;
-import java.util.LinkedHashSet;
-import java.util.List;
-import io.zitipekko.actors.model.ModelException;
-import io.zitipekko.actors.model.view.ModelState;
-import io.zitipekko.actors.model.ModelView;
-import io.zitipekko.actors.model.writer.ModelWriter;
-import java.util.Optional;
-import io.zitipekko.actors.model.type.people.People;
-import io.zitipekko.actors.model.entity.Person;
-import io.zitipekko.actors.model.Proposal;
-import io.zitipekko.actors.model.type.people.ReservedAttributes;
-import io.zitipekko.actors.model.type.Restores;
-import java.util.Set;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-
-
 import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.EntityType;
+import io.zitipekko.actors.model.ModelException;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.id.EntityId;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Restores;
+import io.zitipekko.actors.model.type.people.Devices;
+import io.zitipekko.actors.model.type.people.People;
+import io.zitipekko.actors.model.type.people.ReservedAttributes;
+import io.zitipekko.actors.model.type.registry.EntityTypes;
+import io.zitipekko.actors.model.view.ModelState;
+import io.zitipekko.actors.model.writer.ExaminedProposal;
+import io.zitipekko.actors.model.writer.ModelWriter;
 import io.zitipekko.node.controller.CarryRule.Models;
 import io.zitipekko.node.controller.CarryRule.Outcome;
 import io.zitipekko.node.controller.StoreComparison.Difference;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Ends in a backup's model what has ended in the former data, by {@link CarryRules}. Each change passes the writer's rules, and one that
@@ -71,7 +69,8 @@ final class CarryOver {
     private static List<CarryRule<?>> rules() {
         List<CarryRule<?>> rules = new ArrayList<>(CarryRules.ALL);
         EntityTypes.all().stream()
-                .filter(type -> !StoreComparison.SKIPPED_TYPES.containsKey(type) && !CarryRules.HARMLESS_TYPES.contains(type))
+                .filter(type ->
+                        !StoreComparison.SKIPPED_TYPES.containsKey(type) && !CarryRules.HARMLESS_TYPES.contains(type))
                 .filter(type -> CarryRules.ALL.stream().noneMatch(rule -> rule.type() == type))
                 .forEach(type -> rules.add(CarryRule.of(type)));
         return rules;
@@ -79,7 +78,9 @@ final class CarryOver {
 
     /** The new ones come last, because one may have the name of a deleted one. */
     private Stream<EntityId> ids(EntityType<?> type, ModelView former) {
-        return Stream.concat(current.all(type).stream(), former.all(type).stream()).map(Entity::id).distinct();
+        return Stream.concat(current.all(type).stream(), former.all(type).stream())
+                .map(Entity::id)
+                .distinct();
     }
 
     private <E extends Entity> Optional<Step> step(CarryRule<E> rule, EntityId id, ModelView former) {
@@ -94,11 +95,17 @@ final class CarryOver {
             // What the writer has added on the way is no deletion.
             return backup.get(type, id).isEmpty()
                     ? Optional.empty()
-                    : step(rule.deleted().of(restored, models), new Change.Delete(type, id), () -> StoreComparison.difference("deleted", type, restored, backup, List.of()));
+                    : step(
+                            rule.deleted().of(restored, models),
+                            new Change.Delete(type, id),
+                            () -> StoreComparison.difference("deleted", type, restored, backup, List.of()));
         }
         return later == null
                 ? Optional.empty()
-                : step(rule.created().of(later, models), new Change.Put<>(type, later, null), () -> StoreComparison.difference("created", type, later, former, List.of()));
+                : step(
+                        rule.created().of(later, models),
+                        new Change.Put<>(type, later, null),
+                        () -> StoreComparison.difference("created", type, later, former, List.of()));
     }
 
     private static Optional<Step> step(Outcome outcome, Change change, Supplier<Difference> difference) {
@@ -112,13 +119,18 @@ final class CarryOver {
     private static <E extends Entity> Optional<Step> ofChanged(CarryRule<E> rule, E restored, E later, Models models) {
         E merged = rule.merged(restored, later, models);
         List<String> fields = StoreComparison.changed(restored, merged);
-        Optional<Change> change = fields.isEmpty() ? Optional.empty() : Optional.of(new Change.Put<>(rule.type(), merged, restored));
+        Optional<Change> change =
+                fields.isEmpty() ? Optional.empty() : Optional.of(new Change.Put<>(rule.type(), merged, restored));
         if (fields.isEmpty()) {
-            fields = StoreComparison.changed(restored, later).stream().filter(field -> !rule.covers(field)).toList();
+            fields = StoreComparison.changed(restored, later).stream()
+                    .filter(field -> !rule.covers(field))
+                    .toList();
         }
         return fields.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Step(StoreComparison.difference("changed", rule.type(), restored, models.current(), fields), change));
+                : Optional.of(new Step(
+                        StoreComparison.difference("changed", rule.type(), restored, models.current(), fields),
+                        change));
     }
 
     private void take(Step step) {
@@ -139,19 +151,22 @@ final class CarryOver {
 
     /** Revokes an identity or a person. Returns false if nobody has this name. */
     boolean revoke(String who, Instant now) {
-        Optional<Identity> identity = current.find(Identities.TYPE, Identities.BY_NAME, who).filter(_ -> !who.startsWith(ReservedAttributes.PERSON));
+        Optional<Identity> identity = current.find(Identities.TYPE, Identities.BY_NAME, who)
+                .filter(_ -> !who.startsWith(ReservedAttributes.PERSON));
         if (identity.isPresent()) {
             add(Devices.disable(identity.get(), now, null, current));
             return true;
         }
         Optional<Person> person = People.byName(current, who.replaceFirst("^" + ReservedAttributes.PERSON, ""));
-        person.ifPresent(known -> add(List.of(new Change.Put<>(People.TYPE, People.loggedOut(known.withRevokedAt(now), now), known))));
+        person.ifPresent(known ->
+                add(List.of(new Change.Put<>(People.TYPE, People.loggedOut(known.withRevokedAt(now), now), known))));
         return person.isPresent();
     }
 
     private void add(List<Change> changes) {
         Proposal proposal = new Proposal(changes, Restores.AUTHOR);
-        ModelWriter.Decision decision = ModelWriter.decide(current.entities(), ExaminedProposal.examine(proposal, current.entities()));
+        ModelWriter.Decision decision =
+                ModelWriter.decide(current.entities(), ExaminedProposal.examine(proposal, current.entities()));
         current = current.decided(decision.outcomes(), decision.entities());
         proposals.add(proposal);
     }

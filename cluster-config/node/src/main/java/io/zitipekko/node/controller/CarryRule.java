@@ -1,18 +1,17 @@
 package io.zitipekko.node.controller;
 
-import java.util.stream.Collectors;
-import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.EntityType;
-import java.util.HashMap;
-import java.time.Instant;
-import java.util.Map;
-import java.lang.reflect.Method;
 import io.zitipekko.actors.model.ModelView;
-import org.jspecify.annotations.Nullable;
+import io.zitipekko.actors.model.entity.Entity;
+import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a restore takes from the former data for one type of entity. Whatever a rule does not name needs a confirmation.
@@ -21,7 +20,8 @@ import java.util.stream.Stream;
  * @param created for one that only the former data has
  * @param fields by their names; {@code tags} stands for all tags
  */
-record CarryRule<E extends Entity>(EntityType<E> type, Decision<E> deleted, Decision<E> created, Map<String, Merge<E>> fields) {
+record CarryRule<E extends Entity>(
+        EntityType<E> type, Decision<E> deleted, Decision<E> created, Map<String, Merge<E>> fields) {
     static final String TAGS = "tags";
 
     /** @param current the backup with what has been carried over so far */
@@ -91,7 +91,11 @@ record CarryRule<E extends Entity>(EntityType<E> type, Decision<E> deleted, Deci
 
     /** These fields end access if they are true or set. */
     CarryRule<E> ending(String... names) {
-        return merging(values -> values.restored() == null || values.restored().equals(false) ? values.former() : values.restored(), names);
+        return merging(
+                values -> values.restored() == null || values.restored().equals(false)
+                        ? values.former()
+                        : values.restored(),
+                names);
     }
 
     /** Null stands for no limit. */
@@ -121,11 +125,17 @@ record CarryRule<E extends Entity>(EntityType<E> type, Decision<E> deleted, Deci
             for (int i = 0; i < components.length; i++) {
                 Method read = components[i].getAccessor();
                 values[i] = components[i].getType() == Entity.Meta.class
-                        ? merged(entity.meta(), former.meta(), new Values<>(entity.meta().tags(), former.meta().tags(), entity, former, models))
-                        : merged(components[i].getName(), new Values<>(read.invoke(entity), read.invoke(former), entity, former, models));
+                        ? merged(
+                                entity.meta(),
+                                former.meta(),
+                                new Values<>(entity.meta().tags(), former.meta().tags(), entity, former, models))
+                        : merged(
+                                components[i].getName(),
+                                new Values<>(read.invoke(entity), read.invoke(former), entity, former, models));
             }
             return type.type()
-                    .getConstructor(Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new))
+                    .getConstructor(
+                            Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new))
                     .newInstance(values);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot merge '" + entity.id() + "' of " + type, e);

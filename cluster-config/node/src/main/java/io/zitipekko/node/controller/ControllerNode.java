@@ -1,9 +1,5 @@
 package io.zitipekko.node.controller;
 
-import io.zitipekko.transport.text.ProgramName;
-import io.zitipekko.actors.model.type.Restores;
-
-
 import io.zitipekko.actors.controller.ControllerContext;
 import io.zitipekko.actors.controller.cluster.MemberProblems;
 import io.zitipekko.actors.controller.cluster.MemberSettings;
@@ -15,6 +11,7 @@ import io.zitipekko.actors.controller.raft.folder.NetworkMarker;
 import io.zitipekko.actors.model.type.Cas;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Restores;
 import io.zitipekko.api.metrics.ControllerMetrics;
 import io.zitipekko.bodies.BackupsBody;
 import io.zitipekko.config.ControllerConfig;
@@ -29,6 +26,7 @@ import io.zitipekko.node.cluster.PreferredLeader;
 import io.zitipekko.node.cluster.RunningMember;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.overload.NodeLoad;
+import io.zitipekko.transport.text.ProgramName;
 import io.zitipekko.transport.thread.Timers;
 import io.zitipekko.transport.tls.engine.NativeTls;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;

@@ -170,10 +170,12 @@ final class ControllerSystem {
                                         .thenCompose(m -> {
                                             model.complete(m);
                                             certificates.open();
-                                            return m.finishRestore(view -> former(file).plan(view, clock.instant()), clock.instant())
+                                            return m.finishRestore(
+                                                            view -> former(file).plan(view, clock.instant()),
+                                                            clock.instant())
                                                     .thenApply(restored -> {
                                                         if (restored) {
-former(file).discard();
+                                                            former(file).discard();
                                                             var _ = started.thenAccept(running -> running.context()
                                                                     .events()
                                                                     .publish(new BackupRestored(clock.instant())));

@@ -1,37 +1,35 @@
 package io.zitipekko.node.controller;
 
-import java.util.ArrayList;
-import io.zitipekko.transport.text.Cause;
-import java.time.temporal.ChronoUnit;
-import java.time.Duration;
-import io.zitipekko.transport.text.Explanation;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.time.Instant;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import io.zitipekko.actors.model.view.ModelState;
-import io.zitipekko.actors.model.ModelView;
-import io.zitipekko.actors.controller.raft.folder.NetworkMarker;
-import io.zitipekko.node.NodeException;
-import java.util.Optional;
-import java.nio.file.Path;
-import io.zitipekko.transport.refusal.PlainText;
-import io.zitipekko.node.age.PrivateKeys;
 import io.zitipekko.actors.controller.raft.RaftLogException;
-import io.zitipekko.actors.controller.raft.entry.Replica;
 import io.zitipekko.actors.controller.raft.RestorePlan;
+import io.zitipekko.actors.controller.raft.entry.Replica;
 import io.zitipekko.actors.controller.raft.entry.SnapshotFile;
-import io.zitipekko.actors.model.type.people.SsoAdministrators;
+import io.zitipekko.actors.controller.raft.folder.NetworkMarker;
 import io.zitipekko.actors.controller.raft.folder.StoreFolder;
 import io.zitipekko.actors.controller.raft.ratis.StoredModel;
-import java.util.stream.Stream;
-import io.zitipekko.transport.identity.pem.WholeFile;
-
-
-import io.zitipekko.node.controller.StoreComparison.Difference;
+import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.type.Controllers;
+import io.zitipekko.actors.model.type.people.SsoAdministrators;
+import io.zitipekko.actors.model.view.ModelState;
+import io.zitipekko.node.NodeException;
+import io.zitipekko.node.age.PrivateKeys;
+import io.zitipekko.node.controller.StoreComparison.Difference;
+import io.zitipekko.transport.identity.pem.WholeFile;
+import io.zitipekko.transport.refusal.PlainText;
+import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.text.Explanation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What a restored data directory knows of the data that was in use until the restore. It keeps that in a folder of its own until
@@ -84,8 +82,9 @@ public record FormerData(Path data) {
         // A wrong name must leave the former data unmarked.
         for (String who : revoked) {
             if (!new CarryOver(backup).revoke(who, now)) {
-                throw new NodeException("the backup has no identity or person '" + PlainText.of(who) + "'. Its administrators are: "
-                        + PlainText.of(String.join(", ", SsoAdministrators.withOthers(backup))));
+                throw new NodeException(
+                        "the backup has no identity or person '" + PlainText.of(who) + "'. Its administrators are: "
+                                + PlainText.of(String.join(", ", SsoAdministrators.withOthers(backup))));
             }
         }
         keep(backup, former, keys, now);
@@ -117,7 +116,8 @@ public record FormerData(Path data) {
                 try {
                     SnapshotFile.write(new Replica.Image((ModelState) model, List.of(), 0), file(MODEL));
                     List<String> doubts = new ArrayList<>(BackupComparison.homesInside(former));
-                    doubtAboutEnd(folder, model, now).ifPresent(doubt -> doubts.add(former + " may lack the last changes: " + doubt));
+                    doubtAboutEnd(folder, model, now)
+                            .ifPresent(doubt -> doubts.add(former + " may lack the last changes: " + doubt));
                     return doubts;
                 } catch (IOException e) {
                     throw new NodeException(Explanation.of(e), e);
@@ -153,7 +153,8 @@ public record FormerData(Path data) {
             Files.writeString(mark, now + "\n");
             return Optional.empty();
         } catch (IOException e) {
-            return Optional.of("it cannot be marked as replaced, so it may have been before (" + Explanation.of(e) + ")");
+            return Optional.of(
+                    "it cannot be marked as replaced, so it may have been before (" + Explanation.of(e) + ")");
         }
     }
 
@@ -174,7 +175,9 @@ public record FormerData(Path data) {
             }
             CarryOver carry = new CarryOver(backup);
             List<String> reasons = run(carry, now);
-            LOG.info("finishing the restore of a backup: {} changes are carried over from the former data", carry.carried().size());
+            LOG.info(
+                    "finishing the restore of a backup: {} changes are carried over from the former data",
+                    carry.carried().size());
             return new RestorePlan(carry.proposals(), reasons);
         } catch (IOException e) {
             throw new NodeException("cannot finish the restore in " + data + ": " + Explanation.of(e), e);
@@ -194,7 +197,8 @@ public record FormerData(Path data) {
     }
 
     private static String reason(Difference open) {
-        return "the restore undoes that '" + (open.name().isEmpty() ? open.id() : open.name()) + "' of " + open.kind() + " was " + open.change()
+        return "the restore undoes that '" + (open.name().isEmpty() ? open.id() : open.name()) + "' of " + open.kind()
+                + " was " + open.change()
                 + (open.fields().isEmpty() ? "" : " (" + String.join(", ", open.fields()) + ")");
     }
 

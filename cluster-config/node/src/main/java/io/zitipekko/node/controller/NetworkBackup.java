@@ -1,15 +1,13 @@
 package io.zitipekko.node.controller;
 
-import io.zitipekko.config.section.BackupSettings;
-import io.zitipekko.node.age.OneTimeKey;
-import io.zitipekko.node.age.PrivateKeys;
-
-
 import io.zitipekko.actors.controller.history.store.HistoryFile;
 import io.zitipekko.actors.controller.settings.HistorySettings;
 import io.zitipekko.config.ConfigPaths;
 import io.zitipekko.config.ControllerConfigReader;
+import io.zitipekko.config.section.BackupSettings;
 import io.zitipekko.node.NodeException;
+import io.zitipekko.node.age.OneTimeKey;
+import io.zitipekko.node.age.PrivateKeys;
 import io.zitipekko.node.age.Recipients;
 import io.zitipekko.transport.identity.pem.WholeFile;
 import io.zitipekko.transport.text.Explanation;
@@ -242,7 +240,8 @@ public final class NetworkBackup {
         }
         // The check needs a key, and the operator's is on another machine.
         Optional<OneTimeKey> key = recipients.isEmpty() ? Optional.empty() : Optional.of(new OneTimeKey());
-        Optional<Recipients> all = key.map(own -> Recipients.of(Stream.concat(recipients.stream(), Stream.of(own.recipient())).toList()));
+        Optional<Recipients> all = key.map(own -> Recipients.of(
+                Stream.concat(recipients.stream(), Stream.of(own.recipient())).toList()));
         if (all.isEmpty()) {
             // Whoever moves that key offline must not leave copies of it behind.
             leaveOutRootKeys();
@@ -268,7 +267,9 @@ public final class NetworkBackup {
     /** Where the content of an encrypted archive may lie for a moment. Only the data directory is sure to be private and writable. */
     private static Path scratch(Path data) throws IOException {
         Path folder = data.resolve(BackupSettings.FOLDER);
-        return Files.isDirectory(folder) ? folder : ownedLike(data, Files.createDirectory(folder, WorkFolder.mode("rwx------")));
+        return Files.isDirectory(folder)
+                ? folder
+                : ownedLike(data, Files.createDirectory(folder, WorkFolder.mode("rwx------")));
     }
 
     /** Root may make the backup of a service. */

@@ -1,11 +1,8 @@
 package io.zitipekko.node.controller;
 
-import java.time.Instant;
-import io.zitipekko.actors.controller.raft.folder.NetworkMarker;
-
-
 import io.zitipekko.actors.controller.history.store.HistoryFile;
 import io.zitipekko.actors.controller.raft.RaftLogException;
+import io.zitipekko.actors.controller.raft.folder.NetworkMarker;
 import io.zitipekko.actors.controller.raft.folder.StoreFolder;
 import io.zitipekko.actors.controller.raft.ratis.StoredModel;
 import io.zitipekko.config.ConfigPaths;
@@ -20,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -75,7 +73,8 @@ public final class NetworkRestore {
                 for (String name : List.of(NetworkBackup.CONTROLLER_FILE, NetworkBackup.ROUTER_FILE)) {
                     point(work.resolve(name), target);
                 }
-                FormerData.Outlook outlook = new FormerData(dataIn(work)).keep(former.data(), keys, former.revoked(), Instant.now());
+                FormerData.Outlook outlook =
+                        new FormerData(dataIn(work)).keep(former.data(), keys, former.revoked(), Instant.now());
                 List<String> notes = new ReplacedKeyFiles(work, outlook.view()).replace(former.data());
                 // No controller can start before its config file is there.
                 for (Path part : list(work).stream()

@@ -1,23 +1,22 @@
 package io.zitipekko.node.controller;
 
-import io.zitipekko.transport.identity.CertificateNames;
-import io.zitipekko.actors.model.entity.EdgeRouter;
-import io.zitipekko.actors.model.type.EdgeRouters;
-import io.zitipekko.actors.model.id.EntityId;
-import java.nio.file.Files;
-import io.zitipekko.transport.identity.Fingerprint;
-import java.io.IOException;
-import java.util.List;
 import io.zitipekko.actors.model.ModelView;
-import java.util.Optional;
-import java.nio.file.Path;
-import io.zitipekko.actors.model.type.trust.RetiredKeys;
+import io.zitipekko.actors.model.entity.EdgeRouter;
+import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.trust.RetiredKeys;
+import io.zitipekko.transport.identity.CertificateNames;
+import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.text.SavedText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.stream.Stream;
 import java.security.cert.X509Certificate;
-
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The key files of a restored home that the carried-over model no longer accepts. Blocks.
@@ -36,7 +35,8 @@ record ReplacedKeyFiles(Path home, ModelView view) {
         }
         Optional<Path> current = former.map(path -> path.resolve(PKI)).filter(Files::isDirectory);
         if (current.isEmpty()) {
-            return List.of("the backup's PKI has a retired key. If the controller used it, put the current PKI in its place before the start");
+            return List.of(
+                    "the backup's PKI has a retired key. If the controller used it, put the current PKI in its place before the start");
         }
         StoreCopy.delete(home.resolve(PKI));
         for (Path file : files(current.get())) {
@@ -68,7 +68,9 @@ record ReplacedKeyFiles(Path home, ModelView view) {
         for (Path file : files(pki)) {
             // A rotation keeps the CA before it in such a folder.
             if (!pki.relativize(file).getName(0).toString().endsWith(".old")
-                    && leaf(file).filter(leaf -> RetiredKeys.has(view, leaf.getPublicKey())).isPresent()) {
+                    && leaf(file)
+                            .filter(leaf -> RetiredKeys.has(view, leaf.getPublicKey()))
+                            .isPresent()) {
                 return true;
             }
         }
@@ -79,7 +81,8 @@ record ReplacedKeyFiles(Path home, ModelView view) {
         if (!Files.isRegularFile(file) || Files.size(file) > MAX_PEM) {
             return Optional.empty();
         }
-        return RootKeys.certificates(SavedText.readAscii(file, MAX_PEM)).stream().findFirst();
+        return RootKeys.certificates(SavedText.readAscii(file, MAX_PEM)).stream()
+                .findFirst();
     }
 
     private static List<Path> files(Path folder) throws IOException {

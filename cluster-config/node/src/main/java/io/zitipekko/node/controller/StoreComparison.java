@@ -160,7 +160,8 @@ public final class StoreComparison {
     }
 
     /** @param view has the entity */
-    static Difference difference(String change, EntityType<?> type, Entity entity, ModelView view, List<String> fields) {
+    static Difference difference(
+            String change, EntityType<?> type, Entity entity, ModelView view, List<String> fields) {
         return new Difference(change, type.name(), entity.id().value(), name(entity, view), fields);
     }
 

@@ -1,8 +1,5 @@
 package io.zitipekko.node.controller;
 
-import java.util.Set;
-
-
 import io.zitipekko.node.NodeException;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
@@ -12,6 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Copies a controller's data directory while the controller runs. */
@@ -59,8 +57,8 @@ public final class StoreCopy {
             }
             for (StoreView.File file : view.files()) {
                 if (leftOut.contains(data.resolve(file.path()))) {
-continue;
-}
+                    continue;
+                }
                 Path copy = target.resolve(file.path());
                 try (OutputStream out = Files.newOutputStream(createLike(data.resolve(file.path()), copy))) {
                     file.content().writeTo(out);

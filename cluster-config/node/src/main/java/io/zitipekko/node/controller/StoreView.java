@@ -1,12 +1,10 @@
 package io.zitipekko.node.controller;
 
-import io.zitipekko.config.section.BackupSettings;
-
-
 import io.zitipekko.actors.controller.raft.folder.LogTail;
 import io.zitipekko.actors.controller.raft.folder.NetworkMarker;
 import io.zitipekko.actors.controller.raft.folder.StoreFolder;
 import io.zitipekko.actors.controller.settings.HistorySettings;
+import io.zitipekko.config.section.BackupSettings;
 import io.zitipekko.node.NodeException;
 import java.io.Closeable;
 import java.io.IOException;
@@ -40,7 +38,8 @@ final class StoreView implements Closeable {
             Set.of("lock", "in_use.lock", "circuits.json", "client.tar.gz", "client.tar.gz.tmp", "client.tar.gz.list");
 
     /** The history is large, and a copy of its open file would be damaged. The others are no state of the network. */
-    private static final Set<String> NOT_COPIED = Set.of(HistorySettings.FOLDER, BackupSettings.FOLDER, FormerData.FOLDER, FormerData.SUCCEEDED);
+    private static final Set<String> NOT_COPIED =
+            Set.of(HistorySettings.FOLDER, BackupSettings.FOLDER, FormerData.FOLDER, FormerData.SUCCEEDED);
 
     interface Content {
         void writeTo(OutputStream out) throws IOException;

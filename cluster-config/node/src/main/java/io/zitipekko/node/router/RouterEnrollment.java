@@ -1,9 +1,5 @@
 package io.zitipekko.node.router;
 
-import java.nio.charset.StandardCharsets;
-import java.net.URLEncoder;
-
-
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -40,6 +36,8 @@ import io.zitipekko.transport.text.PastedToken;
 import io.zitipekko.transport.text.SavedText;
 import io.zitipekko.transport.verified.Verification;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
@@ -121,7 +119,8 @@ public final class RouterEnrollment {
             throw refused(issuer + " did not send its CA bundle (status " + authorities.status() + ")", authorities);
         }
         String query = "method=" + method + "&token=" + claims.getJWTID() + parameters;
-        return enroll(file, http, new Request(query, claims.getSubject(), MachineName.read()), newKey, controllers(claims));
+        return enroll(
+                file, http, new Request(query, claims.getSubject(), MachineName.read()), newKey, controllers(claims));
     }
 
     /**
@@ -150,7 +149,12 @@ public final class RouterEnrollment {
     }
 
     /** @param controllers count only if the file names none */
-    private static String enroll(RouterConfig file, PinnedHttp http, Request request, Optional<Pkcs11Url> newKey, List<TransportAddress> controllers) {
+    private static String enroll(
+            RouterConfig file,
+            PinnedHttp http,
+            Request request,
+            Optional<Pkcs11Url> newKey,
+            List<TransportAddress> controllers) {
         Path certFile = path(file.identity().cert(), "identity.cert");
         Path serverCertFile = path(file.identity().serverCert(), "identity.server_cert");
         Path caFile = path(file.identity().ca(), "identity.ca");
@@ -288,11 +292,7 @@ public final class RouterEnrollment {
                 .put("serverCertCsr", csr.pem())
                 .put("name", request.name())
                 .toString();
-        HttpAnswer answer = http.send(
-                "POST",
-                "/edge/client/v1/enroll?" + request.query(),
-                "application/json",
-                body);
+        HttpAnswer answer = http.send("POST", "/edge/client/v1/enroll?" + request.query(), "application/json", body);
         try {
             JsonNode json = JSON.readTree(answer.body());
             if (answer.status() != 200) {

@@ -1,25 +1,22 @@
 package io.zitipekko.config.section;
 
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 final class BackupSectionTest {
     @TempDir
     Path folder;
 
     private static BackupSettings read(Path data) {
-        return BackupSection.read(new Section("", Map.of(), List.of()), data);
+        return BackupSection.read(new Section(Map.of()), data);
     }
 
     @Test

@@ -12,12 +12,12 @@ final class IdentitySectionTest {
     @Test
     void anEmptyValueCountsAsAbsentExceptForTheAuthorities() {
         IdentityConfig config = IdentitySection.read(new Section(Map.of(
-                        "cert", "leaf.pem",
-                        "key", "leaf.key",
-                        "server_cert", "",
-                        "server_key", " ",
-                        "ca", "",
-                        "alt_server_certs", List.of(Map.of("server_cert", "other.pem", "server_key", "")))));
+                "cert", "leaf.pem",
+                "key", "leaf.key",
+                "server_cert", "",
+                "server_key", " ",
+                "ca", "",
+                "alt_server_certs", List.of(Map.of("server_cert", "other.pem", "server_key", "")))));
 
         assertThat(config.ca()).isEmpty();
         assertThat(config.altServerCerts().get(0).serverKey()).isNull();

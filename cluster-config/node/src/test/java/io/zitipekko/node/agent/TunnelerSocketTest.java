@@ -6,6 +6,7 @@ import io.zitipekko.transport.system.InstalledFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -13,6 +14,41 @@ import org.junit.jupiter.api.condition.OS;
 
 @EnabledOnOs(OS.LINUX)
 final class TunnelerSocketTest {
+    @Test
+    void commandsFindEachOfAUsersTunnelersAlsoAfterAnotherHasStopped() throws IOException {
+        ProcessSocket own = TunnelerSocket.open(
+                        false,
+                        false,
+                        Optional.empty(),
+                        (request, _) -> request.equals("db") ? "own" : "{\"error\":\"none\"}")
+                .orElseThrow();
+        Path ofParent = TunnelerClient.ownFolder()
+                .resolve(TunnelerClient.name() + "-"
+                        + ProcessHandle.current().parent().orElseThrow().pid());
+        ProcessSocket other = ProcessSocket.listen(
+                ofParent,
+                ProcessSocket.OWNER_ONLY,
+                request -> TunnelerSocket.answer(
+                        request,
+                        TunnelerSocket.Sender.SELF,
+                        (text, _) -> text.equals("web") ? "other" : "{\"error\":\"none\"}"),
+                Duration.ofSeconds(30),
+                () -> {});
+        try {
+            assertThat(TunnelerClient.askAll("db")).hasSize(2);
+            assertThat(TunnelerClient.ask("db")).contains("own");
+            assertThat(TunnelerClient.ask("web")).contains("other");
+            assertThat(TunnelerClient.ask("mail")).contains("{\"error\":\"none\"}");
+
+            other.close();
+
+            assertThat(TunnelerClient.askAll("db")).containsExactly("own");
+        } finally {
+            other.close();
+            own.close();
+        }
+    }
+
     /** Root cannot see the unit's own /tmp, and decides about a rollback by the answer. */
     @Test
     void rootFindsTheSystemsServiceEvenIfItCannotIntercept() throws IOException {

@@ -1,22 +1,19 @@
 package io.zitipekko.node.controller;
 
-import java.util.List;
-import io.zitipekko.actors.model.type.Restores;
-
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Samples;
-import io.zitipekko.actors.model.type.HistoryLosses;
+import io.zitipekko.actors.model.type.Restores;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import io.zitipekko.node.age.PrivateKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -112,7 +109,8 @@ class BackupComparisonTest {
 
         assertThatThrownBy(() -> NetworkRestore.restore(folder, PrivateKeys.NONE, target, NetworkRestore.Former.NONE))
                 .hasMessageContaining("is a folder");
-        assertThatThrownBy(() -> NetworkRestore.restore(folder.resolve("typo.zip"), PrivateKeys.NONE, target, NetworkRestore.Former.NONE))
+        assertThatThrownBy(() -> NetworkRestore.restore(
+                        folder.resolve("typo.zip"), PrivateKeys.NONE, target, NetworkRestore.Former.NONE))
                 .hasMessageContaining("no such file");
         assertThat(target).doesNotExist();
     }
@@ -126,7 +124,8 @@ class BackupComparisonTest {
 
         assertThatThrownBy(() -> BackupComparison.of(pipe, folder, PrivateKeys.NONE))
                 .hasMessageContaining("is a pipe");
-        assertThatThrownBy(() -> NetworkRestore.restore(pipe, PrivateKeys.NONE, folder.resolve("target"), NetworkRestore.Former.NONE))
+        assertThatThrownBy(() -> NetworkRestore.restore(
+                        pipe, PrivateKeys.NONE, folder.resolve("target"), NetworkRestore.Former.NONE))
                 .hasMessageContaining("is a pipe");
     }
 }

@@ -1,46 +1,41 @@
 package io.zitipekko.node.controller;
 
-import io.zitipekko.actors.model.type.AuthPolicies;
-import io.zitipekko.actors.model.entity.Authenticator;
-import io.zitipekko.actors.model.type.Authenticators;
-import org.junit.jupiter.api.BeforeEach;
-import io.zitipekko.actors.model.type.people.Devices;
-import io.zitipekko.actors.model.type.EdgeRouters;
-import io.zitipekko.actors.model.policy.verdict.EndCause;
-import io.zitipekko.actors.model.entity.Entity;
-import io.zitipekko.actors.model.EntityType;
-import io.zitipekko.actors.model.type.registry.EntityTypes;
-import io.zitipekko.actors.model.type.Identities;
-import io.zitipekko.actors.model.id.IdentityId;
-import io.zitipekko.actors.model.writer.InMemoryModel;
-import java.time.Instant;
-import java.util.List;
-import io.zitipekko.actors.model.type.Mfas;
-import io.zitipekko.actors.model.ModelView;
-import java.util.Optional;
-import io.zitipekko.actors.model.type.people.People;
-import io.zitipekko.actors.model.entity.PolicyType;
-import java.lang.reflect.RecordComponent;
-import io.zitipekko.actors.model.Samples;
-import io.zitipekko.actors.model.entity.Semantic;
-import io.zitipekko.actors.model.id.ServiceId;
-import io.zitipekko.actors.model.type.ServicePolicies;
-import java.util.Set;
-import java.util.stream.Stream;
-import java.util.function.UnaryOperator;
-import io.zitipekko.actors.model.policy.verdict.Verdicts;
-
-
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.EntityType;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.entity.Authenticator;
+import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Identity;
-import io.zitipekko.actors.model.entity.Service;
-import io.zitipekko.actors.model.type.Controllers;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.Semantic;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.policy.verdict.EndCause;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
+import io.zitipekko.actors.model.type.AuthPolicies;
+import io.zitipekko.actors.model.type.Authenticators;
+import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Enrollments;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Mfas;
+import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.Grants;
+import io.zitipekko.actors.model.type.people.Devices;
+import io.zitipekko.actors.model.type.people.People;
+import io.zitipekko.actors.model.type.registry.EntityTypes;
+import io.zitipekko.actors.model.writer.InMemoryModel;
+import java.lang.reflect.RecordComponent;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class CarryOverTest {
@@ -62,9 +57,17 @@ class CarryOverTest {
                 Samples.put(People.TYPE, Samples.person("alice", "staff", "ops")),
                 Samples.put(Samples.router("r1", true)),
                 Samples.put(Samples.service("db")),
-                Samples.put(Samples.servicePolicy("dial", PolicyType.DIAL, Semantic.ANY_OF, List.of("#ops", "@kiosk"), List.of("@db"))),
+                Samples.put(Samples.servicePolicy(
+                        "dial", PolicyType.DIAL, Semantic.ANY_OF, List.of("#ops", "@kiosk"), List.of("@db"))),
                 Samples.put(Grants.TYPE, Samples.grant("grant", new IdentityId("kiosk"), "db")));
-        commit(Devices.create(get(People.TYPE, "alice"), new IdentityId("phone"), "", AuthPolicies.DEFAULT, null, Samples.THEN).toArray(Change[]::new));
+        commit(Devices.create(
+                        get(People.TYPE, "alice"),
+                        new IdentityId("phone"),
+                        "",
+                        AuthPolicies.DEFAULT,
+                        null,
+                        Samples.THEN)
+                .toArray(Change[]::new));
         backup = model.view();
     }
 
@@ -90,21 +93,30 @@ class CarryOverTest {
         List<String> open = names(carry.from(model.view()));
         restored = carry.view();
         CarryOver again = new CarryOver(restored);
-        assertThat(names(again.from(model.view()))).as("a first start that is repeated").isEqualTo(open);
+        assertThat(names(again.from(model.view())))
+                .as("a first start that is repeated")
+                .isEqualTo(open);
         assertThat(again.proposals()).isEmpty();
         return open;
     }
 
     private static List<String> names(List<StoreComparison.Difference> differences) {
-        return differences.stream().map(one -> one.change() + " " + one.kind() + " " + one.id() + " " + one.fields()).toList();
+        return differences.stream()
+                .map(one -> one.change() + " " + one.kind() + " " + one.id() + " " + one.fields())
+                .toList();
     }
 
     private boolean dials(String identity) {
-        return restored.policies().withoutGrants().allows(new IdentityId(identity), new ServiceId("db"), PolicyType.DIAL);
+        return restored.policies()
+                .withoutGrants()
+                .allows(new IdentityId(identity), new ServiceId("db"), PolicyType.DIAL);
     }
 
     private void allow(Semantic semantic, String... roles) {
-        change(ServicePolicies.TYPE, "dial", _ -> Samples.servicePolicy("dial", PolicyType.DIAL, semantic, List.of(roles), List.of("@db")));
+        change(
+                ServicePolicies.TYPE,
+                "dial",
+                _ -> Samples.servicePolicy("dial", PolicyType.DIAL, semantic, List.of(roles), List.of("@db")));
     }
 
     @Test
@@ -115,16 +127,26 @@ class CarryOverTest {
 
         assertThat(restore()).isEmpty();
 
-        assertThat(Stream.of("laptop", "phone", "kiosk", "r1").map(id -> Verdicts.ofNextLogin(restored, new IdentityId(id), LATER).cause().orElseThrow()))
-                .containsExactly(EndCause.IDENTITY_DISABLED, EndCause.PERSON_REVOKED, EndCause.IDENTITY_DELETED, EndCause.IDENTITY_DELETED);
+        assertThat(Stream.of("laptop", "phone", "kiosk", "r1")
+                        .map(id -> Verdicts.ofNextLogin(restored, new IdentityId(id), LATER)
+                                .cause()
+                                .orElseThrow()))
+                .containsExactly(
+                        EndCause.IDENTITY_DISABLED,
+                        EndCause.PERSON_REVOKED,
+                        EndCause.IDENTITY_DELETED,
+                        EndCause.IDENTITY_DELETED);
         assertThat(restored(EdgeRouters.TYPE, "r1")).isEmpty();
-        assertThat(Devices.isRevoked(restored, new IdentityId("phone"))).as("it comes back with its person").isFalse();
+        assertThat(Devices.isRevoked(restored, new IdentityId("phone")))
+                .as("it comes back with its person")
+                .isFalse();
     }
 
     @Test
     void aDeviceThatWasRevokedByItselfStaysSoBesideItsPerson() {
         change(People.TYPE, "alice", alice -> alice.withRevokedAt(LATER));
-        commit(Devices.disable(get(Identities.TYPE, "phone"), LATER.plusSeconds(1), null, model.view()).toArray(Change[]::new));
+        commit(Devices.disable(get(Identities.TYPE, "phone"), LATER.plusSeconds(1), null, model.view())
+                .toArray(Change[]::new));
 
         assertThat(restore()).isEmpty();
 
@@ -148,16 +170,25 @@ class CarryOverTest {
 
     @Test
     void whatWasTakenAwayStaysSoAndWhatWasAddedIsUndone() {
-        change(Identities.TYPE, "laptop", laptop -> laptop.withRoleAttributes(Set.of("staff", "new")).withAdmin(true));
+        change(
+                Identities.TYPE,
+                "laptop",
+                laptop -> laptop.withRoleAttributes(Set.of("staff", "new")).withAdmin(true));
         change(Identities.TYPE, "root", root -> root.withAdmin(false));
         change(People.TYPE, "alice", alice -> alice.withLoginGroups(Set.of("ops", "new")));
-        commit(Samples.delete(Grants.TYPE, "grant"), Samples.put(Samples.service("wiki")), Samples.put(Samples.certificate("second", "root")));
+        commit(
+                Samples.delete(Grants.TYPE, "grant"),
+                Samples.put(Samples.service("wiki")),
+                Samples.put(Samples.certificate("second", "root")));
 
         assertThat(restore()).isEmpty();
 
-        assertThat(restored(Identities.TYPE, "laptop").orElseThrow().roleAttributes()).containsExactly("staff");
+        assertThat(restored(Identities.TYPE, "laptop").orElseThrow().roleAttributes())
+                .containsExactly("staff");
         assertThat(restored.all(Identities.TYPE)).noneMatch(Identity::admin);
-        assertThat(restored(Identities.TYPE, "phone").orElseThrow().roleAttributes()).contains("group:ops").doesNotContain("group:staff", "group:new");
+        assertThat(restored(Identities.TYPE, "phone").orElseThrow().roleAttributes())
+                .contains("group:ops")
+                .doesNotContain("group:staff", "group:new");
         assertThat(restored.all(Grants.TYPE)).isEmpty();
         assertThat(restored(Services.TYPE, "wiki")).isEmpty();
         assertThat(restored(Authenticators.TYPE, "second")).isEmpty();
@@ -166,7 +197,10 @@ class CarryOverTest {
     @Test
     void aReplacedCredentialStaysReplacedAndAUsedInvitationUsed() {
         Authenticator.Password fresh = new Authenticator.Password("root", "bmV3", "bmV3");
-        change(Authenticators.TYPE, "password", old -> new Authenticator(old.id(), old.meta(), old.identityId(), fresh));
+        change(
+                Authenticators.TYPE,
+                "password",
+                old -> new Authenticator(old.id(), old.meta(), old.identityId(), fresh));
         commit(
                 Samples.delete(Authenticators.TYPE, "key"),
                 Samples.put(Samples.certificate("new-key", "laptop")),
@@ -176,7 +210,8 @@ class CarryOverTest {
 
         assertThat(restore()).isEmpty();
 
-        assertThat(restored.all(Authenticators.TYPE)).containsExactlyInAnyOrderElementsOf(model.view().all(Authenticators.TYPE));
+        assertThat(restored.all(Authenticators.TYPE))
+                .containsExactlyInAnyOrderElementsOf(model.view().all(Authenticators.TYPE));
         assertThat(restored.all(Enrollments.TYPE)).isEmpty();
         assertThat(restored(Mfas.TYPE, "app")).isPresent();
     }
@@ -230,7 +265,9 @@ class CarryOverTest {
         allow(Semantic.ALL_OF, "#ops", "@kiosk");
         change(AuthPolicies.TYPE, "default", policy -> policy.withUpdbAllowed(false));
 
-        assertThat(restore()).containsExactly("changed service-policies dial [semantic]", "changed auth-policies default [updbAllowed]");
+        assertThat(restore())
+                .containsExactly(
+                        "changed service-policies dial [semantic]", "changed auth-policies default [updbAllowed]");
     }
 
     @Test
@@ -251,7 +288,10 @@ class CarryOverTest {
                 .as("give a new type a rule in CarryRules")
                 .containsAll(EntityTypes.all());
         assertThat(CarryRules.ALL)
-                .allSatisfy(rule -> assertThat(Stream.concat(Stream.of(CarryRule.TAGS), Stream.of(rule.type().type().getRecordComponents()).map(RecordComponent::getName)))
+                .allSatisfy(rule -> assertThat(Stream.concat(
+                                Stream.of(CarryRule.TAGS),
+                                Stream.of(rule.type().type().getRecordComponents())
+                                        .map(RecordComponent::getName)))
                         .containsAll(rule.fields().keySet()));
     }
 }

@@ -1,36 +1,29 @@
 package io.zitipekko.node.controller;
 
-import org.junit.jupiter.api.BeforeEach;
-import java.nio.file.attribute.FileTime;
-import java.nio.file.Files;
-import java.io.IOException;
-import io.zitipekko.actors.model.type.Identities;
-import io.zitipekko.actors.model.writer.InMemoryModel;
-import java.time.Instant;
-import java.util.List;
-import io.zitipekko.actors.model.ModelView;
-import io.zitipekko.actors.controller.raft.folder.NetworkMarker;
-import java.util.Optional;
-import java.nio.file.Path;
-import io.zitipekko.node.age.PrivateKeys;
-import io.zitipekko.actors.controller.raft.RestorePlan;
-import io.zitipekko.actors.model.Samples;
-import io.zitipekko.actors.model.type.people.SsoAdministrators;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.zitipekko.actors.controller.raft.RestorePlan;
+import io.zitipekko.actors.controller.raft.folder.NetworkMarker;
 import io.zitipekko.actors.model.Change;
-import io.zitipekko.actors.model.entity.Identity;
-import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.type.Controllers;
-import io.zitipekko.actors.model.type.Enrollments;
-import io.zitipekko.actors.model.type.Services;
-import io.zitipekko.actors.model.type.access.Grants;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.people.SsoAdministrators;
+import io.zitipekko.actors.model.writer.InMemoryModel;
+import io.zitipekko.node.age.PrivateKeys;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class FormerDataTest {
     @TempDir
@@ -60,7 +53,9 @@ class FormerDataTest {
 
     private void assertCarriedOverButUnconfirmed(String reason) throws IOException {
         FormerData.Outlook outlook = restore(former);
-        assertThat(outlook.carried()).extracting(StoreComparison.Difference::name).containsExactly("laptop");
+        assertThat(outlook.carried())
+                .extracting(StoreComparison.Difference::name)
+                .containsExactly("laptop");
         assertThat(outlook.reasons()).singleElement().asString().contains(reason);
     }
 
@@ -69,7 +64,8 @@ class FormerDataTest {
         assertThat(restore(former).reasons()).isEmpty();
         assertCarriedOverButUnconfirmed("an earlier restore has replaced it");
 
-        Files.setLastModifiedTime(former.resolve("network"), FileTime.from(Instant.now().plusSeconds(1)));
+        Files.setLastModifiedTime(
+                former.resolve("network"), FileTime.from(Instant.now().plusSeconds(1)));
         assertThat(restore(former).reasons()).isEmpty();
     }
 
@@ -91,7 +87,9 @@ class FormerDataTest {
 
     @Test
     void aMemberMayHaveLaggedBehindItsCluster() throws IOException {
-        commit(Samples.put(Controllers.TYPE, Samples.controller("ctrl1")), Samples.put(Controllers.TYPE, Samples.controller("ctrl2")));
+        commit(
+                Samples.put(Controllers.TYPE, Samples.controller("ctrl1")),
+                Samples.put(Controllers.TYPE, Samples.controller("ctrl2")));
         DataFolders.write(former, model.view());
         assertCarriedOverButUnconfirmed("other members");
     }
@@ -103,7 +101,10 @@ class FormerDataTest {
         backup = model.view();
         Files.writeString(former.resolve("raft/group/sm/snapshot.1_99"), "damaged");
 
-        for (Path other : List.of(former, DataFolders.write(folder.resolve("older"), older), Files.createDirectory(folder.resolve("empty")))) {
+        for (Path other : List.of(
+                former,
+                DataFolders.write(folder.resolve("older"), older),
+                Files.createDirectory(folder.resolve("empty")))) {
             FormerData.Outlook outlook = restore(other);
             assertThat(outlook.carried()).isEmpty();
             assertThat(outlook.reasons()).singleElement().asString().contains(other.toString());
@@ -112,7 +113,8 @@ class FormerDataTest {
 
     @Test
     void aNamedAdministratorIsRevokedAndAWrongNameCostsNothing() throws IOException {
-        assertThatThrownBy(() -> restore(former, "rot")).hasMessageContainingAll("no identity or person 'rot'", "are: root");
+        assertThatThrownBy(() -> restore(former, "rot"))
+                .hasMessageContainingAll("no identity or person 'rot'", "are: root");
 
         FormerData.Outlook outlook = restore(former, "root");
 
@@ -129,6 +131,9 @@ class FormerDataTest {
             assertThat(plan.reasons()).isEmpty();
             assertThat(plan.proposals()).hasSize(1);
         }
-        assertThat(new FormerData(DataFolders.write(folder.resolve("alone"), backup)).plan(backup, Instant.now()).reasons()).hasSize(1);
+        assertThat(new FormerData(DataFolders.write(folder.resolve("alone"), backup))
+                        .plan(backup, Instant.now())
+                        .reasons())
+                .hasSize(1);
     }
 }

@@ -1,8 +1,5 @@
 package io.zitipekko.node.controller;
 
-import io.zitipekko.actors.model.writer.InMemoryModel;
-
-
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,6 +8,7 @@ import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
 import io.zitipekko.actors.controller.history.HistoryRecord;
 import io.zitipekko.actors.controller.history.store.HistoryFile;
 import io.zitipekko.actors.controller.raft.folder.NetworkMarker;
+import io.zitipekko.actors.model.writer.InMemoryModel;
 import io.zitipekko.local.ServerHome;
 import io.zitipekko.node.age.PrivateKeys;
 import io.zitipekko.node.age.Recipients;
@@ -29,7 +27,6 @@ import java.nio.file.attribute.FileTime;
 import java.security.KeyPair;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,8 +34,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class NetworkBackupTest {
     private static final String SEGMENT = "ctrl1-data/raft/group/current/large";
@@ -109,7 +104,8 @@ class NetworkBackupTest {
 
         assertThat(files(history)).containsExactly(HistoryFile.NAME);
         for (Path data : List.of(target.resolve("ctrl1-data"), folder.resolve("copy"))) {
-            assertThat(Files.readString(data.resolve("history/history.db"), ISO_8859_1)).contains("incident 412");
+            assertThat(Files.readString(data.resolve("history/history.db"), ISO_8859_1))
+                    .contains("incident 412");
         }
     }
 
@@ -123,7 +119,8 @@ class NetworkBackupTest {
                 StandardOpenOption.APPEND);
         new NetworkBackup(config).writeTo(archive, recipients);
 
-        Path restored = NetworkRestore.restore(archive, keys, target, NetworkRestore.Former.NONE).controllerFile();
+        Path restored = NetworkRestore.restore(archive, keys, target, NetworkRestore.Former.NONE)
+                .controllerFile();
 
         assertThat(Files.readString(restored))
                 .contains(target.resolve("logs/events.json").toString());
@@ -163,8 +160,8 @@ class NetworkBackupTest {
     void theBackupOfAnEarlierReleaseIsDatedByItsLog() throws IOException {
         Instant written = Instant.parse("2026-12-24T18:00:00Z");
         for (String file : files(home.resolve("ctrl1-data"))) {
-Files.setLastModifiedTime(home.resolve("ctrl1-data").resolve(file), FileTime.from(written));
-}
+            Files.setLastModifiedTime(home.resolve("ctrl1-data").resolve(file), FileTime.from(written));
+        }
         Files.writeString(home.resolve("ctrl1-data/network"), "node=ctrl1\nbackup=true\n");
 
         assertThat(NetworkMarker.timeOfBackup(home.resolve("ctrl1-data"))).contains(written);
@@ -175,7 +172,9 @@ Files.setLastModifiedTime(home.resolve("ctrl1-data").resolve(file), FileTime.fro
         new NetworkBackup(config).writeTo(archive, recipients);
 
         Path unpacked = NetworkRestore.withData(archive, keys, data -> {
-            assertThat(files(data.getParent())).contains(SEGMENT).allMatch(file -> file.matches("ctrl1-data/(raft/.*|network)"));
+            assertThat(files(data.getParent()))
+                    .contains(SEGMENT)
+                    .allMatch(file -> file.matches("ctrl1-data/(raft/.*|network)"));
             return data.getParent();
         });
 
@@ -189,7 +188,8 @@ Files.setLastModifiedTime(home.resolve("ctrl1-data").resolve(file), FileTime.fro
         bytes[bytes.length - 1] ^= 1;
         Files.write(archive, bytes);
 
-        assertThatThrownBy(() -> NetworkRestore.restore(archive, keys, target, NetworkRestore.Former.NONE)).hasMessageContaining("was changed");
+        assertThatThrownBy(() -> NetworkRestore.restore(archive, keys, target, NetworkRestore.Former.NONE))
+                .hasMessageContaining("was changed");
 
         assertThat(target).isEmptyDirectory();
     }
@@ -247,8 +247,11 @@ Files.setLastModifiedTime(home.resolve("ctrl1-data").resolve(file), FileTime.fro
 
     @Test
     void anArchiveThatStaysWithTheDataKeepsARootKeyThatTheControllerNeeds() throws IOException {
-        Files.writeString(config, Files.readString(config).replace("intermediate-ca/certs/intermediate-ca", "root-ca/certs/root-ca")
-                .replace("intermediate-ca/keys/intermediate-ca", "root-ca/keys/root-ca"));
+        Files.writeString(
+                config,
+                Files.readString(config)
+                        .replace("intermediate-ca/certs/intermediate-ca", "root-ca/certs/root-ca")
+                        .replace("intermediate-ca/keys/intermediate-ca", "root-ca/keys/root-ca"));
         NetworkBackup backup = new NetworkBackup(config);
 
         backup.keepNeededKeys();
@@ -276,7 +279,12 @@ Files.setLastModifiedTime(home.resolve("ctrl1-data").resolve(file), FileTime.fro
 
         try (StoreView view = StoreView.of(home.resolve("ctrl1-data"))) {
             Files.delete(home.resolve(SEGMENT));
-            view.files().stream().filter(file -> file.path().endsWith("large")).findFirst().orElseThrow().content().writeTo(copy);
+            view.files().stream()
+                    .filter(file -> file.path().endsWith("large"))
+                    .findFirst()
+                    .orElseThrow()
+                    .content()
+                    .writeTo(copy);
         }
 
         assertThat(copy.toByteArray()).isEqualTo(segment);

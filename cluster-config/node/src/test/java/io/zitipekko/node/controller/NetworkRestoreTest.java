@@ -37,7 +37,11 @@ class NetworkRestoreTest {
         Path target = folder.resolve("target");
 
         Path restored = NetworkRestore.restore(
-                archive(config.replace("%s", "pki/a.pem"), "pki/a.pem"), PrivateKeys.NONE, target, NetworkRestore.Former.NONE).controllerFile();
+                        archive(config.replace("%s", "pki/a.pem"), "pki/a.pem"),
+                        PrivateKeys.NONE,
+                        target,
+                        NetworkRestore.Former.NONE)
+                .controllerFile();
 
         assertThat(Files.readString(restored))
                 .isEqualTo(config.replace("%s", "\"" + target.resolve("pki/a.pem") + "\""));
@@ -50,7 +54,8 @@ class NetworkRestoreTest {
                 "../../../outside", "pki/../../x", folder.resolve("outside").toString(), "..\\x")) {
             Path archive = archive("v: 3", name);
 
-            assertThatThrownBy(() -> NetworkRestore.restore(archive, PrivateKeys.NONE, target, NetworkRestore.Former.NONE))
+            assertThatThrownBy(
+                            () -> NetworkRestore.restore(archive, PrivateKeys.NONE, target, NetworkRestore.Former.NONE))
                     .hasMessageContaining("leads outside");
 
             assertThat(target).isEmptyDirectory();
@@ -63,7 +68,8 @@ class NetworkRestoreTest {
         Path archive = archive("v: 3", "data/network");
         Files.write(archive, Arrays.copyOf(Files.readAllBytes(archive), 100));
 
-        assertThatThrownBy(() -> NetworkRestore.restore(archive, PrivateKeys.NONE, folder.resolve("target"), NetworkRestore.Former.NONE))
+        assertThatThrownBy(() -> NetworkRestore.restore(
+                        archive, PrivateKeys.NONE, folder.resolve("target"), NetworkRestore.Former.NONE))
                 .hasMessageContaining("not an intact archive");
     }
 }

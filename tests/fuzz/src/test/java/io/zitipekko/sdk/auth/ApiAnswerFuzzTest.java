@@ -49,7 +49,7 @@ class ApiAnswerFuzzTest {
                     });
             TokenClaims.of(answer.body()).ifPresent(TokenClaims::audiences);
             assertThat(ApiAnswers.edgeRouters(list)).hasSize(list.size());
-            list.forEach(ApiAnswers::service);
+            list.forEach(json -> ApiAnswers.service(json, false));
             assertThat(ApiAnswers.refusal("GET", URI.create("https://ctrl.test/"), answer))
                     .hasMessageContaining("400");
             assertThat(Refusals.of("dial", Message.of(EdgeContentType.STATE_CLOSED, structured, bytes)))

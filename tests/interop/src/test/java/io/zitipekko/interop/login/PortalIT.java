@@ -758,10 +758,12 @@ final class PortalIT {
     @Test
     void withoutAFreshLoginThePersonIsToldToAskAndAnAdministratorApprovesInTheDashboard() {
         Person vera = person("vera");
-        commit(new Change.Put<>(People.TYPE, People.loggedOut(vera, Instant.now().minusSeconds(5)), vera));
+        commit(new Change.Put<>(
+                People.TYPE, People.loggedOut(vera, Instant.now().minusSeconds(5)), vera));
         logIn(portal, "vera", "nobody");
-        assertThat(browser.sees("needs an administrator’s approval", "end your sessions")).doesNotContain("sso approve");
-    
+        assertThat(browser.sees("needs an administrator’s approval", "end your sessions"))
+                .doesNotContain("sso approve");
+
         logIn(dashboard, "chief", "admins");
         browser.sees("Log out");
         browser.open(dashboard + "#/person?name=vera");
@@ -770,11 +772,11 @@ final class PortalIT {
         browser.sees("First end their sessions", "ziti-pekko sso approve person:vera");
         browser.click("button.primary");
         browser.sees("They can log in again");
-    
+
         logIn(portal, "vera", "nobody");
         browser.sees("Log out");
     }
-    
+
     @Test
     void aBusyControllerIsAskedAgain() {
         browser.open(portal);

@@ -1,8 +1,5 @@
 package io.zitipekko.interop.login;
 
-import io.zitipekko.actors.model.type.Restores;
-
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,7 +8,7 @@ import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.AuthPolicy;
 import io.zitipekko.actors.model.type.AuthPolicies;
-import io.zitipekko.actors.model.type.HistoryLosses;
+import io.zitipekko.actors.model.type.Restores;
 import io.zitipekko.bodies.BackupsBody;
 import io.zitipekko.provider.FakeProvider;
 import io.zitipekko.provider.SelfHosted;
@@ -181,8 +178,8 @@ final class SettingsPageIT extends AdministratorsBrowser {
 
     @Test
     @Order(5)
-    void theSettingsShowTheBackupsAndWhatIsClosed() {
-        open("settings", "its config file turns them off", "An administrator can log in with a password", "Strict mode is off");
+    void theSettingsShowTheBackups() {
+        open("settings", "its config file turns them off");
 
         Instant now = Instant.now();
         network.controller()
@@ -197,7 +194,8 @@ final class SettingsPageIT extends AdministratorsBrowser {
         checks();
 
         Model model = network.controller().context().model();
-        Change restore = Restores.note("ctrl1", now.minusSeconds(3600), List.of("<b>db</b> was deleted"), model.view(), now);
+        Change restore =
+                Restores.note("ctrl1", now.minusSeconds(3600), List.of("<b>db</b> was deleted"), model.view(), now);
         model.propose(new Proposal(List.of(restore), Proposal.Author.CONTROLLER))
                 .toCompletableFuture()
                 .join();

@@ -119,7 +119,10 @@ final class SsoIT {
             String device = LineCommands.run(shell, "list identities --all")
                     .replaceFirst("(?s).* (bob@example.com-\\S+).*", "$1");
             assertThat(LineCommands.run(shell, "revoke " + device))
-                    .contains("sso approve person:bob@example.com", "this is not enough", "revoke --undo person:bob@example.com");
+                    .contains(
+                            "sso approve person:bob@example.com",
+                            "this is not enough",
+                            "revoke --undo person:bob@example.com");
             for (String asked : List.of("status", "connect db.ziti 5432", "explain db")) {
                 await().pollInSameThread()
                         .untilAsserted(() -> assertThat(
@@ -129,7 +132,8 @@ final class SsoIT {
             }
 
             String login = "login localhost:8443 --yes --browser";
-            assertThat(LineCommands.attempt(shell, "up " + url + " --enroll-only --home " + folder.resolve("thief")).output())
+            assertThat(LineCommands.attempt(shell, "up " + url + " --enroll-only --home " + folder.resolve("thief"))
+                            .output())
                     .contains("needs an administrator's approval", "sso approve bob@example.com");
             LineCommands.run(shell, "sso approve bob");
             aRefusedAccountCanBeChanged(shell, login);
@@ -146,20 +150,21 @@ final class SsoIT {
 
     /** Without trusted routers, the approver is warned before the result is printed, and before Bob has an app. */
     private void anApproverIsWarnedBeforehand(Running shell, String bob) {
-        String warning = "A grant of books disables its verification if its holder adds";
+        String warning = "No trusted router leads to books";
         LineCommands.run(shell, "expose books --requesters group:engineering --max-duration 2h");
         String id = LineCommands.run(shell, "request books --for 1h --reason audit -j" + bob)
                 .replaceFirst("(?s).*?\"id\" *: \"([^\"]+).*", "$1");
 
-        assertThat(LineCommands.run(shell, "requests")).contains("pending").doesNotContain("verification");
-        LineCommands.run(shell, "trusted-routers off");
-        LineCommands.run(shell, "sso update company --app-grants");
+        assertThat(LineCommands.run(shell, "requests")).contains("pending").doesNotContain(warning);
+        LineCommands.run(shell, "edge create edge-router planned");
+        LineCommands.run(shell, "expose books --via planned");
         assertThat(LineCommands.run(shell, "requests")).contains(warning);
         assertThat(LineCommands.run(shell, "api GET /dashboard/data/preview?action=approve&request=" + id))
                 .contains(warning);
         assertThat(LineCommands.run(shell, "approve " + id)).containsSubsequence(warning, "Approved");
         assertThat(LineCommands.run(shell, "grant bob books --extend 1h")).containsSubsequence(warning, "Granted");
         LineCommands.run(shell, "grant bob books --end");
+        LineCommands.run(shell, "expose books --via router1");
     }
 
     private void aRefusedAccountCanBeChanged(Running shell, String command) throws IOException {

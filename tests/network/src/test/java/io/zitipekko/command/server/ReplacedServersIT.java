@@ -102,7 +102,8 @@ final class ReplacedServersIT {
         servers.remove(2).close();
         await().atMost(PATIENCE).until(() -> run(3, "ops cluster list").contains("unreachable"));
         await().atMost(PATIENCE)
-                .until(() -> cli(3).refusal("ops", "cluster", "remove", id(4), "--yes").contains("would have no quorum"));
+                .until(() -> cli(3).refusal("ops", "cluster", "remove", id(4), "--yes")
+                        .contains("would have no quorum"));
         assertThat(replace(2, traffic)).contains("loses the connections and logins");
         assertThat(replace(3, traffic)).isEmpty();
 
@@ -151,7 +152,8 @@ final class ReplacedServersIT {
         int next = number + 1;
         boolean dead = !servers.containsKey(number);
         if (dead) {
-            assertThat(cli(next).refusal("ops", "cluster", "remove", id(number))).contains("loses the connections", "nothing changed", "--yes");
+            assertThat(cli(next).refusal("ops", "cluster", "remove", id(number)))
+                    .contains("loses the connections", "nothing changed", "--yes");
         }
         Commands.Result removal = dead
                 ? cli(next).attempt("ops", "cluster", "remove", id(number), "--yes")

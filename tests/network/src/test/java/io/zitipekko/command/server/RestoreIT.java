@@ -1,41 +1,39 @@
 package io.zitipekko.command.server;
 
-import io.zitipekko.overlay.OverlayCircuit;
-
-
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import org.junit.jupiter.api.BeforeEach;
-import io.zitipekko.overlay.Commands;
-import java.time.Duration;
-import java.nio.file.Files;
-import io.zitipekko.transport.address.FreePorts;
-import java.io.IOException;
-import java.util.List;
-import io.zitipekko.overlay.MiniOverlay;
-import java.nio.file.Path;
-import io.zitipekko.transport.identity.pem.Pem;
-import io.zitipekko.actors.model.type.Restores;
-import io.zitipekko.transport.tls.SslContexts;
-import io.zitipekko.node.controller.StoreCopy;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import io.zitipekko.transport.identity.TrustAnchors;
-import io.zitipekko.sdk.ZitiContext;
-import io.zitipekko.sdk.ZitiOptions;
-
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.zitipekko.actors.model.type.Restores;
+import io.zitipekko.node.controller.StoreCopy;
+import io.zitipekko.overlay.Commands;
+import io.zitipekko.overlay.MiniOverlay;
+import io.zitipekko.overlay.OverlayCircuit;
+import io.zitipekko.sdk.ZitiContext;
+import io.zitipekko.sdk.ZitiOptions;
+import io.zitipekko.transport.address.FreePorts;
+import io.zitipekko.transport.identity.TrustAnchors;
+import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.tls.SslContexts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A server is restored as the handbook says, with and without its former home. */
 @Tag("slow")
@@ -56,7 +54,8 @@ class RestoreIT {
     void startNetwork() {
         cli = new Commands(folder);
         home = folder.resolve("net");
-        server = cli.server(home, "--address", "localhost:" + port, "--router-port", Integer.toString(port + 1)).serving();
+        server = cli.server(home, "--address", "localhost:" + port, "--router-port", Integer.toString(port + 1))
+                .serving();
         run("expose db --on router1 --to 127.0.0.1:" + port + " --allow #staff");
     }
 
@@ -85,9 +84,14 @@ class RestoreIT {
     }
 
     private ZitiContext logIn(String name) {
-        ZitiContext client = MiniOverlay.await(ZitiContext.connect(system, folder.resolve(name + ".json"), ZitiOptions.DEFAULTS));
-        clients.add(client);
-        return client;
+        try {
+            ZitiContext client = MiniOverlay.await(
+                    ZitiContext.connect(system, folder.resolve(name + ".json"), ZitiOptions.DEFAULTS));
+            clients.add(client);
+            return client;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void dial(ZitiContext client) {
@@ -121,7 +125,9 @@ class RestoreIT {
         StoreCopy.delete(home.resolve("router"));
         server = cli.server(home).serving();
 
-        assertThat(restore("")).containsPattern("changed +identities .* stolen +disabledAt").doesNotContain("confirm");
+        assertThat(restore(""))
+                .containsPattern("changed +identities .* stolen +disabledAt")
+                .doesNotContain("confirm");
 
         awaitDial(logIn("loyal"));
         awaitDial(logIn("late"));
@@ -129,7 +135,12 @@ class RestoreIT {
         assertThat(MiniOverlay.await(logIn("loyal").service("wiki"))).isEmpty();
         assertThat(MiniOverlay.await(logIn("late").service("wiki"))).isPresent();
         assertThat(MiniOverlay.await(logIn("moved").service("db"))).isEmpty();
-        assertThat(cli.refusal("enroll", folder.resolve("late.jwt").toString(), "-o", folder.resolve("again.json").toString())).contains("INVALID_ENROLLMENT_TOKEN");
+        assertThat(cli.refusal(
+                        "enroll",
+                        folder.resolve("late.jwt").toString(),
+                        "-o",
+                        folder.resolve("again.json").toString()))
+                .contains("INVALID_ENROLLMENT_TOKEN");
         assertThat(home.resolve("ctrl1-data/former")).doesNotExist();
     }
 
@@ -147,7 +158,8 @@ class RestoreIT {
         ZitiContext laptop = logIn("laptop");
         awaitDial(laptop);
 
-        assertThat(restore("--without-former --revoke fired")).contains("ops confirm-restore", "are: Default Admin, boss, ctrl1-admin.");
+        assertThat(restore("--without-former --revoke fired"))
+                .contains("ops confirm-restore", "are: Default Admin, boss, ctrl1-admin.");
         server.close();
         server = cli.server(home).serving();
 
@@ -157,11 +169,23 @@ class RestoreIT {
         ZitiContext boss = logIn("boss");
         assertThatThrownBy(() -> dial(boss), "an administrator gets no service");
         Commands clerk = new Commands(folder.resolve("clerk"));
-        assertThat(clerk.refusal("login", "localhost:" + port, "--yes", "-u", "clerk", "-p", "a-password-of-some-length")).contains(Restores.WAITING);
-        assertThat(clerk.refusal("login", "localhost:" + port, "--yes", "-u", "clerk", "-p", "a-wrong-password")).doesNotContain(Restores.WAITING);
-        assertThat(cli.refusal("enroll", folder.resolve("unused.jwt").toString(), "-o", folder.resolve("unused.json").toString())).contains(Restores.WAITING);
+        assertThat(clerk.refusal(
+                        "login", "localhost:" + port, "--yes", "-u", "clerk", "-p", "a-password-of-some-length"))
+                .contains(Restores.WAITING);
+        assertThat(clerk.refusal("login", "localhost:" + port, "--yes", "-u", "clerk", "-p", "a-wrong-password"))
+                .doesNotContain(Restores.WAITING);
+        assertThat(cli.refusal(
+                        "enroll",
+                        folder.resolve("unused.jwt").toString(),
+                        "-o",
+                        folder.resolve("unused.json").toString()))
+                .contains(Restores.WAITING);
         join("invited-meanwhile", "--role staff");
-        for (String request : List.of("GET /scim/v2/Users", "POST /portal/data/session", "POST /accounts/setup", "POST /edge/client/v1/enroll/job")) {
+        for (String request : List.of(
+                "GET /scim/v2/Users",
+                "POST /portal/data/session",
+                "POST /accounts/setup",
+                "POST /edge/client/v1/enroll/job")) {
             assertThat(statusOf(request)).as(request).isEqualTo(503);
         }
         assertThat(cli.failure("status").out()).containsPattern("PROBLEM +restore .* ops confirm-restore");
@@ -194,7 +218,8 @@ class RestoreIT {
     private int statusOf(String request) throws Exception {
         String[] parts = request.split(" ", -1);
         try (HttpClient http = HttpClient.newBuilder()
-                .sslContext(SslContexts.anonymousClient(TrustAnchors.of(Pem.certificates(cli.login().caPem()))))
+                .sslContext(SslContexts.anonymousClient(
+                        TrustAnchors.of(Pem.certificates(cli.login().caPem()))))
                 .build()) {
             return http.send(
                             HttpRequest.newBuilder(URI.create("https://localhost:" + port + parts[1]))

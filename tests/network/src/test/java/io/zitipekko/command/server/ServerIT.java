@@ -542,7 +542,7 @@ class ServerIT {
         String token = invite("web1");
         int port = FreePorts.neighbors(1);
         String expose = "expose web --on web1 --to " + port + " --allow #web";
-        assertThat(run(expose.split(" "))).contains("must be verified").doesNotContain("is disabled by");
+        assertThat(run(expose.split(" "))).contains("must be verified").doesNotContain("is disabled for");
         String wendy = up("wendy", invite("wendy --role web")).toString();
         up("robot", invite("robots --uses 1 --role web"));
         ServerSocket listening = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
@@ -553,7 +553,7 @@ class ServerIT {
 
             assertThat(explain()).contains("accepted a trial connection", "verification required (auto)");
             assertThat(run("ping", "web", "-i", wendy)).contains("verified, post-quantum");
-            assertThat(status()).doesNotContain("is disabled by");
+            assertThat(status()).doesNotContain("is disabled for");
             assertThat(needsNoProof(wendy, "Bind")).isFalse();
 
             Path dave = Files.writeString(folder.resolve("dave.jwt"), invite("dave"));
@@ -562,27 +562,19 @@ class ServerIT {
             String lifts = "! dave may dial web without proof";
 
             assertThat(run("plan", file.toString())).doesNotContain(lifts);
-            run("trusted-routers", "off");
-            assertThat(run("plan", file.toString())).contains(lifts);
             run("apply", file.toString());
-            assertThat(run("expose", "web", "--port", "80")).contains(lifts).doesNotContain("must be verified");
-            assertThat(status()).contains("verification of 'web' is disabled by 'dave':");
-            assertThat(explain()).contains("only the host must prove itself; no proof from 'dave'");
-            assertThat(needsNoProof(wendy, "Bind")).isFalse();
+            assertThat(status()).doesNotContain("is disabled for");
 
             assertThat(run("expose", "--verified", "web")).contains("verified: (not set) -> true");
             assertThat(run("expose", "web", "--no-verified")).contains("verified: true -> false");
-            assertThat(status())
-                    .contains("unverified connections are accepted by")
-                    .doesNotContain("is disabled by");
-            assertThat(run("expose", "web", "--verified", "auto")).contains(lifts);
+            assertThat(status()).contains("unverified connections are accepted by");
+            assertThat(run("expose", "web", "--verified", "auto")).contains("must be verified");
             assertThat(cli.refusal("expose", "web", "--verified=maybe")).contains("one of auto, true, false");
-            assertThat(run("expose", "web", "--on", "web1,router1,dave"))
-                    .contains("! dave may host web without proof", "See 'Verified connections' in the manual");
+            assertThat(needsNoProof(wendy, "Bind")).isFalse();
+            assertThat(run("expose", "web", "--on", "web1,router1,dave")).doesNotContain("without proof");
             assertThat(needsNoProof(wendy, "Bind")).isTrue();
         } finally {
             host.close();
-            run("trusted-routers", "on");
             run("unexpose", "web");
         }
     }
@@ -631,7 +623,7 @@ class ServerIT {
             assertThat(list("edge-routers", "name=\"office\"").findValue("supportedProtocols"))
                     .isEmpty();
             assertThat(run("expose", "lan", "--on", "office", "--to", "1", "--dry-run"))
-                    .doesNotContain("is disabled by");
+                    .doesNotContain("is disabled for");
 
             int port = lan.socket().getLocalPort();
             run("expose", "nas", "--on", "office", "--to", "127.0.0.1:" + port, "--allow", "router1");
@@ -752,8 +744,11 @@ class ServerIT {
                         .map(folder.toRealPath()::resolve)
                         .toList());
         up("after the restore", invite("carol"));
-        assertThat(folder.resolve("whole/pki/root-ca/keys")).as("of the unencrypted archive").doesNotExist();
-assertThat(mode(folder.resolve("whole/pki/intermediate-ca/keys/intermediate-ca.key"))).isEqualTo("rw-------");
+        assertThat(folder.resolve("whole/pki/root-ca/keys"))
+                .as("of the unencrypted archive")
+                .doesNotExist();
+        assertThat(mode(folder.resolve("whole/pki/intermediate-ca/keys/intermediate-ca.key")))
+                .isEqualTo("rw-------");
         assertThat(cli.refusal("controller", "restore", archive.toString(), home.toString()))
                 .contains("is not empty");
         assertThat(run("controller", "compare", archive.toString(), encrypted, key)

@@ -7,10 +7,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.zitipekko.overlay.Commands;
 import io.zitipekko.overlay.MiniOverlay;
-import io.zitipekko.provider.FakeProvider;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiOptions;
 import io.zitipekko.sdk.auth.EdgeRouterDetail;
+import io.zitipekko.sdk.auth.ServiceDetail;
 import io.zitipekko.transport.address.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -102,9 +102,9 @@ final class TrustedRoutersIT {
 
         assertThat(exposed + cli.run("grant", "person:alice", "prod", "--for", "1h", "--reason", "incident"))
                 .doesNotContain("without proof", "disables", "will not work", "trusted");
-        assertThat(cli.attempt("status").out()).doesNotContain("is disabled by", "trusted-routers");
+        assertThat(cli.attempt("status").out()).doesNotContain("is disabled for", "trusted-routers");
         assertThat(cli.run("trusted-routers"))
-                .contains("are on", "router1, in the process of controller ctrl1")
+                .contains("router1, in the process of controller ctrl1")
                 .doesNotContain("branch");
         assertThat(routersFor("db")).containsExactly("router1");
         assertThat(routersFor("prod")).containsExactly("router1");
@@ -116,20 +116,20 @@ final class TrustedRoutersIT {
     }
 
     @Test
-    void reportsNameAMissingTrustedRouterAndTheirAdviceWorks() {
+    void anAppWithoutATrustedRouterIsServedAndReportedUntilOneIsNamed() {
         String exposed = cli.attempt(
                         "expose", "stock", "--on", "db1", "--to", "10", "--allow", "person:alice", "--via", "branch")
                 .toString();
         try {
-            assertThat(exposed).contains("OpenZiti's tunnelers cannot reach 'stock'");
-            assertThat(cli.attempt("explain", phoneName, "stock").out())
-                    .contains("needs trusted routers", "trusted-routers --add branch");
-            assertThat(cli.attempt("status").out()).contains("apps cannot reach 'stock'");
+            assertThat(exposed).contains("may dial stock without proof", "trusted-routers --add");
+            assertThat(routersFor("stock")).containsExactly("branch");
+            assertThat(cli.attempt("status").out()).contains("verification of 'stock' is disabled for '" + phoneName);
 
             assertThat(cli.run("trusted-routers", "--add", "branch")).contains("branch");
 
-            assertThat(cli.attempt("explain", phoneName, "stock").out()).doesNotContain("needs trusted routers");
-            assertThat(cli.attempt("status").out()).doesNotContain("apps cannot reach");
+            assertThat(cli.attempt("status").out()).doesNotContain("is disabled for");
+            await().untilAsserted(() -> assertThat(cli.run("history", "--kind", "change"))
+                    .contains("verification of clients is required again"));
         } finally {
             cli.run("trusted-routers", "--remove", "branch");
             cli.run("unexpose", "stock");
@@ -152,47 +152,44 @@ final class TrustedRoutersIT {
     }
 
     @Test
-    void turningThemOnNamesAProviderThatStillForbidsApps() {
-        try (FakeProvider provider = new FakeProvider()) {
-            cli.run(
-                    "sso",
-                    "add",
-                    "company",
-                    "--issuer",
-                    provider.issuer("company"),
-                    "--client-id",
-                    "ziti",
-                    "--anyone",
-                    "--no-trial",
-                    "--no-apps");
-            assertThat(cli.run("trusted-routers", "on")).contains("sso update company --apps");
+    void aServiceThatExposeHasNotMadeIsProtectedToo() {
+        cli.run("edge", "create", "service", "manual");
+        cli.run(
+                "edge",
+                "create",
+                "service-policy",
+                "manual",
+                "Dial",
+                "--service-roles",
+                "@manual",
+                "--identity-roles",
+                "#all");
 
-            cli.run("sso", "update", "company", "--apps");
-
-            assertThat(cli.run("trusted-routers", "on")).doesNotContain("--apps");
-        } finally {
-            cli.run("sso", "remove", "company");
-        }
+        assertThat(routersFor("manual")).containsExactly("router1");
     }
 
+    /** A router could hide that the service has come to require a proof. */
     @Test
-    void withThemOffAnAppDisablesVerificationAndStatusSaysWhatToTurnOn() {
-        cli.run("expose", "wiki", "--on", "db1", "--to", "11", "--allow", "person:alice");
-        JsonNode before = MiniOverlay.await(phone.get("current-api-session/service-updates"));
-        assertThat(cli.run("trusted-routers", "off")).startsWith("Trusted routers are off.");
-        try {
-            assertThat(MiniOverlay.await(phone.get("current-api-session/service-updates")))
-                    .isNotEqualTo(before);
-            assertThat(cli.attempt("status").out()).contains("is disabled by", "'trusted-routers on'");
-            assertThat(routersFor("wiki")).contains("branch");
-        } finally {
-            cli.run("trusted-routers", "on");
-        }
-        await().untilAsserted(() -> assertThat(cli.run("history", "--kind", "change"))
-                .contains(
-                        "turned trusted routers off",
-                        "turned trusted routers on",
-                        "verification of clients is required again"));
+    void aClientAsksAboutAHostWithoutProofEvenWhileTheServiceNeedsNone() {
+        cli.run("expose", "wiki", "--on", "db1", "--to", "11", "--allow", "person:alice", "--no-verified");
+        ServiceDetail known = MiniOverlay.await(phone.service("wiki")).orElseThrow();
+        assertThat(known.autoVerified()).isTrue();
+        assertThat(takesHostWithoutProof(known)).isTrue();
+
+        cli.attempt("expose", "wiki", "--verified");
+
+        assertThat(takesHostWithoutProof(known)).isFalse();
+    }
+
+    private static boolean takesHostWithoutProof(ServiceDetail service) {
+        return MiniOverlay.await(phone.post(
+                        "services/" + service.id() + "/verify-peer",
+                        JsonNodeFactory.instance
+                                .objectNode()
+                                .put("type", "Bind")
+                                .put("unproved", true)))
+                .path("allowed")
+                .asBoolean();
     }
 
     @Test
@@ -203,7 +200,7 @@ final class TrustedRoutersIT {
                 .contains("router 'router1'", "in the process of controller 'ctrl1'")
                 .doesNotContain("HTTP");
         assertThat(cli.refusal("trusted-routers", "--add", "planned")).contains("has not enrolled");
-        assertThat(cli.refusal("trusted-routers", "branch")).contains("expected: on or off", "--add");
+        assertThat(cli.attempt("trusted-routers", "off").code()).isEqualTo(2);
     }
 
     @Test
@@ -224,7 +221,6 @@ final class TrustedRoutersIT {
         assertThat(operator.run("trusted-routers")).contains("router1");
         assertThat(operator.attempt("trusted-routers", "--add", "branch").code())
                 .isEqualTo(1);
-        assertThat(operator.attempt("trusted-routers", "off").code()).isEqualTo(1);
-        assertThat(cli.run("trusted-routers")).contains("are on").doesNotContain("branch");
+        assertThat(cli.run("trusted-routers")).doesNotContain("branch");
     }
 }

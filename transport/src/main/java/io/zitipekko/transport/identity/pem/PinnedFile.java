@@ -42,7 +42,7 @@ public final class PinnedFile {
         String pin = ":" + Files.getAttribute(file, "unix:ino") + " " + POSITION + " " + POSITION;
         try (Stream<String> locks = Files.lines(LOCKS)) {
             if (locks.anyMatch(lock -> lock.endsWith(pin))) {
-                throw new IOException(file + " cannot be replaced while 'ziti-pekko exec' hides it from a command");
+                throw new IOException(file + " cannot be replaced while 'exec' hides it from a command");
             }
         }
     }

@@ -51,6 +51,11 @@ public interface ControllerCluster {
     /** All members of the log, this one included, in the order of their ids. */
     List<ClusterMember> members();
 
+    /** Whether a member of 0.7.0 is running now. */
+    default boolean hasFormerMember() {
+        return false;
+    }
+
     /** The version and group of this controller's newest connection to another. Unknown if it is out of reach. */
     default NegotiatedTls tlsWith(String nodeId) {
         return NegotiatedTls.UNKNOWN;

@@ -30,6 +30,11 @@ public final class MemberReleases {
         told.put(nodeId, release);
     }
 
+    /** Whether the member's latest beat was one of 0.7.0 or before. */
+    public boolean isFormer(String nodeId) {
+        return "".equals(told.get(nodeId));
+    }
+
     /** Why a member that has sent a beat is too old, as the rest of a sentence about it. */
     public Optional<String> refusal(String nodeId) {
         return Optional.ofNullable(told.get(nodeId))

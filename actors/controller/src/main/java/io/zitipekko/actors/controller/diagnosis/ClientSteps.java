@@ -3,12 +3,10 @@ package io.zitipekko.actors.controller.diagnosis;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Identity;
-import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.policy.UnprovenDevices;
-import io.zitipekko.actors.model.policy.Vouching;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.transport.control.EdgeTls;
 import java.time.Duration;
@@ -50,34 +48,22 @@ record ClientSteps(ModelView view, FabricDirectory fabric, Question question, Se
     /** An identity that asks about itself has dialed with a proof, and has seen the result. */
     private Optional<Step> verification() {
         Identity identity = question.identity();
-        AutoVerification rule = new AutoVerification(view);
-        // The steps of the routers and the path tell what a vouched dial lacks.
-        if (question.ownSession().isPresent()
-                || Vouching.covers(view, identity.id(), service)
-                || new UnprovenDevices(view).of(identity.id(), service).isEmpty()
-                || !rule.demandsProof(service, PolicyType.DIAL, "")) {
-            return Optional.empty();
-        }
         // Our SDK proves itself even without the mark, and only a login tells which program has the key.
         boolean known = identity.sdkInfo().containsKey("type")
-                || rule.cause(identity.id()).equals(Optional.of(AutoVerification.Cause.SELF_ENROLLED));
-        if (!known && !AutoVerification.isOn(view, service)) {
-            // The step of the target has said that only the identity itself can try such a service.
+                || new AutoVerification(view)
+                        .cause(identity.id())
+                        .equals(Optional.of(AutoVerification.Cause.SELF_ENROLLED));
+        if (!known
+                || question.ownSession().isPresent()
+                || new UnprovenDevices(view).of(identity.id(), service).isEmpty()) {
             return Optional.empty();
         }
-        String demand = Names.quoted(service.name()) + " accepts only verified connections, and "
-                + Names.quoted(view, identity);
-        Step step = known
-                ? Step.Kind.VERIFICATION.failed(demand + " cannot prove itself")
-                : Step.Kind.VERIFICATION.unknown(demand + " has not enrolled with 'up'");
-        String advice =
-                "OpenZiti's tunnelers and SDKs cannot make such a connection. Use a device that has joined with 'up'";
         return Optional.of(
-                AutoVerification.isOn(view, service)
-                        ? step.fix(
-                                advice + ", or let the controllers vouch for them:",
-                                Fixes.line("trusted-routers", "on"))
-                        : step.fix(advice + "."));
+                Step.Kind.VERIFICATION
+                        .failed(Names.quoted(service.name()) + " accepts only verified connections, and "
+                                + Names.quoted(view, identity) + " cannot prove itself")
+                        .fix(
+                                "OpenZiti's tunnelers and SDKs cannot make such a connection. Use a device that has joined with 'up'."));
     }
 
     private Optional<Step> address() {

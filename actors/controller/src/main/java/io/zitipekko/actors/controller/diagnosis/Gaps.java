@@ -29,10 +29,8 @@ public final class Gaps {
         SKIPPED("the work of correcting the provider's data"),
         UNBOUND("device codes, and OpenZiti's tunnelers that join by URL"),
         LEAVERS("the setup of SCIM, or a login each day"),
-        VERIFICATION("OpenZiti's SDKs and tunnelers cannot use these services"),
-        APPS("OpenZiti's SDKs and tunnelers reach exposed services only through trusted routers"),
-        UNVERIFIED(
-                "OpenZiti's SDKs and tunnelers need trusted routers for these services, or they disable verification again"),
+        VERIFICATION("guarding those routers as you guard a controller"),
+        UNVERIFIED("OpenZiti's SDKs and tunnelers then use only trusted routers for these services, if they have one"),
         ROOT("keeping one file elsewhere, and fetching it for a rotation"),
         TARGETS("each new target needs the host's owner"),
         EXPIRED("a machine that was away for longer than its certificate lasts must re-enroll"),
@@ -60,8 +58,7 @@ public final class Gaps {
     static GapsBody of(ModelView view, List<Gap> ofMachines, Instant now) {
         List<Gap> open = new ArrayList<>(ofMachines);
         exclusions(view).ifPresent(open::add);
-        open.addAll(VerificationGaps.lifted(view));
-        VerificationGaps.apps(view).ifPresent(open::add);
+        VerificationGaps.lifted(view).ifPresent(open::add);
         VerificationGaps.optional(view).ifPresent(open::add);
         PeopleGaps.of(view, now).forEach(open::add);
         LoginGaps.of(view).forEach(open::add);

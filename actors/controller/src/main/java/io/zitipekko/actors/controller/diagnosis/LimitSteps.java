@@ -204,7 +204,7 @@ record LimitSteps(
         Identity client = question.identity();
         Optional<String> refusal = DirectVerdict.refusal(view, service, !PolicySteps.isRouter(client), host)
                 .or(() -> Optional.of("the client cannot prove itself, and only verified ends take direct paths")
-                        .filter(_ -> Vouching.confines(view, client.id(), service)));
+                        .filter(_ -> Vouching.givesNoProof(view, client.id())));
         // The identity itself learns this from its own tunneler.
         if (refusal.isPresent() || question.ownSession().isPresent()) {
             return CompletableFuture.completedStage(ServiceProtection.path(refusal));

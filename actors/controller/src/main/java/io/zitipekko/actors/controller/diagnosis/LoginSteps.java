@@ -1,8 +1,5 @@
 package io.zitipekko.actors.controller.diagnosis;
 
-import io.zitipekko.actors.model.type.Restores;
-
-
 import static io.zitipekko.actors.controller.diagnosis.Names.quoted;
 import static io.zitipekko.actors.controller.diagnosis.Step.Kind.ENROLLMENT;
 import static io.zitipekko.actors.controller.diagnosis.Step.Kind.LOGIN;
@@ -31,6 +28,7 @@ import io.zitipekko.actors.model.type.Cas;
 import io.zitipekko.actors.model.type.Enrollments;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Restores;
 import io.zitipekko.actors.model.type.StrictModes;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
 import io.zitipekko.actors.model.type.people.DefaultPassword;
@@ -172,7 +170,8 @@ record LoginSteps(ModelView view, Identity identity, boolean connected, Instant 
                         .fix(
                                 "Let its owner join with 'up URL', or allow OpenZiti's tunnelers with 'sso update NAME --apps'.");
             case RESTORE_UNCONFIRMED ->
-                LOGIN.failed(Restores.WAITING).fix("End again what has ended since the backup, and confirm:", "ops confirm-restore");
+                LOGIN.failed(Restores.WAITING)
+                        .fix("End again what has ended since the backup, and confirm:", "ops confirm-restore");
             case SSO_LOGIN_EXPIRED ->
                 LOGIN.failed("the SSO login of " + name() + " expired at "
                                 + LoginPeriods.end(view, identity.id()).orElseThrow())

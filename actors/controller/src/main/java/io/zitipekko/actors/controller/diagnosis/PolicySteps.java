@@ -164,15 +164,6 @@ record PolicySteps(ModelView view, FabricDirectory fabric, Service service, Opti
         if (away.isPresent()) {
             return fixes().revive(kind, "no router is online for " + both, away.get());
         }
-        List<EdgeRouter> byPolicy = among(identity, view.policies().routers(identity.id(), service.id(), type));
-        if (allowed.isEmpty() && !byPolicy.isEmpty()) {
-            return TrustSteps.untrusted(
-                    kind,
-                    view,
-                    identity,
-                    "it and " + quoted(service.name()) + " may use",
-                    byPolicy.stream().map(EdgeRouter::id).toList());
-        }
         Set<RouterId> own = view.policies().routers(identity.id());
         Set<RouterId> ofService = view.policies().routers(service.id());
         String text;

@@ -8,6 +8,7 @@ import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.controller.fabric.circuit.TrialDials;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitAdmission;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitDial;
+import io.zitipekko.actors.controller.fabric.circuit.dial.KeyProtection;
 import io.zitipekko.actors.controller.fabric.circuit.dial.TerminatorSelection;
 import io.zitipekko.actors.controller.fabric.path.Path;
 import io.zitipekko.actors.controller.status.LinkStatus;
@@ -92,7 +93,7 @@ record RouteSteps(
                 case TerminatorSelection.Chosen chosen ->
                     best = best == null || chosen.cost() < best.cost() ? chosen : best;
                 case TerminatorSelection.None none -> {
-                    if (dial.vouched() && untrusted().isPresent()) {
+                    if (dial.protection() == KeyProtection.TRUST && untrusted().isPresent()) {
                         return done(untrusted().get());
                     }
                     if (!none.failure().isOfKnowledge()) {
@@ -125,10 +126,15 @@ record RouteSteps(
                 .toList();
         List<RouterId> routers =
                 all.stream().map(Terminator::routerId).distinct().toList();
-        return all.isEmpty() || all.stream().anyMatch(terminator -> Vouching.mayReach(view, terminator))
+        return all.isEmpty() || all.stream().anyMatch(terminator -> Vouching.mayCarry(view, terminator))
                 ? Optional.empty()
-                : Optional.of(TrustSteps.untrusted(
-                        PATH, view, question.identity(), "the hosts of " + quoted(service.name()) + " use", routers));
+                : Optional.of(PATH.failed(Names.quoted(view, question.identity())
+                                + " cannot prove itself, so it needs trusted routers, but the hosts of "
+                                + quoted(service.name()) + " use only " + Names.routers(view, routers))
+                        .own("this device needs trusted routers, and none leads to the service: ask an administrator")
+                        .fix(
+                                "Let a host reach a trusted router. Or, if you guard this router as you guard a controller:",
+                                Fixes.line("trusted-routers", "--add", Names.router(view, routers.getFirst()))));
     }
 
     private static CompletionStage<Found> done(Step last) {

@@ -37,26 +37,25 @@ public final class ServiceProtection {
         if (!AutoVerification.isOn(view, service)) {
             return new Ends(ends(view, service), VerifiedServices.requires(view, service));
         }
-        if (client.filter(id -> Vouching.confines(view, id, service)).isPresent() && Vouching.protects(view, host)) {
-            return new Ends("encrypted, with keys that pass only through trusted routers", false);
-        }
         AutoVerification rule = new AutoVerification(view);
-        // Only an own end demands proof, and a host that is one demands it of any client.
-        boolean ownHost = host.hostId() != null && AutoVerification.isOwn(view, host.hostId());
-        boolean ofHost = ownHost
-                && client.map(id -> AutoVerification.isOwn(view, id)).orElse(true)
-                && rule.demandsProof(service, PolicyType.BIND, host.instanceId());
-        boolean ofClient = ownHost && rule.demandsProof(service, PolicyType.DIAL, "");
-        if (ofHost && ofClient) {
-            return new Ends("verification required (auto)", true);
+        boolean ofClient = client.filter(id -> Vouching.givesNoProof(view, id)).isEmpty();
+        boolean ofHost = host.hostId() != null && !Vouching.givesNoProof(view, host.hostId());
+        if (ofClient && ofHost) {
+            return rule.isLifted(service, PolicyType.BIND)
+                    ? new Ends(
+                            "encrypted, verified unless a router poses as a host"
+                                    + liftedBy(rule.lifters(service, PolicyType.BIND).stream()),
+                            false)
+                    : new Ends("verification required (auto)", true);
         }
-        String demanded = ofHost
-                ? "only the host must prove itself"
-                : ofClient ? "only the client must prove itself" : "verification optional";
-        Stream<String> lifters = Stream.concat(
-                ofHost ? Stream.empty() : rule.lifters(service, PolicyType.BIND).stream(),
-                ofClient ? Stream.empty() : rule.lifters(service, PolicyType.DIAL).stream());
-        return new Ends("encrypted, " + demanded + liftedBy(lifters), false);
+        boolean trusted = (host.hostId() == null || Vouching.isSafe(view, host.hostId(), host.routerId()))
+                && client.map(id -> Vouching.hasSafeRouter(view, id, service.id()))
+                        .orElseGet(() -> !rule.isLifted(service, PolicyType.BIND));
+        return new Ends(
+                trusted
+                        ? "encrypted, with keys that pass only through trusted routers"
+                        : "encrypted, with keys that an untrusted router could swap",
+                false);
     }
 
     /** What a controller knows about the path of a connection. @param refusal why it may take no direct one */

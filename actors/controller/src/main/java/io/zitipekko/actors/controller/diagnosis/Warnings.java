@@ -1,13 +1,10 @@
 package io.zitipekko.actors.controller.diagnosis;
 
-import io.zitipekko.actors.model.type.Restores;
-
-
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.type.EdgeRouters;
-import io.zitipekko.actors.model.type.HistoryLosses;
+import io.zitipekko.actors.model.type.Restores;
 import io.zitipekko.bodies.WarningBody;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +32,7 @@ final class Warnings {
                 .limit(MOST_OF_ROUTERS);
         return Stream.of(
                         Restores.all(view).stream()
-.filter(restore -> restore.reasons().isEmpty())
+                                .filter(restore -> restore.reasons().isEmpty())
                                 .filter(restore ->
                                         restore.at().plus(RESTORE_SHOWN_FOR).isAfter(now))
                                 .map(Warnings::of),
@@ -52,7 +49,9 @@ final class Warnings {
                         + restore.backup().truncatedTo(ChronoUnit.SECONDS) + " to "
                         + restore.at().truncatedTo(ChronoUnit.SECONDS)
                         + " are missing: repeat those that you need."
-                        + (restore.confirmedBy().isEmpty() ? "" : " " + Names.quoted(restore.confirmedBy()) + " has confirmed the restore.")
+                        + (restore.confirmedBy().isEmpty()
+                                ? ""
+                                : " " + Names.quoted(restore.confirmedBy()) + " has confirmed the restore.")
                         + " This warning ends " + RESTORE_SHOWN_FOR.toDays() + " days after the restore");
     }
 }

@@ -1,11 +1,9 @@
 package io.zitipekko.actors.controller.enrollment;
 
-import java.util.Optional;
 import io.zitipekko.actors.controller.settings.OwnRouterSettings;
-
-
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -17,7 +15,10 @@ import java.util.function.Supplier;
  *     each token
  */
 public record EnrollmentSettings(
-        Duration identityTokens, Duration routerTokens, Supplier<List<String>> controlAddresses, Optional<OwnRouterSettings> ownRouters) {
+        Duration identityTokens,
+        Duration routerTokens,
+        Supplier<List<String>> controlAddresses,
+        Optional<OwnRouterSettings> ownRouters) {
     public EnrollmentSettings(Duration identityTokens, Duration routerTokens, Supplier<List<String>> controlAddresses) {
         this(identityTokens, routerTokens, controlAddresses, Optional.empty());
     }

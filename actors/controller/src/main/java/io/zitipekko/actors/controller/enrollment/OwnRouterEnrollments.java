@@ -1,48 +1,52 @@
 package io.zitipekko.actors.controller.enrollment;
 
-import io.zitipekko.actors.model.type.trust.AllowedNames;
-import java.util.ArrayList;
-import io.zitipekko.actors.controller.work.BoundedWork;
-import java.util.concurrent.CompletionStage;
-import io.zitipekko.actors.model.entity.EdgeRouter;
-import io.zitipekko.actors.model.type.EdgeRouters;
-import io.zitipekko.transport.text.Explanation;
-import java.io.IOException;
-import java.time.Instant;
-import java.time.InstantSource;
-import java.util.List;
-import io.zitipekko.transport.retry.LogOnce;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
-import java.security.MessageDigest;
-import io.zitipekko.actors.model.Model;
-import io.zitipekko.actors.model.ModelView;
-import io.zitipekko.actors.controller.login.NetworkCa;
-import io.zitipekko.actors.controller.settings.OwnRouterSettings;
-import io.zitipekko.transport.refusal.PlainText;
-import io.zitipekko.actors.model.Proposal;
-import io.zitipekko.actors.model.id.RouterId;
-import io.zitipekko.transport.text.SavedText;
-import java.util.Set;
-import java.nio.charset.StandardCharsets;
-import io.zitipekko.actors.controller.login.TimeOrderedIds;
-import io.zitipekko.actors.model.type.trust.TrustedRouters;
-
-
 import io.zitipekko.actors.controller.enrollment.EnrollmentException.Code;
-import io.zitipekko.actors.model.Change;
-import io.zitipekko.actors.model.entity.Entity.Meta;
 import io.zitipekko.actors.controller.enrollment.Enrollments.EnrolledRouter;
 import io.zitipekko.actors.controller.enrollment.RouterCertificates.Requests;
+import io.zitipekko.actors.controller.login.NetworkCa;
+import io.zitipekko.actors.controller.login.TimeOrderedIds;
+import io.zitipekko.actors.controller.settings.OwnRouterSettings;
+import io.zitipekko.actors.controller.work.BoundedWork;
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.EdgeRouterBuilder;
+import io.zitipekko.actors.model.entity.Entity.Meta;
+import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.trust.AllowedNames;
+import io.zitipekko.actors.model.type.trust.TrustedRouters;
+import io.zitipekko.transport.refusal.PlainText;
+import io.zitipekko.transport.retry.LogOnce;
+import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.text.SavedText;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Enrolls a controller's {@link OwnRouterSettings}, and marks them as trusted. A router of the same name gets the new certificate in place of
  * its old one, and keeps all else: a disabled one stays so. Thread-safe.
  */
 record OwnRouterEnrollments(
-        OwnRouterSettings own, Model model, NetworkCa authority, BoundedWork signing, RouterNames names, TimeOrderedIds ids, InstantSource clock) {
+        OwnRouterSettings own,
+        Model model,
+        NetworkCa authority,
+        BoundedWork signing,
+        RouterNames names,
+        TimeOrderedIds ids,
+        InstantSource clock) {
     private static final Logger LOG = LoggerFactory.getLogger(OwnRouterEnrollments.class);
     private static final LogOnce UNUSABLE = new LogOnce();
     private static final int MIN_TOKEN_LENGTH = 32;
@@ -50,13 +54,15 @@ record OwnRouterEnrollments(
 
     private record Signed(Proposal proposal, EnrolledRouter answer) {}
 
-    CompletionStage<EnrolledRouter> enroll(String token, String name, String clientCsrPem, String serverCsrPem, Proposal.Source source) {
+    CompletionStage<EnrolledRouter> enroll(
+            String token, String name, String clientCsrPem, String serverCsrPem, Proposal.Source source) {
         return signing.run(() -> {
                     checkToken(token);
                     if (!own.includes(name)) {
                         throw new EnrollmentException(
                                 Code.INVALID_ENROLLMENT_NOT_ALLOWED,
-                                "'" + PlainText.of(name) + "' is not among the controller's ownRouters.names: " + own.names());
+                                "'" + PlainText.of(name) + "' is not among the controller's ownRouters.names: "
+                                        + own.names());
                     }
                     RouterCertificates.requirePresent(clientCsrPem, serverCsrPem);
                     return sign(name, Requests.parse(clientCsrPem, serverCsrPem), source);
@@ -73,7 +79,8 @@ record OwnRouterEnrollments(
             throw unusable(Explanation.of(e));
         }
         if (expected.length() < MIN_TOKEN_LENGTH) {
-            throw unusable("it has " + expected.length() + " characters (expected: at least " + MIN_TOKEN_LENGTH + " random ones)");
+            throw unusable("it has " + expected.length() + " characters (expected: at least " + MIN_TOKEN_LENGTH
+                    + " random ones)");
         }
         if (!MessageDigest.isEqual(token.getBytes(StandardCharsets.UTF_8), expected.getBytes(StandardCharsets.UTF_8))) {
             throw EnrollmentException.invalidToken();
@@ -89,7 +96,8 @@ record OwnRouterEnrollments(
     private Signed sign(String name, Requests requests, Proposal.Source source) {
         ModelView view = model.view();
         Instant now = clock.instant();
-        EdgeRouter before = view.find(EdgeRouters.TYPE, EdgeRouters.BY_NAME, name).orElse(null);
+        EdgeRouter before =
+                view.find(EdgeRouters.TYPE, EdgeRouters.BY_NAME, name).orElse(null);
         EdgeRouter known = before == null ? created(name, now) : before;
         // It is as trusted as this controller, so only an administrator's list limits its host names.
         if (AllowedNames.of(known, view).isPresent()) {

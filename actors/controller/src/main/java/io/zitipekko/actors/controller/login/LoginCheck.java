@@ -1,8 +1,5 @@
 package io.zitipekko.actors.controller.login;
 
-import io.zitipekko.actors.model.type.Restores;
-
-
 import io.zitipekko.actors.controller.event.access.TokenSubject;
 import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.ClaimedId;
@@ -11,6 +8,7 @@ import io.zitipekko.actors.model.entity.SignerLogin;
 import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.actors.model.id.CaId;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.type.Restores;
 import io.zitipekko.transport.identity.LoginRefusal;
 import io.zitipekko.transport.text.Reason;
 import java.security.cert.X509Certificate;
@@ -143,7 +141,10 @@ public sealed interface LoginCheck {
 
         /** The credential is right, but a restore awaits its confirmation. */
         public static Failed untilConfirmed(IdentityId identity, AuthenticatorId authenticator) {
-            return new Failed(new LoginRefusal(LoginRefusal.Reason.RESTORE_UNCONFIRMED, Restores.WAITING), identity, authenticator);
+            return new Failed(
+                    new LoginRefusal(LoginRefusal.Reason.RESTORE_UNCONFIRMED, Restores.WAITING),
+                    identity,
+                    authenticator);
         }
     }
 }

@@ -1,10 +1,5 @@
 package io.zitipekko.actors.controller.raft;
 
-import io.zitipekko.actors.model.Change;
-import java.util.function.Function;
-import io.zitipekko.actors.model.type.Restores;
-
-
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.KnownControllers;
 import io.zitipekko.actors.controller.cluster.RemovedMembers;
@@ -19,12 +14,13 @@ import io.zitipekko.actors.controller.raft.member.MemberCluster;
 import io.zitipekko.actors.controller.raft.member.RemovalQuestion;
 import io.zitipekko.actors.controller.raft.ratis.RatisLog;
 import io.zitipekko.actors.controller.work.BoundedWork;
+import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.ChangeSet;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Proposal;
-import io.zitipekko.actors.model.type.HistoryLosses;
+import io.zitipekko.actors.model.type.Restores;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.ProgramName;
 import java.security.SecureRandom;
@@ -39,6 +35,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;

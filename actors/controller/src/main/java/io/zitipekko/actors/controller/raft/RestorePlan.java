@@ -1,12 +1,11 @@
 package io.zitipekko.actors.controller.raft;
 
+import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.Proposal;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.List;
-import io.zitipekko.actors.model.Model;
-import io.zitipekko.actors.model.Proposal;
-
 
 /**
  * What the first start after a restore does to keep ended access ended.

@@ -8,21 +8,27 @@ import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.policy.Instances;
+import io.zitipekko.actors.model.policy.VerifiedServices;
+import io.zitipekko.actors.model.policy.Vouching;
 import io.zitipekko.actors.model.policy.verdict.Origin;
 import io.zitipekko.actors.model.policy.verdict.TokenOrigin;
 import io.zitipekko.actors.model.policy.verdict.Use;
 import io.zitipekko.actors.model.policy.verdict.Verdicts;
+import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.type.trust.VouchingModes;
 import io.zitipekko.transport.identity.SpiffeId;
 import io.zitipekko.transport.identity.trust.PeerIdentity;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
@@ -31,13 +37,16 @@ import io.zitipekko.transport.identity.trust.UntrustedPeerException;
 import io.zitipekko.transport.verified.PeerQuery;
 import io.zitipekko.transport.verified.Verification;
 import io.zitipekko.transport.verified.VerifiedPeer;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -49,6 +58,9 @@ public final class PeerLookup {
     /** Session certificates of access tokens are not stored, and a revocation is kept for little more than a day. */
     private static final Duration SESSION_CERTIFICATE_AGE = Duration.ofDays(1);
 
+    /** A client's certificate begins a minute before it is issued, and its authenticator is stored a moment later. */
+    private static final Duration MAX_BACKDATING = Duration.ofMinutes(2);
+
     private static final Pattern SESSION_NAME =
             Pattern.compile("/identity/([^/]+)/apiSession/([^/]+)/apiSessionCertificate/([^/]+)"
                     + Verification.SESSION_CERTIFICATE_MARK);
@@ -59,16 +71,22 @@ public final class PeerLookup {
     private final Vouchers vouchers;
     private final BoundedWork work;
     private final Supplier<CompletionStage<Boolean>> catchUp;
+    private final BooleanSupplier formerMember;
     private final InstantSource clock;
 
-    /** @param catchUp completes with true when this controller has all committed changes, and with false without a quorum */
+    /**
+     * @param catchUp completes with true when this controller has all committed changes, and with false without a quorum
+     * @param formerMember whether a controller of 0.7.0 is running
+     */
     public PeerLookup(
             Model model,
             NetworkCa authority,
             Vouchers vouchers,
             BoundedWork work,
             Supplier<CompletionStage<Boolean>> catchUp,
+            BooleanSupplier formerMember,
             InstantSource clock) {
+        this.formerMember = formerMember;
         this.model = model;
         this.logins = new CertificateLogin(authority);
         this.issued = new ProvedPaths(authority.rootsAndIntermediates());
@@ -117,6 +135,7 @@ public final class PeerLookup {
             }
             Instant now = clock.instant();
             return owner(new PresentedCertificates(query.chain()), view, now)
+                    .or(() -> renewed(query, view, now))
                     .filter(identity -> allows(view, identity.id(), query.serviceId(), query.hosts()))
                     .filter(identity ->
                             Instances.admits(view, new ServiceId(query.serviceId()), query.instance(), identity.id()))
@@ -125,10 +144,41 @@ public final class PeerLookup {
     }
 
     private boolean needsNoProof(IdentityId asker, PeerQuery query, ModelView view) {
-        PolicyType peer = query.hosts() ? PolicyType.BIND : PolicyType.DIAL;
-        return vouchers.isGenuine(query.voucher(), asker)
-                || view.get(Services.TYPE, new ServiceId(query.serviceId()))
-                        .filter(service -> !new AutoVerification(view).demandsProof(service, peer, query.instance()))
+        Service service =
+                view.get(Services.TYPE, new ServiceId(query.serviceId())).orElse(null);
+        if (vouchers.isGenuine(query.voucher(), asker)) {
+            return true;
+        }
+        if (service == null || !AutoVerification.isOn(view, service)) {
+            return service != null && !VerifiedServices.requires(view, service);
+        }
+        if (!query.hosts()) {
+            return formerMember.getAsBoolean() && formerMemberOmitsVouchers(view, service, asker);
+        }
+        return mayHaveCarried(query.router(), asker, service, view)
+                && new AutoVerification(view).hasUnprovenHost(service, query.instance());
+    }
+
+    /**
+     * Whether a controller of 0.7.0 routes dials without proof to this host, and gives them no voucher. It tells a host that asks it to
+     * take them. So a refusal here would only cut those clients off during a rolling upgrade.
+     */
+    private static boolean formerMemberOmitsVouchers(ModelView view, Service service, IdentityId host) {
+        Map<String, Object> tags = service.meta().tags();
+        boolean vouches = view.count(VouchingModes.TYPE) > 0
+                && (tags.containsKey(Services.EXPOSED_TAG) || tags.containsKey(AutoVerification.TAG))
+                && AutoVerification.isOwn(view, host);
+        AutoVerification rule = new AutoVerification(view);
+        return !vouches
+                && view.policies().identities(service.id(), PolicyType.DIAL).stream()
+                        .anyMatch(rule::lacksProof);
+    }
+
+    /** Any other router may have answered the dial itself. A router's own tunneler names none, and nor does an SDK of 0.7.0. */
+    private static boolean mayHaveCarried(String router, IdentityId dialer, Service service, ModelView view) {
+        return router.isEmpty()
+                || view.find(EdgeRouters.TYPE, EdgeRouters.BY_NAME, router)
+                        .filter(first -> Vouching.mayCarry(view, dialer, service.id(), PolicyType.DIAL, first.id()))
                         .isPresent();
     }
 
@@ -141,6 +191,29 @@ public final class PeerLookup {
                                 Use.of(new ServiceId(service), type),
                                 clock.instant())
                         .holds();
+    }
+
+    /**
+     * The identity of a resuming connection, unless it has enrolled again since it got this certificate, as after a theft. A renewal
+     * keeps the authenticator. A retired CA ends the connection too.
+     */
+    private Optional<Identity> renewed(PeerQuery query, ModelView view, Instant now) {
+        if (!EntityId.isPossible(query.identity())) {
+            return Optional.empty();
+        }
+        X509Certificate leaf;
+        try {
+            leaf = issued.verifyIgnoringLeafDates(new PresentedCertificates(query.chain()), now)
+                    .leaf();
+        } catch (UntrustedPeerException _) {
+            return Optional.empty();
+        }
+        IdentityId id = new IdentityId(query.identity());
+        Instant issuedBy = leaf.getNotBefore().toInstant().plus(MAX_BACKDATING);
+        List<Authenticator> all = view.findAll(Authenticators.TYPE, Authenticators.BY_IDENTITY, id);
+        return view.get(Identities.TYPE, id)
+                .filter(identity -> identity.type().equals(Identities.TYPE_ROUTER)
+                        || all.stream().anyMatch(each -> each.meta().createdAt().isBefore(issuedBy)));
     }
 
     private Optional<Identity> owner(PresentedCertificates presented, ModelView view, Instant now) {

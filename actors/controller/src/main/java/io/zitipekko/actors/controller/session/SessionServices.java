@@ -226,6 +226,7 @@ public record SessionServices(
                                 WAITING_FOR_PEERS,
                                 "peer verification"),
                         new QuorumRounds(cluster, Timers.of(system))::confirmCurrent,
+                        cluster::hasFormerMember,
                         clock))
                 .serviceChanges(new ServiceChanges(model, identities.snapshots()::devices, clock))
                 .enrollments(new Enrollments(

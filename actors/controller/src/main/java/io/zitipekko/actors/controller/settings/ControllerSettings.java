@@ -100,7 +100,7 @@ public record ControllerSettings(
                 Optional.empty(),
                 Optional.empty(),
                 HistorySettings.OFF,
-Optional.empty(),
+                Optional.empty(),
                 ListenerLimits.DEFAULT,
                 ChannelOptions.CONTROL.forListener());
     }

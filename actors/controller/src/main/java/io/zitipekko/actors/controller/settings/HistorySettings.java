@@ -5,7 +5,6 @@ import io.zitipekko.actors.model.type.HistoryPeriods;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
 
 /**
  * The history of one controller.
@@ -13,15 +12,13 @@ import java.util.Optional;
  * @param maxSize bytes of its file
  * @param ageIsFixed whether the config file has the {@code maxAge}, so that the stored period does not count
  */
-public record HistorySettings(
-        boolean isOn, Path folder, Duration maxAge, long maxSize, boolean ageIsFixed) {
+public record HistorySettings(boolean isOn, Path folder, Duration maxAge, long maxSize, boolean ageIsFixed) {
     /** In the data directory. */
     public static final String FOLDER = "history";
 
     public static final Duration DEFAULT_AGE = Duration.ofDays(30);
     public static final long DEFAULT_SIZE = 1L << 30;
-    public static final HistorySettings OFF =
-            new HistorySettings(false, Path.of(FOLDER), DEFAULT_AGE, DEFAULT_SIZE);
+    public static final HistorySettings OFF = new HistorySettings(false, Path.of(FOLDER), DEFAULT_AGE, DEFAULT_SIZE);
 
     public HistorySettings(boolean isOn, Path folder, Duration maxAge, long maxSize) {
         this(isOn, folder, maxAge, maxSize, false);

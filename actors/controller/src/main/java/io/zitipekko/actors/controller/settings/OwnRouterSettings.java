@@ -1,8 +1,7 @@
 package io.zitipekko.actors.controller.settings;
 
-import java.util.List;
 import java.nio.file.Path;
-
+import java.util.List;
 
 /**
  * The routers that are installed together with a controller, as in the chart. They share one token, as a fleet does.
@@ -16,6 +15,8 @@ public record OwnRouterSettings(List<String> names, Path tokenFile) {
     }
 
     public boolean includes(String name) {
-        return names.stream().anyMatch(own -> own.endsWith("*") ? name.startsWith(own.substring(0, own.length() - 1)) : name.equals(own));
+        return names.stream()
+                .anyMatch(own ->
+                        own.endsWith("*") ? name.startsWith(own.substring(0, own.length() - 1)) : name.equals(own));
     }
 }

@@ -7,21 +7,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.SampleProviders;
 import io.zitipekko.actors.model.Samples;
-import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.id.IdentityId;
-import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.SsoProviders;
+import io.zitipekko.actors.model.type.trust.TrustedRouters;
 import io.zitipekko.actors.model.writer.InMemoryModel;
-import io.zitipekko.bodies.GapsBody;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class VerificationGapsTest {
@@ -35,32 +32,14 @@ final class VerificationGapsTest {
 
     private void expose(String service, String role) {
         change(List.of(
-                put(Samples.service(service)
-                        .withEncryptionRequired(true)
-                        .withMeta(Entity.Meta.created(THEN, Map.of(AutoVerification.TAG, AutoVerification.AUTO)))),
+                put(Samples.service(service)),
                 put(Samples.servicePolicy(
                         service, PolicyType.DIAL, Semantic.ANY_OF, List.of(role), List.of("@" + service)))));
     }
 
     @Test
-    void aGrantOnAnAppIsAGapOfItsOwn() {
-        Person alice = Samples.person("alice", "staff");
-        change(List.of(
-                put(SsoProviders.TYPE, SampleProviders.named("company").withAppGrants(true)), put(People.TYPE, alice)));
-        change(Devices.create(alice, new IdentityId("phone"), "phone", AuthPolicies.DEFAULT, THEN, THEN));
-        change(List.of(put(Samples.certificate("of-phone", "phone"))));
-        expose("db", "#group:admins");
-        change(Grants.create(Samples.grant("g1", alice.id(), "db")));
-
-        assertThat(VerificationGaps.lifted(model.view()))
-                .map(GapsBody.Gap::text)
-                .singleElement()
-                .asString()
-                .contains("of 'db' is disabled by 'alice-phone-", "grant", "--no-app-grants");
-    }
-
-    @Test
-    void eachKindOfIdentityGetsAdviceThatItCanFollow() {
+    void itNamesEachIdentityWithoutProofUntilARouterIsTrusted() {
+        change(List.of(Samples.untrustedRouter()));
         Person alice = Samples.person("alice", "staff");
         change(List.of(put(SsoProviders.TYPE, SampleProviders.named("company")), put(People.TYPE, alice)));
         change(Devices.create(alice, new IdentityId("phone"), "phone", AuthPolicies.DEFAULT, THEN, THEN));
@@ -71,21 +50,19 @@ final class VerificationGapsTest {
                 put(Samples.identity("clerk")),
                 put(Samples.password("of-clerk", "clerk", "clerk")),
                 put(Samples.router("office", true))));
-        expose("wiki", "#group:staff");
+        expose("wiki", "#group:admins");
+        change(Grants.create(Samples.grant("g1", alice.id(), "wiki")));
         expose("menu", "@kiosk");
         expose("till", "@clerk");
         expose("lan", "@office");
 
-        assertThat(VerificationGaps.lifted(model.view()))
-                .map(GapsBody.Gap::text)
-                .satisfiesExactlyInAnyOrder(
-                        text -> assertThat(text)
-                                .contains("of 'wiki' is disabled by 'alice-phone-", "'expose --verified'", "--no-apps")
-                                .doesNotContain("--re-enroll"),
-                        text -> assertThat(text).contains("of 'menu' is disabled by 'kiosk':", "with --re-enroll"),
-                        text -> assertThat(text)
-                                .contains("of 'till' is disabled by 'clerk':", "password")
-                                .doesNotContain("--re-enroll"),
-                        text -> assertThat(text).contains("of 'lan' is disabled by 'office':", "--router --re-enroll"));
+        assertThat(VerificationGaps.lifted(model.view()).orElseThrow().text())
+                .contains("of 'menu', 'till', 'wiki' is disabled for 'alice-phone-", "'clerk', 'kiosk':")
+                .contains("'trusted-routers --add ROUTER'");
+
+        change(TrustedRouters.add(model.view(), Samples.router("edge", false), "", THEN));
+
+        assertThat(VerificationGaps.lifted(model.view())).isEmpty();
+        assertThat(VerificationGaps.optional(model.view())).isEmpty();
     }
 }

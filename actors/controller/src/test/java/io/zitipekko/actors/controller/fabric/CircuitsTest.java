@@ -26,13 +26,11 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.TerminatorId;
-import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.Sessions;
 import io.zitipekko.actors.model.type.Terminators;
-import io.zitipekko.actors.model.type.trust.OwnEnds;
 import io.zitipekko.actors.model.writer.Draft;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
@@ -67,7 +65,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -704,7 +701,7 @@ class CircuitsTest {
     }
 
     @Test
-    void onlyTunnelersThatAreOwnEndsAreToldToAskBeforeTheyGoOnWithoutProof() {
+    void tunnelersAreToldToAskBeforeTheyGoOnWithoutTheProofThatADialOffers() {
         FakeRouter tunneler = network.enroll("r4", true);
         tunneler.connect();
         tunneler.reportLink("l4", "r2", 1, true);
@@ -714,7 +711,6 @@ class CircuitsTest {
                         .id(new ServiceId("auto"))
                         .name("auto")
                         .encryptionRequired(true)
-                        .meta(Samples.META.updated(Samples.THEN, Map.of(AutoVerification.TAG, AutoVerification.AUTO)))
                         .build()),
                 Samples.put(new Terminator(
                         new TerminatorId("t2"),
@@ -732,29 +728,22 @@ class CircuitsTest {
                 Samples.put(Samples.servicePolicy(
                         "tp", PolicyType.DIAL, Semantic.ANY_OF, List.of("@r4"), List.of("@auto"))));
         egress.egressData = PeerData.EMPTY.with(EdgeHeader.PUBLIC_KEY, new byte[32]);
-        byte[] request = CreateTunnelCircuitV2Request.newBuilder()
-                .setServiceName("auto")
-                .putAllPeerData(egress.egressData.values())
-                .build()
-                .toByteArray();
 
-        for (int marked = 0; marked < 2; marked++) {
-            Message answer = tunneler.ask(Message.of(
+        for (int offers = 0; offers < 2; offers++) {
+            PeerData dial = offers == 1 ? Verification.offeredIn(egress.egressData) : egress.egressData;
+            Message answer = tunneler.ask(
                     ControlContentType.CREATE_TUNNEL_CIRCUIT_V2_REQUEST,
-                    io.zitipekko.transport.channel.message.Headers.EMPTY,
-                    request));
+                    CreateTunnelCircuitV2Request.newBuilder()
+                            .setServiceName("auto")
+                            .putAllPeerData(dial.values())
+                            .build());
 
             assertThat(Verification.isAuto(new PeerData(FakeRouter.parse(CreateTunnelCircuitV2Response.parser(), answer)
                             .getPeerDataMap())))
-                    .isEqualTo(marked == 1);
+                    .isEqualTo(offers == 1);
             assertThat(Verification.isAuto(
-                            new PeerData(route(egress, marked).getEgress().getPeerDataMap())))
-                    .isEqualTo(marked == 1);
-            if (marked == 0) {
-                network.change(Stream.of("r2", "r4")
-                        .flatMap(id -> OwnEnds.after(Samples.router(id, true), true, network.model.view()).stream())
-                        .toArray(Change[]::new));
-            }
+                            new PeerData(route(egress, offers).getEgress().getPeerDataMap())))
+                    .isEqualTo(offers == 1);
         }
     }
 

@@ -1,9 +1,5 @@
 package io.zitipekko.actors.controller.fabric;
 
-import io.zitipekko.actors.model.type.HistoryLosses;
-import io.zitipekko.actors.model.type.Restores;
-
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -26,8 +22,10 @@ import io.zitipekko.actors.model.type.ConfigTypes;
 import io.zitipekko.actors.model.type.Configs;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.HistoryLosses;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.PostureChecks;
+import io.zitipekko.actors.model.type.Restores;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.transport.channel.Message;
@@ -106,9 +104,16 @@ class DataModelTest {
                 .isNotEmpty()
                 .allMatch(event -> event.getIdentity().getDisabled());
 
-        network.change(Restores.confirm(network.model.view().all(HistoryLosses.TYPE).iterator().next(), "root", Samples.THEN).getFirst());
+        network.change(Restores.confirm(
+                        network.model.view().all(HistoryLosses.TYPE).iterator().next(), "root", Samples.THEN)
+                .getFirst());
 
-        assertThat(router.expect(ControlContentType.DATA_STATE, DataState.parser(), state -> state.getEndIndex() == network.model.view().index()).getEventsList())
+        assertThat(router.expect(
+                                ControlContentType.DATA_STATE,
+                                DataState.parser(),
+                                state -> state.getEndIndex()
+                                        == network.model.view().index())
+                        .getEventsList())
                 .filteredOn(Event::hasIdentity)
                 .isNotEmpty()
                 .noneMatch(event -> event.getIdentity().getDisabled());

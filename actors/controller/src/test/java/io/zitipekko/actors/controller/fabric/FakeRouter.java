@@ -53,6 +53,8 @@ final class FakeRouter {
     /** Routers of this project are told apart by it. */
     volatile String revision = "rev";
 
+    volatile String version = "v2.1.0";
+
     volatile PeerData egressData = PeerData.EMPTY;
 
     FakeRouter(TestFabric network, String id, X509Certificate leaf) {
@@ -80,7 +82,7 @@ final class FakeRouter {
                         .setLocalBinding("transport"))
                 .build();
         return Headers.builder()
-                .string(ChannelHeaders.HELLO_VERSION, "v2.1.0|" + revision + "|date|linux|amd64")
+                .string(ChannelHeaders.HELLO_VERSION, version + "|" + revision + "|date|linux|amd64")
                 .string(ChannelHeaders.TYPE, "ctrl.default")
                 .bool(ChannelHeaders.IS_GROUPED, true)
                 .bool(ChannelHeaders.IS_FIRST_GROUP_CONNECTION, true)

@@ -13,23 +13,30 @@ import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Precedence;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.Session;
 import io.zitipekko.actors.model.entity.Terminator;
+import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.id.SessionId;
 import io.zitipekko.actors.model.id.TerminatorId;
-import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.policy.Vouching;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.trust.OwnEnds;
 import io.zitipekko.actors.model.type.trust.TrustedRouters;
-import io.zitipekko.actors.model.type.trust.VouchingModes;
 import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.message.Results;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.CreateCircuitResponse;
 import io.zitipekko.transport.control.CreateCircuitV2Request;
 import io.zitipekko.transport.control.EdgeError;
 import io.zitipekko.transport.control.PeerData;
+import io.zitipekko.transport.control.proto.CircuitRequest;
+import io.zitipekko.transport.control.proto.CreateTerminatorRequest;
 import io.zitipekko.transport.control.proto.Route;
+import io.zitipekko.transport.control.proto.edge.CreateTerminatorResult;
+import io.zitipekko.transport.control.proto.edge.CreateTerminatorV2Request;
+import io.zitipekko.transport.control.proto.edge.CreateTerminatorV2Response;
 import io.zitipekko.transport.edge.EdgeErrorCode;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.secret.KeyExchange;
@@ -37,6 +44,7 @@ import io.zitipekko.transport.verified.Admission;
 import io.zitipekko.transport.verified.DialTerms;
 import io.zitipekko.transport.verified.HostingEnd;
 import io.zitipekko.transport.verified.LocalEnd;
+import io.zitipekko.transport.verified.PeerQuery;
 import io.zitipekko.transport.verified.Verification;
 import java.util.List;
 import java.util.Map;
@@ -46,8 +54,6 @@ import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * An app, its host, and an untrusted router that has both their tokens. The controller and the host's check are real. The class of
@@ -56,11 +62,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class HostileRouterTest {
     private static final IdentityId APP = new IdentityId("app");
     private static final IdentityId HOST = new IdentityId("host");
-    private static final Service DB = Samples.service("db")
-            .with()
-            .encryptionRequired(true)
-            .meta(Samples.META.updated(Samples.THEN, Map.of(AutoVerification.TAG, AutoVerification.AUTO)))
-            .build();
+    private static final Service DB = Samples.service("db");
 
     private final TestFabric network = new TestFabric();
     private final FakeRouter near = network.connect("near");
@@ -92,7 +94,6 @@ final class HostileRouterTest {
                 Samples.put(Samples.apiSession("login", "app", "app-key")),
                 Samples.put(Samples.session("session", "login", "app", "db")));
         change(OwnEnds.after(own, true, view()));
-        change(VouchingModes.turn(true, view(), Samples.THEN));
         Stream.of("near", "far")
                 .forEach(id -> change(TrustedRouters.add(view(), network.router(id), "", Samples.THEN)));
         network.authorizer = (_, _, _, _) -> TestFabric.allowed(
@@ -215,10 +216,9 @@ final class HostileRouterTest {
         assertThat(Vouching.routers(view(), HOST, DB.id(), PolicyType.BIND)).hasSize(3);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"edge", "transport"})
-    void asTheLastRouterItGetsNoDialEvenWhileTheHostIsAway(String binding) {
-        bind(hostile, binding, binding.equals("edge") ? HOST : null);
+    @Test
+    void asTheLastRouterItGetsNoDialEvenWhileTheHostIsAway() {
+        bind(hostile, "edge", HOST);
 
         assertThat(dial(near, appDial).bodyText()).contains("has no terminators at a trusted router");
         bind(far, "edge", HOST);
@@ -249,7 +249,7 @@ final class HostileRouterTest {
 
         assertThat(keyIn(dial(near, appDial))).hasValue(hostileKey);
 
-        assertThat(admit(tunneler, toHostAt(hostile))).isInstanceOf(Admission.Classic.class);
+        assertThat(Verification.isAuto(toHostAt(hostile))).isFalse();
         assertRefused(HOST, toHostAt(hostile));
     }
 
@@ -263,9 +263,155 @@ final class HostileRouterTest {
     }
 
     @Test
-    void withoutTrustedRoutersItCanPoseAsTheApp() {
-        change(VouchingModes.turn(false, view(), Samples.THEN));
+    void withoutTrustedRoutersTheAppIsServedButTheHostStillRefusesAllOthers() {
+        Stream.of("near", "far").forEach(id -> change(TrustedRouters.remove(view(), network.router(id))));
+        bind(far, "edge", HOST);
 
-        assertThat(admit(HOST, appDial.with(EdgeHeader.PUBLIC_KEY, hostileKey))).isInstanceOf(Admission.Classic.class);
+        assertThat(keyIn(dial(near, appDial))).hasValue(hostKey);
+
+        assertThat(admit(HOST, toHostAt(far))).isInstanceOf(Admission.Classic.class);
+        assertRefused(HOST, appDial.with(EdgeHeader.PUBLIC_KEY, hostileKey));
+    }
+
+    @Test
+    void theTokenOfAClientThatCanProveItselfGetsItNoVoucher() {
+        Stream.of("near", "far").forEach(id -> change(TrustedRouters.remove(view(), network.router(id))));
+        change(OwnEnds.after(Samples.certificate("app-key", "app"), true, view()));
+        bind(far, "edge", HOST);
+
+        dial(hostile, appDial.with(EdgeHeader.PUBLIC_KEY, hostileKey));
+
+        assertRefused(HOST, toHostAt(far));
+    }
+
+    @Test
+    void aDialThatTheReleaseBeforeHasRoutedNeedsNoVoucherOnlyWhileThatRuns() {
+        network.hasFormerMember = true;
+        assertThat(admit(HOST, appDial)).isInstanceOf(Admission.Classic.class);
+
+        network.hasFormerMember = false;
+        assertRefused(HOST, appDial);
+    }
+
+    private void hostWithOpenZiti() {
+        change(OwnEnds.after(Samples.certificate("host-key", "host"), false, view()));
+    }
+
+    @Test
+    void anOfferDoesNotGetItToAHostThatWouldNotCheckIt() {
+        hostWithOpenZiti();
+        bind(far, "edge", HOST);
+        PeerData offer = Verification.offeredIn(appDial);
+
+        assertThat(dial(hostile, offer).bodyText()).contains("only through a trusted router");
+        assertThat(far.all(ControlContentType.ROUTE, Route.parser())).isEmpty();
+        assertThat(keyIn(dial(near, offer))).hasValue(hostKey);
+    }
+
+    @Test
+    void aClientTakesAHostWithoutProofOnlyFromATrustedRouter() {
+        PeerQuery unproven = new PeerQuery("db", true, List.of());
+        assertThat(excuses(unproven.through("near")))
+                .as("all hosts can prove themselves")
+                .isFalse();
+
+        hostWithOpenZiti();
+
+        assertThat(Stream.of("near", "hostile", "unknown").filter(router -> excuses(unproven.through(router))))
+                .containsExactly("near");
+    }
+
+    private boolean excuses(PeerQuery query) {
+        return network.peers.find(APP, query).toCompletableFuture().join().isPresent();
+    }
+
+    @Test
+    void asTheLastRouterItCannotLeaveOutTheProofOfAHost() {
+        bind(hostile, "edge", HOST);
+
+        assertThat(dial(near, Verification.offeredIn(appDial)).bodyText()).contains("the host answered without proof");
+    }
+
+    @Test
+    void itCannotDialWithoutAnIdentity() {
+        hostWithOpenZiti();
+        bind(far, "edge", HOST);
+
+        for (PeerData data : List.of(appDial, Verification.offeredIn(appDial))) {
+            Message answer = hostile.ask(
+                    ControlContentType.CIRCUIT_REQUEST,
+                    CircuitRequest.newBuilder()
+                            .setService("db")
+                            .putAllPeerData(data.values())
+                            .build());
+
+            assertThat(answer.bodyText()).contains("only through a trusted router");
+        }
+    }
+
+    @Test
+    void itCannotMakeItselfAHostByAPlainTerminator() {
+        CreateTerminatorRequest request = CreateTerminatorRequest.newBuilder()
+                .setServiceId("db")
+                .setBinding("edge_transport")
+                .setAddress("tcp:localhost:1")
+                .build();
+
+        assertThat(hostile.ask(ControlContentType.CREATE_TERMINATOR, request).bodyText())
+                .contains("is not trusted");
+        assertThat(Results.isSuccess(far.ask(ControlContentType.CREATE_TERMINATOR, request)))
+                .isTrue();
+    }
+
+    @Test
+    void aHostWithoutProofMustLeaveItOnceARouterIsTrusted() {
+        hostWithOpenZiti();
+        Stream.of("near", "far").forEach(id -> change(TrustedRouters.remove(view(), network.router(id))));
+        network.change(
+                Samples.put(Samples.apiSession("hosting", "host", "host-key")),
+                Samples.put(new Session(
+                        new SessionId("binding"),
+                        Samples.META,
+                        new ApiSessionId("hosting"),
+                        new IdentityId("host"),
+                        DB.id(),
+                        PolicyType.BIND)));
+        network.authorizer = (_, _, _, _) -> TestFabric.allowed(
+                Samples.apiSession("hosting", "host", "host-key"), Samples.identity("host"), DB, "binding");
+        assertThat(announce(hostile).getResult()).isEqualTo(CreateTerminatorResult.SUCCESS);
+
+        change(TrustedRouters.add(view(), network.router("far"), "", Samples.THEN));
+
+        await().until(() ->
+                network.directory().terminator(new TerminatorId("hostile")).isEmpty());
+        assertThat(announce(hostile).getMsg()).contains("only at a trusted router");
+        assertThat(announce(far).getResult()).isEqualTo(CreateTerminatorResult.SUCCESS);
+    }
+
+    private static CreateTerminatorV2Response announce(FakeRouter router) {
+        return FakeRouter.parse(
+                CreateTerminatorV2Response.parser(),
+                router.ask(
+                        ControlContentType.CREATE_TERMINATOR_V2_REQUEST,
+                        CreateTerminatorV2Request.newBuilder()
+                                .setAddress(router.id)
+                                .build()));
+    }
+
+    @Test
+    void aRouterThatDropsProofsServesOnlyAHostThatMayLackOne() {
+        FakeRouter old = network.enroll("old", false);
+        old.version = "v2.0.4";
+        old.egressData = far.egressData;
+        old.connect();
+        change(TrustedRouters.add(view(), network.router("old"), "", Samples.THEN));
+        bind(old, "edge", HOST);
+        PeerData offer = Verification.offeredIn(appDial);
+        assertThat(dial(old, offer).bodyText()).contains("upgrade that router to OpenZiti 2.0.5");
+
+        hostWithOpenZiti();
+
+        assertThat(keyIn(dial(old, offer))).hasValue(hostKey);
+        assertThat(admit(HOST, toHostAt(old))).isInstanceOf(Admission.Classic.class);
     }
 }

@@ -137,6 +137,8 @@ final class TestFabric implements AutoCloseable {
         DialDecision decide(String apiSessionToken, String sessionToken, PolicyType type, RouterId router);
     }
 
+    volatile boolean hasFormerMember;
+
     volatile Decisions authorizer = (_, _, _, _) ->
             new DialDecision.Denied(DialDecision.Refusal.INVALID_API_SESSION, "no session", false, Parties.UNKNOWN);
     /** The answer to a repeated question. */
@@ -240,6 +242,7 @@ final class TestFabric implements AutoCloseable {
                         new Vouchers(signed, clock),
                         new BoundedWork(Runnable::run, 1, "peer verification"),
                         () -> CompletableFuture.completedStage(true),
+                        () -> hasFormerMember,
                         clock))
                 .serviceSessionTokens(new ServiceSessionTokens(signed, "127.0.0.1:1280", clock))
                 .dialAuthorizer(new DialAuthorizer() {

@@ -8,16 +8,16 @@ import io.zitipekko.actors.controller.login.TimeOrderedIds;
 import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.EdgeRouter;
+import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Revocation;
 import io.zitipekko.actors.model.entity.Semantic;
-import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.actors.model.id.IdentityId;
-import io.zitipekko.actors.model.id.ServiceId;
-import io.zitipekko.actors.model.policy.AutoVerification;
+import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.EdgeRouters;
-import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.SpiffeId;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
@@ -68,6 +68,34 @@ final class PeerLookupTest {
     }
 
     @Test
+    void aConnectionResumesAfterARenewalButNotAfterANewEnrollment() {
+        try (SessionWorld world = new SessionWorld(Duration.ofMinutes(30))) {
+            world.aServiceNetwork("");
+            PeerQuery opened = new PeerQuery(
+                    "service", false, world.certificateFor("client").chain());
+            Authenticator first = world.model
+                    .view()
+                    .get(Authenticators.TYPE, new AuthenticatorId("cert-client"))
+                    .orElseThrow();
+            Authenticator renewed = createdAt(Samples.certificate("cert-client", "client"), Instant.now());
+            world.replace(Authenticators.TYPE, first, renewed);
+
+            assertThat(find(world, opened, () -> true)).as("a new connection").isEmpty();
+            assertThat(find(world, opened.provedBy("client"), () -> true)).isPresent();
+            assertThat(find(world, opened.provedBy("host"), () -> true))
+                    .as("it may not dial")
+                    .isEmpty();
+
+            world.replace(
+                    Authenticators.TYPE,
+                    renewed,
+                    createdAt(renewed, Instant.now().plusSeconds(300)));
+
+            assertThat(find(world, opened.provedBy("client"), () -> true)).isEmpty();
+        }
+    }
+
+    @Test
     void onlyTheIdentityOfThatNameIsTheHostOfAnInstance() {
         try (SessionWorld world = new SessionWorld(Duration.ofMinutes(30))) {
             world.aServiceNetwork("");
@@ -88,18 +116,6 @@ final class PeerLookupTest {
     void aTrialNeedsNoProofOnlyWithAControllersTokenForItsTerms() {
         try (SessionWorld world = new SessionWorld(Duration.ofMinutes(30))) {
             world.aServiceNetwork("");
-            Service plain = world.model
-                    .view()
-                    .get(Services.TYPE, new ServiceId("service"))
-                    .orElseThrow();
-            world.replace(
-                    Services.TYPE,
-                    plain,
-                    plain.with()
-                            .encryptionRequired(true)
-                            .meta(plain.meta()
-                                    .updated(Samples.THEN, Map.of(AutoVerification.TAG, AutoVerification.AUTO)))
-                            .build());
             Vouchers tokens = world.sessions.peers().vouchers();
             DialTerms terms = new DialTerms("service", "", ByteString.fromString("target"));
             byte[] key = KeyExchange.generate().publicKey();
@@ -190,18 +206,18 @@ final class PeerLookupTest {
     }
 
     @Test
-    void aPeerNeedsNoProofOnlyIfAnotherProgramMayPlayItsPart() {
+    void aClientWithoutProofExcusesNoOther() {
         try (SessionWorld world = new SessionWorld(Duration.ofMinutes(30))) {
             world.aServiceNetwork("");
-            world.put(Samples.put(Samples.service("auto", "services")
-                    .withMeta(
-                            Samples.META.updated(Samples.THEN, Map.of(AutoVerification.TAG, AutoVerification.AUTO)))));
+            world.put(Samples.put(Samples.unverified(Samples.service("open", "services"))));
             world.certificateFor("client");
 
-            assertThat(find(world, new PeerQuery("auto", false, List.of()), () -> true))
-                    .contains(PeerQuery.ANYONE);
-            assertThat(find(world, new PeerQuery("auto", true, List.of()), () -> true))
-                    .isEmpty();
+            for (boolean hosts : List.of(false, true)) {
+                assertThat(find(world, new PeerQuery("service", hosts, List.of()), () -> true))
+                        .isEmpty();
+                assertThat(find(world, new PeerQuery("open", hosts, List.of()), () -> true))
+                        .contains(PeerQuery.ANYONE);
+            }
         }
     }
 
@@ -223,7 +239,12 @@ final class PeerLookupTest {
                         world.sessions.peers().vouchers(),
                         new BoundedWork(Runnable::run, 2, "peer verification"),
                         () -> CompletableFuture.completedStage(catchUp.getAsBoolean()),
+                        () -> false,
                         () -> now)
                 .find(ASKER, query));
+    }
+
+    private static Authenticator createdAt(Authenticator key, Instant time) {
+        return new Authenticator(key.id(), Entity.Meta.created(time, Map.of()), key.identityId(), key.credential());
     }
 }

@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
  * @param deviceCodes whether clients offer logins by device code
  * @param boundOnly whether devices, too, need a login that is bound to this network
  * @param appsForbidden the opposite of {@link #allowsApps}, because providers that were stored without it allow them
- * @param appGrants whether a grant to one of its people works on their apps, and so lifts {@code verified: auto}
  * @param tightenedAt when the period last got shorter, or apps were forbidden; null if never. Only the writer sets it
  * @param lapsed the logins that a longer period must not revive; null if it never got longer. Only the writer sets it
  * @param authPolicyId counts for all logins of its people
@@ -56,7 +55,6 @@ public record SsoProvider(
         boolean deviceCodes,
         boolean boundOnly,
         boolean appsForbidden,
-        boolean appGrants,
         @Nullable Instant tightenedAt,
         @Nullable Lapsed lapsed,
         AuthPolicyId authPolicyId)

@@ -3,10 +3,12 @@ package io.zitipekko.actors.model.policy;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Authenticator;
+import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
@@ -18,13 +20,12 @@ import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.type.Terminators;
 import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.people.Apps;
 import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.actors.model.type.trust.OwnEnds;
-import io.zitipekko.actors.model.type.trust.VouchingModes;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,19 +36,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rule of {@code verified: auto} in one state of the model: an {@link OwnEnds own end} demands proof of its peer, unless
- * an identity that may be that peer is no own end. It cannot be decided for each connection, because a router can pose as
- * such an identity. With {@link Vouching}, no dialer counts. Without it, a grant counts only for an app whose provider {@link Apps#takeGrants says so}, and only while it is in
- * force. An instance keeps its results, for a report on many services. Not thread-safe.
+ * The rule of {@code verified: auto} in one state of the model: each end proves itself, unless it {@linkplain #lacksProof cannot}.
+ * {@link Vouching} then keeps the keys to trusted routers. An identity without proof lifts the rule for its own connections if the
+ * policies give it, or one of its peers, no trusted router. An instance keeps its results, for a report on many services. Not
+ * thread-safe.
  */
 public final class AutoVerification {
-    /** A service's tag: {@code auto} turns the rule on, and {@code false} turns it off for one that {@code expose} made. */
+    /** A service's tag: {@code false} turns the rule off for it. */
     public static final String TAG = "ziti-pekko-verified";
 
-    public static final String AUTO = "auto";
     public static final String OFF = "false";
 
-    /** Why an identity lifts the requirement. */
+    /** Why an identity may lack a proof. */
     public enum Cause {
         /** It has a certificate without the mark. */
         CERTIFICATE,
@@ -61,13 +61,19 @@ public final class AutoVerification {
 
     private record Selection(Semantic semantic, List<String> identityRoles) {}
 
+    /** The dialers or the hosts of a service, with its routers. Thousands of services may have the same thousands of identities. */
+    private record Side(Set<Selection> selections, Set<RouterId> routers) {}
+
+    private record Lifters(Side side, boolean byPeers) {}
+
     private final ModelView view;
     private final PolicyIndex standing;
-    /** Thousands of services may allow the same thousands of identities. */
-    private final Map<Set<Selection>, List<String>> lifters = new HashMap<>();
-
-    private final Map<IdentityId, Boolean> lifting = new HashMap<>();
-    private @Nullable List<Identity> allLifters;
+    private final Map<Lifters, List<String>> lifters = new HashMap<>();
+    private final Map<Lifters, Boolean> lifted = new HashMap<>();
+    private final Map<Set<Selection>, Boolean> unproven = new HashMap<>();
+    private final Map<Side, Boolean> untrusted = new HashMap<>();
+    private final Map<IdentityId, Boolean> lacking = new HashMap<>();
+    private @Nullable List<IdentityId> allLacking;
     private long read;
 
     public AutoVerification(ModelView view) {
@@ -77,22 +83,14 @@ public final class AutoVerification {
 
     /** Whether the rule is on for the service. It is not for one that always requires verification. */
     public static boolean isOn(Entities entities, Service service) {
-        Map<String, Object> tags = service.meta().tags();
-        return service.encryptionRequired()
-                && (AUTO.equals(tags.get(TAG)) || tags.containsKey(Services.EXPOSED_TAG) && !isOff(service))
-                && !VerifiedServices.requires(entities, service);
+        return service.encryptionRequired() && !isOff(service) && !VerifiedServices.requires(entities, service);
     }
 
     public static boolean isOff(Service service) {
         return OFF.equals(String.valueOf(service.meta().tags().get(TAG)));
     }
 
-    /** Whether the rule binds the tunneler of this router. */
-    public static boolean binds(Entities entities, Service service, RouterId router) {
-        return isOn(entities, service) && OwnEnds.has(entities, router);
-    }
-
-    /** Whether the identity has a certificate with the mark, so that the rule binds it. */
+    /** Whether the identity has a certificate with the mark of {@link OwnEnds}. */
     public static boolean isOwn(Entities entities, IdentityId identity) {
         return OwnEnds.has(entities, new RouterId(identity.value()))
                 || entities.findAll(Authenticators.TYPE, Authenticators.BY_IDENTITY, identity).stream()
@@ -100,30 +98,30 @@ public final class AutoVerification {
     }
 
     /**
-     * Whether an own end must refuse a peer without proof.
+     * Whether a dial of the service may get a host that cannot prove itself.
      *
-     * @param peer what the peer does
-     * @param instance that a dialer has named; may be empty
+     * @param instance that the dialer has named; may be empty
      */
-    public boolean demandsProof(Service service, PolicyType peer, String instance) {
-        if (!isOn(view, service)) {
-            return VerifiedServices.requires(view, service);
-        }
-        if (isVouched(peer)) {
-            return true;
-        }
-        Optional<IdentityId> only =
-                peer == PolicyType.BIND ? Instances.owner(view, service.id(), instance) : Optional.empty();
-        return only.map(Set::of).orElseGet(() -> standing.identities(service.id(), peer)).stream()
-                        .noneMatch(this::lifts)
-                && grantedApps(service, peer).findAny().isEmpty();
+    public boolean hasUnprovenHost(Service service, String instance) {
+        Optional<IdentityId> only = Instances.owner(view, service.id(), instance);
+        return only.map(this::lacksProof)
+                .orElseGet(() -> plainHosts(service).findAny().isPresent() || hasUnproven(service, PolicyType.BIND));
     }
 
-    private boolean isVouched(PolicyType peer) {
-        return peer == PolicyType.DIAL && VouchingModes.isOn(view);
+    /** The routers that an administrator has made hosts by a terminator alone. Such a host has no identity to prove. */
+    private Stream<RouterId> plainHosts(Service service) {
+        return view.findAll(Terminators.TYPE, Terminators.BY_SERVICE, service.id()).stream()
+                .filter(terminator -> terminator.hostId() == null)
+                .map(Terminator::routerId);
     }
 
-    /** The sorted names of the identities that may use the service in this way, and so lift the requirement. */
+    private boolean hasUnproven(Service service, PolicyType type) {
+        return unproven.computeIfAbsent(
+                selections(service, type),
+                _ -> unproven(service, type).findAny().isPresent());
+    }
+
+    /** The sorted names of the identities that may use the service in this way, and lift the rule. */
     public List<String> lifters(Service service, PolicyType type) {
         List<String> byPolicy = liftersByPolicy(service, type);
         List<String> byGrant = liftersByGrant(service, type);
@@ -132,49 +130,122 @@ public final class AutoVerification {
                 : Stream.concat(byPolicy.stream(), byGrant.stream()).sorted().toList();
     }
 
-    /** Those of the {@link #lifters} that only a grant allows. */
-    public List<String> liftersByGrant(Service service, PolicyType type) {
-        return names(grantedApps(service, type).filter(id -> !standing.allows(id, service.id(), type)));
+    /** Whether there are {@link #lifters}. It stops at the first. */
+    public boolean isLifted(Service service, PolicyType type) {
+        return hasUnproven(service, type)
+                        && lifted.computeIfAbsent(
+                                key(service, type),
+                                _ -> unproven(service, type).anyMatch(id -> lacksTrust(id, service, type)))
+                || !liftersByGrant(service, type).isEmpty()
+                || !liftingRouters(service, type).isEmpty();
     }
 
-    private Stream<IdentityId> grantedApps(Service service, PolicyType type) {
-        return type != PolicyType.DIAL || isVouched(type)
-                ? Stream.empty()
-                : view.findAll(Grants.TYPE, Grants.BY_SERVICE, service.id()).stream()
+    /** Those of the {@link #lifters} that only a grant allows. */
+    public List<String> liftersByGrant(Service service, PolicyType type) {
+        return type != PolicyType.DIAL
+                ? List.of()
+                : names(view.findAll(Grants.TYPE, Grants.BY_SERVICE, service.id()).stream()
                         .filter(grant -> !view.expiredGrants().containsKey(grant.id()))
                         .flatMap(grant -> view.policies().selectedIdentities(grant.policyId()).stream())
                         .distinct()
-                        .filter(this::liftsByGrant);
+                        .filter(id -> !standing.allows(id, service.id(), type)
+                                && lacksProof(id)
+                                && grantLacksTrust(service)));
     }
 
-    /** Those of the {@link #lifters} that a policy allows. Services with the same roles share one list. */
+    /** Whether a grant of the service lifts the rule for a holder without proof. The holder may use all of the service's routers. */
+    public boolean grantLacksTrust(Service service) {
+        return Vouching.areUntrusted(view, standing.routers(service.id())) || someLackTrust(service, PolicyType.BIND);
+    }
+
+    /** Those of the {@link #lifters} that a policy allows. Services with the same roles and routers share one list. */
     public List<String> liftersByPolicy(Service service, PolicyType type) {
-        if (isVouched(type)) {
-            return List.of();
-        }
-        Set<Selection> selections = view.policies().policiesOf(service.id()).stream()
+        List<String> identities = !hasUnproven(service, type)
+                ? List.of()
+                : lifters.computeIfAbsent(
+                        key(service, type),
+                        _ -> names(unproven(service, type).filter(id -> lacksTrust(id, service, type))));
+        List<String> routers = liftingRouters(service, type);
+        return routers.isEmpty()
+                ? identities
+                : Stream.concat(identities.stream(), routers.stream())
+                        .distinct()
+                        .sorted()
+                        .toList();
+    }
+
+    private List<String> liftingRouters(Service service, PolicyType type) {
+        return type != PolicyType.BIND
+                ? List.of()
+                : plainHosts(service)
+                        .filter(_ -> someLackTrust(service, PolicyType.DIAL))
+                        .flatMap(router -> view.get(EdgeRouters.TYPE, router).stream())
+                        .map(EdgeRouter::name)
+                        .toList();
+    }
+
+    /** The services for which the identity is one of the {@link #lifters}, if the rule is on for them. */
+    public Set<ServiceId> liftedBy(IdentityId id, PolicyType type) {
+        return !lacksProof(id)
+                ? Set.of()
+                : view.policies().services(id, type).stream()
+                        .filter(each -> view.get(Services.TYPE, each)
+                                .filter(service -> standing.allows(id, each, type)
+                                        ? lacksTrust(id, service, type)
+                                        : grantLacksTrust(service))
+                                .isPresent())
+                        .collect(Collectors.toSet());
+    }
+
+    private boolean lacksTrust(IdentityId id, Service service, PolicyType type) {
+        return hasOnlyUntrusted(id, service) || someLackTrust(service, opposite(type));
+    }
+
+    private boolean someLackTrust(Service service, PolicyType type) {
+        return untrusted.computeIfAbsent(
+                side(service, type),
+                _ -> standing.identities(service.id(), type).stream().anyMatch(id -> hasOnlyUntrusted(id, service)));
+    }
+
+    private boolean hasOnlyUntrusted(IdentityId id, Service service) {
+        return !Vouching.isTunneler(view, id) && Vouching.areUntrusted(view, standing.routers(id, service.id()));
+    }
+
+    private static PolicyType opposite(PolicyType type) {
+        return type == PolicyType.DIAL ? PolicyType.BIND : PolicyType.DIAL;
+    }
+
+    private Lifters key(Service service, PolicyType type) {
+        return new Lifters(side(service, type), someLackTrust(service, opposite(type)));
+    }
+
+    private Side side(Service service, PolicyType type) {
+        return new Side(selections(service, type), standing.routers(service.id()));
+    }
+
+    private Set<Selection> selections(Service service, PolicyType type) {
+        return view.policies().policiesOf(service.id()).stream()
                 .flatMap(id -> view.get(ServicePolicies.TYPE, id).stream())
                 .filter(policy -> policy.type() == type && !ServicePolicies.isOfGrant(policy))
                 .map(policy -> new Selection(policy.semantic(), policy.identityRoles()))
                 .collect(Collectors.toSet());
-        return lifters.computeIfAbsent(selections, _ -> among(standing.identities(service.id(), type)));
     }
 
-    /** Once it has read as many identities as the network has, it is cheaper to start from the lifters. */
-    private List<String> among(Set<IdentityId> allowed) {
-        read += allowed.size();
-        if (allLifters == null && read > view.count(Identities.TYPE)) {
-            allLifters = view.all(Identities.TYPE).stream()
-                    .filter(identity -> lifting.computeIfAbsent(identity.id(), this::lifts))
-                    .sorted(Comparator.comparing(Identity::name))
+    /** Once it has read more identities than the network has, it is cheaper to start from those without proof. */
+    private Stream<IdentityId> unproven(Service service, PolicyType type) {
+        Set<IdentityId> allowed = standing.identities(service.id(), type);
+        if (allLacking == null && read > view.count(Identities.TYPE)) {
+            allLacking = view.all(Identities.TYPE).stream()
+                    .map(Identity::id)
+                    .filter(this::lacksProof)
                     .toList();
         }
-        return allLifters != null && allLifters.size() <= allowed.size()
-                ? allLifters.stream()
-                        .filter(identity -> allowed.contains(identity.id()))
-                        .map(Identity::name)
-                        .toList()
-                : names(allowed.stream().filter(id -> lifting.computeIfAbsent(id, this::lifts)));
+        return allLacking != null && allLacking.size() <= allowed.size()
+                ? allLacking.stream().filter(allowed::contains)
+                : allowed.stream().filter(id -> {
+                    read++;
+                    return lacksProof(id);
+                });
     }
 
     private List<String> names(Stream<IdentityId> identities) {
@@ -185,26 +256,12 @@ public final class AutoVerification {
                 .toList();
     }
 
-    /** The services whose requirement the identity lifts, if the rule is on for them. */
-    public Set<ServiceId> liftedBy(IdentityId id, PolicyType type) {
-        return !isVouched(type) && lifts(id)
-                ? (liftsByGrant(id) ? view.policies() : standing).services(id, type)
-                : Set.of();
+    /** Whether a program that cannot prove itself may log in as the identity. */
+    public boolean lacksProof(IdentityId id) {
+        return lacking.computeIfAbsent(id, _ -> cause(id).isPresent());
     }
 
-    /** Whether a grant is enough for the identity to lift the requirement. */
-    public boolean liftsByGrant(IdentityId id) {
-        return LoginPeriods.provider(view, id).filter(Apps::takeGrants).isPresent()
-                && Apps.isOne(view, id)
-                && lifts(id);
-    }
-
-    /** Whether another program may log in as the identity. */
-    public boolean lifts(IdentityId id) {
-        return cause(id).isPresent();
-    }
-
-    /** Empty for an identity that lifts nothing, such as one that is only invited, disabled, or a forbidden app. */
+    /** Empty for an identity that always has a proof, and for one that is only invited, disabled, or a forbidden app. */
     public Optional<Cause> cause(IdentityId id) {
         Identity identity = view.get(Identities.TYPE, id).orElse(null);
         Verdict inTheLongRun = Verdicts.ofNextLogin(view, id, Instant.MAX);
@@ -219,8 +276,9 @@ public final class AutoVerification {
         }
         List<Authenticator> authenticators = view.findAll(Authenticators.TYPE, Authenticators.BY_IDENTITY, id);
         boolean ofProvider = LoginPeriods.provider(view, id).isPresent();
-        // An administrator logs in this way to manage the network, and would lift each service that allows #all.
-        if (!identity.admin()
+        // Most administrators log in this way only to manage the network, and each service that allows #all selects
+        // them.
+        if ((!identity.admin() || identity.sdkInfo().containsKey("type") && !UnprovenDevices.hasOurSdk(identity))
                 && (identity.externalId() != null
                         || authenticators.stream().anyMatch(each -> !isCertificate(each))
                         || (authenticators.isEmpty()

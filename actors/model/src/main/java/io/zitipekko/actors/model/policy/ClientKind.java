@@ -77,7 +77,7 @@ public enum ClientKind {
     public static Stream<EdgeRouter> routers(ModelView view, Identity identity, ServiceId service, PolicyType type) {
         return usable(
                 view,
-                Vouching.routers(view, identity.id(), service, type),
+                Vouching.ownRouters(view, identity.id(), service, type),
                 of(view, identity).onlyRouter(identity.id()));
     }
 

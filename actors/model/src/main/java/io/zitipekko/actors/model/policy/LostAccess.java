@@ -41,12 +41,8 @@ import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.Sessions;
 import io.zitipekko.actors.model.type.StrictModes;
-import io.zitipekko.actors.model.type.access.Grants;
-import io.zitipekko.actors.model.type.people.Apps;
 import io.zitipekko.actors.model.type.people.SsoAdministrators;
-import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.people.TotpApps;
-import io.zitipekko.actors.model.type.trust.VouchingModes;
 import io.zitipekko.bodies.destination.ExceptedTargets;
 import java.util.LinkedHashSet;
 import java.util.Objects;
@@ -79,7 +75,6 @@ public record LostAccess(boolean everything, Set<EntityId> concerned) {
             Cas.TYPE,
             Revocations.TYPE,
             Logouts.TYPE,
-            SsoProviders.TYPE,
             StrictModes.TYPE,
             ExternalJwtSigners.TYPE,
             EdgeRouterPolicies.TYPE,
@@ -168,13 +163,6 @@ public record LostAccess(boolean everything, Set<EntityId> concerned) {
             if (differs(PostureAnswers.TYPE, id, before, after, LostAccess::sameRights)) {
                 concerned.add(id);
             }
-        } else if (type == SsoProviders.TYPE) {
-            if (differs(
-                    SsoProviders.TYPE, id, before, after, (was, is) -> Apps.takeGrants(is) || !Apps.takeGrants(was))) {
-                after.all(Grants.TYPE).forEach(grant -> concerned.add(grant.serviceId()));
-            }
-        } else if (type == VouchingModes.TYPE) {
-            after.all(Grants.TYPE).forEach(grant -> concerned.add(grant.serviceId()));
         } else if (type == StrictModes.TYPE) {
             after.all(ApiSessions.TYPE).stream()
                     .filter(session -> !ApiSessions.byStrictMode(after, session))

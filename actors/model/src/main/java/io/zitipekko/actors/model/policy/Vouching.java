@@ -1,113 +1,159 @@
 package io.zitipekko.actors.model.policy;
 
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.PolicyType;
-import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.Terminator;
+import io.zitipekko.actors.model.entity.TrustedRouter;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.type.EdgeRouterPolicies;
+import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.ServiceEdgeRouterPolicies;
 import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.type.Terminators;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.trust.TrustedRouters;
-import io.zitipekko.actors.model.type.trust.VouchingModes;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * How a client without proof reaches a service with {@code verified: auto}, once the network has turned that on. The two ends' keys
- * pass only through the first router, a controller and the last router. If both routers are {@link TrustedRouters}, the controller
- * vouches for the dial, and the host need not accept anybody else without proof. The routers in between see only ciphertext. Pure.
+ * Which routers may carry the keys of a connection in which an end gives no proof. The keys pass only through the first router, a
+ * controller and the last router, so those two must be {@link TrustedRouters}. An end whose policies give it none may use its other
+ * routers, and {@link AutoVerification#lifters} reports that. Pure.
  */
 public final class Vouching {
     private Vouching() {}
 
-    /** Whether the identity needs a controller's word for those of its dials of the service that offer no proof. */
-    public static boolean covers(ModelView view, IdentityId dialer, Service service) {
-        return VouchingModes.isOn(view)
-                && AutoVerification.isOn(view, service)
-                && new AutoVerification(view).lifts(dialer);
+    /** Whether the identity's program is likely to give no proof. Our SDK gives it without the mark, too. */
+    public static boolean givesNoProof(ModelView view, IdentityId id) {
+        if (AutoVerification.isOwn(view, id)) {
+            return false;
+        }
+        return new AutoVerification(view)
+                .cause(id)
+                .filter(cause -> cause == AutoVerification.Cause.LOGIN
+                        || Devices.owner(view, id).isPresent()
+                        || view.get(Identities.TYPE, id)
+                                .filter(UnprovenDevices::hasProvingSdk)
+                                .isEmpty())
+                .isPresent();
     }
 
-    /** Whether none of its dials of the service is likely to offer proof. Our SDK gives proof without the mark, too. */
-    public static boolean confines(ModelView view, IdentityId dialer, Service service) {
-        return covers(view, dialer, service)
-                && !AutoVerification.isOwn(view, dialer)
-                && (Devices.owner(view, dialer).isPresent()
-                        || view.get(Identities.TYPE, dialer)
-                                .filter(UnprovenDevices::hasOurSdk)
-                                .isEmpty());
+    /** Whether the keys of the identity's connections to the service are safe at this router, or the policies give it no better one. */
+    public static boolean mayCarry(
+            ModelView view, IdentityId identity, ServiceId service, PolicyType type, RouterId router) {
+        return isSafe(view, identity, router)
+                || trusted(view, view.policies().routers(identity, service, type))
+                        .findAny()
+                        .isEmpty();
     }
 
-    /** Whether the dialer's key is safe at the router at which its dial enters. A router's own tunneler is safe with that router. */
-    public static boolean mayEnter(ModelView view, IdentityId dialer, RouterId router) {
-        return TrustedRouters.has(view, router) || isTunneler(view, dialer, router);
-    }
-
-    /** Whether the keys are safe on their way to and from this terminator's host. Only then does the dial get a voucher. */
-    public static boolean protects(ModelView view, Terminator terminator) {
+    /** The same for the host of a terminator. Without an identity, the router is the host. */
+    public static boolean mayCarry(ModelView view, Terminator terminator) {
         IdentityId host = terminator.hostId();
-        return host == null
-                ? TrustedRouters.has(view, terminator.routerId())
-                : mayEnter(view, host, terminator.routerId());
+        return host == null || mayCarry(view, host, terminator.serviceId(), PolicyType.BIND, terminator.routerId());
     }
 
-    /** Whether such a dial may get the terminator. A router can pose as a host without the mark to every client, and reports say so. */
-    public static boolean mayReach(ModelView view, Terminator terminator) {
+    /** A router's own tunneler is safe with that router, which sees its plain text anyway. */
+    public static boolean isSafe(ModelView view, IdentityId identity, RouterId router) {
+        return TrustedRouters.has(view, router)
+                || identity.value().equals(router.value()) && isTunneler(view, identity);
+    }
+
+    /** Whether the policies give the dialer a router at which its keys are safe. */
+    public static boolean hasSafeRouter(ModelView view, IdentityId dialer, ServiceId service) {
+        return isTunneler(view, dialer)
+                || !areUntrusted(view, view.policies().routers(dialer, service, PolicyType.DIAL));
+    }
+
+    static boolean isTunneler(ModelView view, IdentityId identity) {
+        return view.get(Identities.TYPE, identity)
+                .filter(own -> own.type().equals(Identities.TYPE_ROUTER))
+                .isPresent();
+    }
+
+    /** Whether the host gives no proof, and must bind at a trusted router instead. */
+    public static boolean isMisplaced(ModelView view, Terminator terminator) {
         IdentityId host = terminator.hostId();
-        return protects(view, terminator) || (host != null && new AutoVerification(view).lifts(host));
+        return host != null
+                && !mayCarry(view, terminator)
+                && givesNoProof(view, host)
+                && isOn(view, terminator.serviceId());
     }
 
-    private static boolean isTunneler(ModelView view, IdentityId identity, RouterId router) {
-        return identity.value().equals(router.value())
-                && view.get(Identities.TYPE, identity)
-                        .filter(own -> own.type().equals(Identities.TYPE_ROUTER))
-                        .isPresent();
+    /** Whether the change can give a host a trusted router, or turn the rule on. {@link LostAccess} has the changes of identities. */
+    public static boolean mayMisplace(Change change, ModelView before) {
+        EntityType<?> type = change.type();
+        return type == TrustedRouters.TYPE
+                || type == EdgeRouters.TYPE
+                || type == EdgeRouterPolicies.TYPE
+                || type == ServiceEdgeRouterPolicies.TYPE
+                || type == Services.TYPE && before.get(type, change.id()).isPresent();
     }
 
-    /** The routers that the identity is told for a service. An app gets no untrusted one, which could answer in the host's place. */
+    /**
+     * The routers that the identity is told for a service. They are only the trusted ones if it gives no proof, because any other
+     * could play its peer, and no controller would learn of it.
+     */
+    public static Set<RouterId> ownRouters(ModelView view, IdentityId identity, ServiceId service, PolicyType type) {
+        return routers(view, identity, service, type, () -> givesNoProof(view, identity));
+    }
+
+    /** The same, and also only the trusted ones for a dialer whose host may give no proof. This reads all hosts of the service. */
     public static Set<RouterId> routers(ModelView view, IdentityId identity, ServiceId service, PolicyType type) {
+        return routers(
+                view,
+                identity,
+                service,
+                type,
+                () -> givesNoProof(view, identity) || type == PolicyType.DIAL && hasHostWithoutProof(view, service));
+    }
+
+    private static Set<RouterId> routers(
+            ModelView view, IdentityId identity, ServiceId service, PolicyType type, BooleanSupplier needsTrust) {
         Set<RouterId> allowed = view.policies().routers(identity, service, type);
-        return type == PolicyType.DIAL
-                        && view.get(Services.TYPE, service)
-                                .filter(known -> confines(view, identity, known))
-                                .isPresent()
-                ? allowed.stream()
-                        .filter(router -> mayEnter(view, identity, router))
-                        .collect(Collectors.toSet())
+        Set<RouterId> trusted = trusted(view, allowed).collect(Collectors.toSet());
+        return !trusted.isEmpty()
+                        && trusted.size() < allowed.size()
+                        && !isTunneler(view, identity)
+                        && isOn(view, service)
+                        && needsTrust.getAsBoolean()
+                ? trusted
                 : allowed;
     }
 
-    /** Whether the policies leave a confined identity no way to the service, now or with a grant. */
-    public static boolean blocks(ModelView view, IdentityId dialer, Service service) {
-        PolicyIndex policies = view.policies();
-        Set<RouterId> allowed = policies.allows(dialer, service.id(), PolicyType.DIAL)
-                ? policies.routers(dialer, service.id(), PolicyType.DIAL)
-                : policies.routers(service.id());
-        return confines(view, dialer, service)
-                && (allowed.stream().noneMatch(router -> mayEnter(view, dialer, router)) || lacksHost(view, service));
+    private static boolean hasHostWithoutProof(ModelView view, ServiceId service) {
+        return view.findAll(Terminators.TYPE, Terminators.BY_SERVICE, service).stream()
+                        .anyMatch(terminator -> terminator.hostId() == null)
+                || view.policies().identities(service, PolicyType.BIND).stream()
+                        .anyMatch(host -> givesNoProof(view, host));
     }
 
-    /** Whether the service's own routers or hosts leave no way for an app that a policy allows. */
-    public static boolean keepsAppsOut(ModelView view, Service service) {
-        return VouchingModes.isOn(view)
-                && AutoVerification.isOn(view, service)
-                && (view.policies().routers(service.id()).stream().noneMatch(router -> TrustedRouters.has(view, router))
-                        || lacksHost(view, service))
-                && view.policies().identities(service.id(), PolicyType.DIAL).stream()
-                        .anyMatch(dialer -> blocks(view, dialer, service));
+    private static boolean isOn(ModelView view, ServiceId service) {
+        return view.get(Services.TYPE, service)
+                .filter(known -> AutoVerification.isOn(view, known))
+                .isPresent();
     }
 
-    /** Whether the service has hosts, but the policies let none of them bind where {@link #mayReach} holds. */
-    private static boolean lacksHost(ModelView view, Service service) {
-        AutoVerification rule = new AutoVerification(view);
-        Set<IdentityId> hosts = view.policies().identities(service.id(), PolicyType.BIND);
-        return !hosts.isEmpty()
-                && hosts.stream()
-                        .flatMap(id -> view.get(Identities.TYPE, id).stream())
-                        .noneMatch(host -> rule.lifts(host.id())
-                                || ClientKind.routers(view, host, service.id(), PolicyType.BIND)
-                                        .anyMatch(router -> mayEnter(view, host.id(), router.id())));
+    /** Whether there are routers, and none of them is trusted. */
+    static boolean areUntrusted(ModelView view, Set<RouterId> routers) {
+        return !routers.isEmpty() && trusted(view, routers).findAny().isEmpty();
+    }
+
+    /** One that is only offline counts, or else an attack on it would open the way through the others. */
+    private static Stream<RouterId> trusted(ModelView view, Set<RouterId> routers) {
+        return view.all(TrustedRouters.TYPE).stream()
+                .map(TrustedRouter::id)
+                .filter(router -> routers.contains(router)
+                        && view.get(EdgeRouters.TYPE, router)
+                                .filter(EdgeRouter::active)
+                                .isPresent());
     }
 }

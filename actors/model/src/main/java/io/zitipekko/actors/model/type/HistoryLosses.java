@@ -11,7 +11,6 @@ import io.zitipekko.actors.model.id.EntityId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +20,8 @@ import java.util.stream.Collectors;
 /** The entity type of the records that were lost with a controller, or by a restore. */
 public final class HistoryLosses {
     /** Each login and each dial asks whether there is one. */
-    static final EntityType.Key<HistoryLoss> UNCONFIRMED = new EntityType.Key<>("unconfirmed", Restores::unconfirmedKey);
+    static final EntityType.Key<HistoryLoss> UNCONFIRMED =
+            new EntityType.Key<>("unconfirmed", Restores::unconfirmedKey);
 
     public static final EntityType<HistoryLoss> TYPE = EntityType.named(
                     "history-losses", HistoryLoss.class, ControllerId::new)

@@ -1,18 +1,17 @@
 package io.zitipekko.actors.model.type;
 
 import io.zitipekko.actors.model.Change;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import io.zitipekko.actors.model.id.ControllerId;
 import io.zitipekko.actors.model.Entities;
+import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.Entity;
-import java.util.HashMap;
 import io.zitipekko.actors.model.entity.HistoryLoss;
+import io.zitipekko.actors.model.id.ControllerId;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import io.zitipekko.actors.model.Proposal;
-
+import java.util.stream.Collectors;
 
 /**
  * The restores of backups, and whether one awaits an administrator's confirmation. Each is a {@link HistoryLoss} with tags, because
@@ -20,7 +19,8 @@ import io.zitipekko.actors.model.Proposal;
  */
 public final class Restores {
     /** What a client is told meanwhile. */
-    public static final String WAITING = "the network was restored from a backup, and waits for an administrator to confirm that";
+    public static final String WAITING =
+            "the network was restored from a backup, and waits for an administrator to confirm that";
 
     public static final Proposal.Author AUTHOR = new Proposal.Author("controller", "restore", "restore of a backup");
 
@@ -36,7 +36,8 @@ public final class Restores {
      * @param reasons why it awaits a confirmation; empty if it does not
      * @param confirmedBy an administrator's name; empty if nobody has confirmed it
      */
-    public record Restore(String id, String controller, Instant backup, Instant at, List<String> reasons, String confirmedBy) {
+    public record Restore(
+            String id, String controller, Instant backup, Instant at, List<String> reasons, String confirmedBy) {
         public Restore {
             reasons = List.copyOf(reasons);
         }
@@ -56,11 +57,14 @@ public final class Restores {
             tags.put(REASONS, bounded(reasons));
         }
         HistoryLoss loss = new HistoryLoss(id, Entity.Meta.created(now, tags), controller, null);
-        return new Change.Put<>(HistoryLosses.TYPE, loss, entities.get(HistoryLosses.TYPE, id).orElse(null));
+        return new Change.Put<>(
+                HistoryLosses.TYPE, loss, entities.get(HistoryLosses.TYPE, id).orElse(null));
     }
 
     private static String bounded(List<String> reasons) {
-        String more = reasons.size() > MAX_REASONS ? "\nand " + (reasons.size() - MAX_REASONS) + " more, which 'controller compare' lists" : "";
+        String more = reasons.size() > MAX_REASONS
+                ? "\nand " + (reasons.size() - MAX_REASONS) + " more, which 'controller compare' lists"
+                : "";
         return reasons.stream()
                         .limit(MAX_REASONS)
                         .map(reason -> FieldRules.shortened(reason.replaceAll("\\R", " "), MAX_REASON_LENGTH))
@@ -85,7 +89,9 @@ public final class Restores {
 
     /** Several only if a backup was made while the network waited. */
     public static List<Restore> unconfirmed(Entities entities) {
-        return all(entities).stream().filter(restore -> !restore.reasons().isEmpty()).toList();
+        return all(entities).stream()
+                .filter(restore -> !restore.reasons().isEmpty())
+                .toList();
     }
 
     /** Whether the network serves only administrators. */
@@ -100,7 +106,8 @@ public final class Restores {
             return List.of();
         }
         tags.put(CONFIRMED_BY, by);
-        HistoryLoss confirmed = new HistoryLoss(restore.id(), restore.meta().updated(now, tags), restore.controller(), null);
+        HistoryLoss confirmed =
+                new HistoryLoss(restore.id(), restore.meta().updated(now, tags), restore.controller(), null);
         return List.of(new Change.Put<>(HistoryLosses.TYPE, confirmed, restore));
     }
 

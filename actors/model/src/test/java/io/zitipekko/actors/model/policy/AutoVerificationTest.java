@@ -10,6 +10,7 @@ import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.ConfigType;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Semantic;
@@ -17,7 +18,6 @@ import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.ConfigId;
 import io.zitipekko.actors.model.id.ConfigTypeId;
 import io.zitipekko.actors.model.id.IdentityId;
-import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.policy.index.IncrementalPolicyIndex;
 import io.zitipekko.actors.model.type.AuthPolicies;
@@ -40,7 +40,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class AutoVerificationTest {
-    private static final Service DB = tagged(Map.of(Services.EXPOSED_TAG, "db"));
+    private static final Service DB = tagged(Map.of());
 
     private final InMemoryModel model = InMemoryModel.create();
 
@@ -55,6 +55,7 @@ final class AutoVerificationTest {
     @BeforeEach
     void everybodyMayDialAndBind() {
         change(Samples.put(DB));
+        change(Samples.untrustedRouter());
         for (PolicyType type : PolicyType.values()) {
             change(Samples.put(
                     Samples.servicePolicy(type.name(), type, Semantic.ANY_OF, List.of("#all"), List.of("@db"))));
@@ -81,16 +82,15 @@ final class AutoVerificationTest {
     private List<String> lifters() {
         AutoVerification rule = new AutoVerification(model.view());
         List<String> lifters = rule.lifters(DB, PolicyType.DIAL);
-        assertThat(rule.demandsProof(DB, PolicyType.DIAL, "")).isEqualTo(lifters.isEmpty());
+        assertThat(rule.isLifted(DB, PolicyType.DIAL)).isEqualTo(!lifters.isEmpty());
         return lifters;
     }
 
     @Test
-    void itIsOnForExposedAndTaggedServices() {
+    void itIsOnForEveryEncryptedServiceUnlessATagTurnsItOff() {
         assertThat(List.of(DB, tagged(Map.of(AutoVerification.TAG, "auto"))))
                 .allMatch(service -> AutoVerification.isOn(model.view(), service));
         assertThat(List.of(
-                        tagged(Map.of()),
                         tagged(Map.of(Services.EXPOSED_TAG, "db", AutoVerification.TAG, false)),
                         DB.with().encryptionRequired(false).build()))
                 .noneMatch(service -> AutoVerification.isOn(model.view(), service));
@@ -162,8 +162,7 @@ final class AutoVerificationTest {
         enroll("db2", false);
         AutoVerification rule = new AutoVerification(model.view());
 
-        assertThat(Stream.of("db1", "db2", "shard", "")
-                        .filter(instance -> rule.demandsProof(DB, PolicyType.BIND, instance)))
+        assertThat(Stream.of("db1", "db2", "shard", "").filter(instance -> !rule.hasUnprovenHost(DB, instance)))
                 .containsExactly("db1");
     }
 
@@ -178,14 +177,14 @@ final class AutoVerificationTest {
                 Samples.put(Samples.config("verified", Verification.CONFIG_TYPE, "{}")));
         Service required = DB.withConfigs(List.of(new ConfigId("other"), new ConfigId("verified")));
         Service plain = tagged(Map.of()).withConfigs(List.of(new ConfigId("other")));
-        AutoVerification rule = new AutoVerification(model.view());
-
-        assertThat(rule.demandsProof(required, PolicyType.DIAL, "")).isTrue();
-        assertThat(rule.demandsProof(plain, PolicyType.DIAL, "")).isFalse();
+        assertThat(List.of(required, plain))
+                .map(service -> VerifiedServices.requires(model.view(), service))
+                .containsExactly(true, false);
+        assertThat(AutoVerification.isOn(model.view(), required)).isFalse();
     }
 
     @Test
-    void itBindsOnlyOwnEnds() {
+    void onlyAMarkMakesAnOwnEnd() {
         enroll("own", true);
         enroll("foreign", false);
         EdgeRouter office = Samples.router("office", true);
@@ -195,11 +194,6 @@ final class AutoVerificationTest {
         assertThat(Stream.of("own", "foreign", "office", "other")
                         .filter(id -> AutoVerification.isOwn(model.view(), new IdentityId(id))))
                 .containsExactly("own", "office");
-        assertThat(AutoVerification.binds(model.view(), DB, office.id())).isTrue();
-        assertThat(AutoVerification.binds(model.view(), DB, new RouterId("other")))
-                .isFalse();
-        assertThat(AutoVerification.binds(model.view(), tagged(Map.of()), office.id()))
-                .isFalse();
     }
 
     @Test
@@ -242,6 +236,16 @@ final class AutoVerificationTest {
         assertThat(lifters()).isEmpty();
 
         change(Samples.put(Samples.certificate("of-root", "root")));
+
+        assertThat(lifters()).containsExactly("root");
+    }
+
+    @Test
+    void anAdministratorWhoUsesOpenZitisSdkWithAPasswordLacksAProof() {
+        Identity root = Samples.identity("root").withAdmin(true);
+        change(
+                Samples.put(root.withSdkInfo(Map.of("type", "ziti-sdk-golang"))),
+                Samples.put(Samples.password("password", "root", "root")));
 
         assertThat(lifters()).containsExactly("root");
     }

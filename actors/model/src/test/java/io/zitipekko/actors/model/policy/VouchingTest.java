@@ -10,7 +10,6 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.EdgeRouter;
-import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.PolicyType;
@@ -25,22 +24,23 @@ import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.trust.OwnEnds;
 import io.zitipekko.actors.model.type.trust.TrustedRouters;
-import io.zitipekko.actors.model.type.trust.VouchingModes;
 import io.zitipekko.actors.model.writer.InMemoryModel;
+import io.zitipekko.transport.verified.Verification;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The router 'own' is trusted, and 'other' is not. Each identity may use the routers that are its role attributes. */
 final class VouchingTest {
-    private static final Service DB = Samples.service("db")
-            .withEncryptionRequired(true)
-            .withMeta(Entity.Meta.created(THEN, Map.of(AutoVerification.TAG, AutoVerification.AUTO)));
+    private static final Service DB = Samples.service("db");
     private static final RouterId OWN = new RouterId("own");
     private static final RouterId OTHER = new RouterId("other");
 
@@ -61,7 +61,6 @@ final class VouchingTest {
             change(List.of(put(Samples.servicePolicy(
                     type.name(), type, Semantic.ANY_OF, List.of("#" + type.name()), List.of("@db")))));
         }
-        change(VouchingModes.turn(true, view(), THEN));
         change(TrustedRouters.add(view(), router(OWN), "", THEN));
     }
 
@@ -120,130 +119,151 @@ final class VouchingTest {
     void anIdentityIsNoRoutersTunnelerByItsIdAlone() {
         IdentityId namesake = app("namesake");
 
-        assertThat(Vouching.mayEnter(view(), namesake, new RouterId("namesake")))
-                .isFalse();
+        assertThat(Vouching.isSafe(view(), namesake, new RouterId("namesake"))).isFalse();
     }
 
-    @Test
-    void anAppDisablesNothingAndGetsOnlyTrustedRoutersToDial() {
-        IdentityId app = app("app", "DIAL", "own", "other");
+    private Set<RouterId> routers(IdentityId identity, PolicyType type) {
+        return Vouching.routers(view(), identity, DB.id(), type);
+    }
+
+    private List<String> lifters(PolicyType type) {
         AutoVerification rule = new AutoVerification(view());
-
-        assertThat(rule.demandsProof(DB, PolicyType.DIAL, "")).isTrue();
-        assertThat(rule.lifters(DB, PolicyType.DIAL)).isEmpty();
-        assertThat(rule.liftedBy(app, PolicyType.DIAL)).isEmpty();
-        assertThat(Vouching.routers(view(), app, DB.id(), PolicyType.DIAL)).containsExactly(OWN);
-        assertThat(Vouching.routers(view(), app, DB.id(), PolicyType.BIND)).hasSize(2);
+        List<String> names = rule.lifters(DB, type);
+        assertThat(rule.isLifted(DB, type)).isEqualTo(!names.isEmpty());
+        return names;
     }
 
     @Test
-    void withoutTheSwitchOrTheRuleNobodyIsVouchedFor() {
+    void anAppLiftsNothingAndIsToldOnlyTrustedRouters() {
+        IdentityId app = app("app", "DIAL", "BIND", "own", "other");
+
+        for (PolicyType type : PolicyType.values()) {
+            assertThat(lifters(type)).isEmpty();
+            assertThat(new AutoVerification(view()).liftedBy(app, type)).isEmpty();
+            assertThat(routers(app, type)).containsExactly(OWN);
+            assertThat(Vouching.mayCarry(view(), app, DB.id(), type, OTHER)).isFalse();
+        }
+    }
+
+    @Test
+    void anAppWithoutATrustedRouterKeepsItsOthersAndIsTheOnlyLifter() {
+        app("near", "DIAL", "own", "other");
+        IdentityId far = app("far", "DIAL", "other");
+        app("nowhere", "DIAL");
+        enroll(Samples.identity("host", "BIND", "own"), true);
+
+        assertThat(routers(far, PolicyType.DIAL)).containsExactly(OTHER);
+        assertThat(Vouching.mayCarry(view(), far, DB.id(), PolicyType.DIAL, OTHER))
+                .isTrue();
+        assertThat(lifters(PolicyType.DIAL)).containsExactly("far");
+        assertThat(new AutoVerification(view()).liftedBy(far, PolicyType.DIAL)).containsExactly(DB.id());
+
+        change(TrustedRouters.add(view(), router(OTHER), "", THEN));
+        assertThat(lifters(PolicyType.DIAL)).isEmpty();
+    }
+
+    @Test
+    void anAppIsALifterIfOneOfItsPeersHasNoTrustedRouter() {
+        app("app", "DIAL", "own");
+        app("foreign", "BIND", "own");
+        enroll(Samples.identity("remote", "BIND", "other"), true);
+        assertThat(lifters(PolicyType.DIAL)).containsExactly("app");
+        assertThat(lifters(PolicyType.BIND)).isEmpty();
+
+        enroll(Samples.identity("laptop", "DIAL", "other"), true);
+        assertThat(lifters(PolicyType.BIND)).containsExactly("foreign");
+    }
+
+    @Test
+    void aDisabledTrustedRouterLocksNobodyOut() {
         IdentityId app = app("app", "DIAL", "own", "other");
 
-        assertThat(Vouching.covers(view(), app, DB.withMeta(Samples.META))).isFalse();
-        assertThat(VouchingModes.turn(true, view(), THEN)).isEmpty();
-        change(VouchingModes.turn(false, view(), THEN));
-        assertThat(Vouching.covers(view(), app, DB)).isFalse();
-        assertThat(Vouching.routers(view(), app, DB.id(), PolicyType.DIAL)).hasSize(2);
+        change(List.of(
+                Samples.replace(EdgeRouters.TYPE, router(OWN), router(OWN).withDisabled(true))));
+
+        assertThat(routers(app, PolicyType.DIAL)).contains(OTHER);
+        assertThat(lifters(PolicyType.DIAL)).containsExactly("app");
     }
 
     @Test
-    void ourSdkKeepsAllItsRoutersUnlessItIsAPersonsDevice() {
+    void aServiceWithTheRuleOffKeepsAllItsRouters() {
+        IdentityId app = app("app", "DIAL", "BIND", "own", "other");
+
+        change(List.of(Samples.replace(Services.TYPE, DB, Samples.unverified(DB))));
+
+        assertThat(routers(app, PolicyType.DIAL)).hasSize(2);
+        assertThat(Vouching.isMisplaced(view(), terminator(OTHER, app))).isFalse();
+    }
+
+    @Test
+    void aDialerWithProofIsToldOnlyTrustedRoutersOnceAHostHasNone() {
+        IdentityId laptop = enroll(Samples.identity("laptop", "DIAL", "own", "other"), true);
+        IdentityId host = enroll(Samples.identity("host", "BIND", "own", "other"), true);
+        assertThat(routers(laptop, PolicyType.DIAL)).hasSize(2);
+
+        app("foreign", "BIND", "own");
+
+        assertThat(routers(laptop, PolicyType.DIAL)).containsExactly(OWN);
+        assertThat(routers(host, PolicyType.BIND)).hasSize(2);
+    }
+
+    @Test
+    void aPlainTerminatorIsAHostWithoutProof() {
+        IdentityId laptop = enroll(Samples.identity("laptop", "DIAL", "own", "other"), true);
+        change(List.of(put(Samples.terminator("plain", "db", "other"))));
+
+        assertThat(new AutoVerification(view()).hasUnprovenHost(DB, "")).isTrue();
+        assertThat(routers(laptop, PolicyType.DIAL)).containsExactly(OWN);
+        assertThat(lifters(PolicyType.BIND)).isEmpty();
+
+        enroll(Samples.identity("remote", "DIAL", "other"), true);
+        assertThat(lifters(PolicyType.BIND)).containsExactly("other");
+    }
+
+    @Test
+    void ourSdkGivesProofUnlessItIsAPersonsDeviceOrLacksACertificateOrTheEngine() {
         Map<String, Object> ours = Map.of("type", "ziti-pekko-sdk");
         IdentityId marked = enroll(Samples.identity("laptop", "DIAL"), true);
-        IdentityId program = enroll(Samples.identity("program", "DIAL").withInfo(Map.of(), ours), false);
+        IdentityId program = enroll(Samples.identity("program", "DIAL").withSdkInfo(ours), false);
+        IdentityId clerk = enroll(Samples.identity("clerk", "DIAL").withSdkInfo(ours), false);
+        IdentityId slow = enroll(
+                Samples.identity("slow", "DIAL")
+                        .withSdkInfo(Map.of("type", "ziti-pekko-sdk", "branch", Verification.UNABLE_BUILD)),
+                false);
         Person alice = People.create(view(), new PersonId("alice"), "alice", THEN);
         IdentityId phone = new IdentityId("phone");
         change(List.of(put(People.TYPE, alice)));
         change(Devices.create(alice, phone, "phone", AuthPolicies.DEFAULT, null, THEN));
         Identity before = view().get(Identities.TYPE, phone).orElseThrow();
         change(List.of(
-                Samples.replace(Identities.TYPE, before, before.withInfo(Map.of(), ours)),
-                put(Samples.certificate("key", "phone"))));
+                Samples.replace(Identities.TYPE, before, before.withSdkInfo(ours)),
+                put(Samples.certificate("key", "phone")),
+                put(Samples.password("of-clerk", "clerk", "clerk")),
+                put(Samples.password("of-laptop", "laptop", "laptop"))));
 
-        assertThat(List.of(marked, program, phone))
-                .map(id -> Vouching.covers(view(), id, DB))
-                .containsExactly(false, true, true);
-        assertThat(List.of(marked, program, phone))
-                .map(id -> Vouching.confines(view(), id, DB))
-                .containsExactly(false, false, true);
+        assertThat(Stream.of(marked, program, clerk, slow, phone).filter(id -> Vouching.givesNoProof(view(), id)))
+                .containsExactly(clerk, slow, phone);
     }
 
     @Test
-    void aDeviceOfUpKeepsAllItsRoutersAlthoughItHasAPassword() {
-        IdentityId laptop = enroll(Samples.identity("laptop", "DIAL"), true);
-        change(List.of(put(Samples.password("password", "laptop", "laptop"))));
-
-        assertThat(Vouching.covers(view(), laptop, DB)).isTrue();
-        assertThat(Vouching.confines(view(), laptop, DB)).isFalse();
-    }
-
-    @Test
-    void aHostIsProtectedAtATrustedRouterOrAsThatRoutersTunneler() {
-        IdentityId host = enroll(Samples.identity("host", "BIND"), true);
-        IdentityId foreign = app("foreign", "BIND");
-        change(OwnEnds.after(router(OTHER), true, view()));
+    void aHostsKeysMayPassATrustedRouterItsOwnOrTheOnlyOnesThatItHas() {
+        IdentityId host = enroll(Samples.identity("host", "BIND", "own", "other"), true);
+        IdentityId foreign = app("foreign", "BIND", "own", "other");
+        IdentityId remote = app("remote", "BIND", "other");
         List<Terminator> terminators = List.of(
                 terminator(OWN, host),
-                terminator(OWN, null),
+                terminator(OTHER, null),
                 terminator(OTHER, new IdentityId("other")),
-                terminator(OTHER, foreign),
+                terminator(OTHER, remote),
                 terminator(OTHER, host),
-                terminator(OTHER, null));
+                terminator(OTHER, foreign));
 
         assertThat(terminators)
-                .map(each -> Vouching.protects(view(), each))
-                .containsExactly(true, true, true, false, false, false);
-        assertThat(terminators)
-                .map(each -> Vouching.mayReach(view(), each))
+                .map(each -> Vouching.mayCarry(view(), each))
                 .containsExactly(true, true, true, true, false, false);
-    }
-
-    @Test
-    void anIdentityThatOnlyHasARoutersIdIsNotItsTunneler() {
-        assertThat(Vouching.mayEnter(view(), app("edge"), new RouterId("edge"))).isFalse();
-    }
-
-    @Test
-    void anAppIsBlockedUnlessBothItAndAHostMayUseATrustedRouter() {
-        IdentityId near = app("near", "DIAL", "own");
-        IdentityId far = app("far", "DIAL", "other");
-        IdentityId granted = app("granted", "other");
-        IdentityId laptop = enroll(Samples.identity("laptop", "DIAL", "other"), true);
-        List<IdentityId> clients = List.of(near, far, granted, laptop);
-
-        assertThat(clients).map(id -> Vouching.blocks(view(), id, DB)).containsExactly(false, true, false, false);
-        enroll(Samples.identity("remote", "BIND", "other"), true);
-        assertThat(clients).map(id -> Vouching.blocks(view(), id, DB)).containsExactly(true, true, true, false);
-        assertThat(new UnprovenDevices(view()).warning(granted, DB).orElseThrow())
-                .contains("need a trusted router");
-        enroll(Samples.identity("local", "BIND", "own"), true);
-        assertThat(clients).map(id -> Vouching.blocks(view(), id, DB)).containsExactly(false, true, false, false);
-        assertThat(new UnprovenDevices(view()).warning(granted, DB)).isEmpty();
-    }
-
-    @Test
-    void aHostWithoutTheMarkIsReachedAnywhere() {
-        app("foreign", "BIND", "other");
-
-        assertThat(Vouching.blocks(view(), app("app", "DIAL", "own"), DB)).isFalse();
-    }
-
-    @Test
-    void aServiceKeepsAppsOutOnlyIfItsOwnRoutersOrHostsAreTheCause() {
-        app("far", "DIAL", "other");
-        assertThat(Vouching.keepsAppsOut(view(), DB)).isFalse();
-
-        change(TrustedRouters.remove(view(), router(OWN)));
-        assertThat(Vouching.keepsAppsOut(view(), DB)).isTrue();
-
-        change(TrustedRouters.add(view(), router(OWN), "", THEN));
-        enroll(Samples.identity("remote", "BIND", "other"), true);
-        assertThat(Vouching.keepsAppsOut(view(), DB)).isTrue();
-
-        change(List.of(Samples.delete(Identities.TYPE, "far")));
-        enroll(Samples.identity("laptop", "DIAL", "other"), true);
-        assertThat(Vouching.keepsAppsOut(view(), DB)).isFalse();
+        assertThat(terminators)
+                .filteredOn(each -> Vouching.isMisplaced(view(), each))
+                .containsExactly(terminator(OTHER, foreign));
     }
 
     @Test

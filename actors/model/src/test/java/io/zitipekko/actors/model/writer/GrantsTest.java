@@ -15,7 +15,6 @@ import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.PostureCheck;
 import io.zitipekko.actors.model.entity.Semantic;
-import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.GrantId;
 import io.zitipekko.actors.model.id.IdentityId;
@@ -23,7 +22,6 @@ import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.PostureCheckId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
-import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.policy.PolicyIndex;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Identities;
@@ -93,26 +91,6 @@ class GrantsTest {
         assertThat(policies.mayUse(BOB, new ServiceId("web"), near, PolicyType.DIAL))
                 .isFalse();
         assertThat(policies.withoutGrants().routersWithGrants(BOB)).isEmpty();
-    }
-
-    @Test
-    void doesNotLiftVerification() {
-        Service auto = Samples.service("auto")
-                .withEncryptionRequired(true)
-                .withMeta(Samples.META.updated(THEN, Map.of(AutoVerification.TAG, AutoVerification.AUTO)));
-        commit(
-                put(auto),
-                put(Samples.identity("foreign").withExternalId("foreign")),
-                put(Grants.TYPE, Samples.grant("g3", new IdentityId("foreign"), "auto")));
-
-        assertThat(new AutoVerification(model.view()).demandsProof(auto, PolicyType.DIAL, ""))
-                .isTrue();
-        assertThat(new AutoVerification(model.view()).lifters(auto, PolicyType.DIAL))
-                .isEmpty();
-        commit(put(
-                Samples.servicePolicy("p", PolicyType.DIAL, Semantic.ANY_OF, List.of("@foreign"), List.of("@auto"))));
-        assertThat(new AutoVerification(model.view()).demandsProof(auto, PolicyType.DIAL, ""))
-                .isFalse();
     }
 
     @Test

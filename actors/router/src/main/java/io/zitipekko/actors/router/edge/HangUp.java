@@ -1,12 +1,12 @@
 package io.zitipekko.actors.router.edge;
 
-import io.zitipekko.transport.channel.ChannelClosedException;
+import io.zitipekko.transport.text.RefusalCode;
 import java.util.function.LongSupplier;
 
 /**
  * Tells the end of an SDK's process from the loss of its path. The kernel closes the channel of a process that has ended.
  * An SDK that gives up a channel in an outage closes it too, but that arrives after a longer silence than its latency
- * probes allow.
+ * probes allow. A reset tells nothing, because proxies and firewalls send one for a process that lives.
  */
 final class HangUp {
     private static final long OUTAGE = 35_000_000_000L;
@@ -34,8 +34,6 @@ final class HangUp {
     /** Whether a channel that closes now, for this reason, was probably closed by the end of its process. */
     boolean explains(String reason) {
         long now = nanoTime.getAsLong();
-        return ChannelClosedException.isByPeer(reason)
-                && now - heardAt <= OUTAGE
-                && now - outageEndedAt >= AFTER_OUTAGE;
+        return RefusalCode.PEER_CLOSED.isIn(reason) && now - heardAt <= OUTAGE && now - outageEndedAt >= AFTER_OUTAGE;
     }
 }

@@ -139,7 +139,9 @@ final class TunnelDialer implements EgressDialer {
             if (service.requiresVerification()) {
                 return Verification.REQUIRED;
             }
-            return Verification.isAuto(dial.peerData()) ? Verification.AUTO : Verification.PREFERRED;
+            // If this router cannot answer an offer, the controller decides whether the dialer gets its key.
+            boolean unable = Verification.isOffered(dial.peerData()) && !dialers.canVerify();
+            return Verification.isAuto(dial.peerData()) && !unable ? Verification.AUTO : Verification.PREFERRED;
         }
 
         private void attach() {

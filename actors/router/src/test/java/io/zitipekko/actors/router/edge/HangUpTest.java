@@ -24,6 +24,12 @@ final class HangUpTest {
     }
 
     @Test
+    void aResetIsALostPath() {
+        assertThat(hangUp.explains("Connection reset by peer")).isFalse();
+        assertThat(hangUp.explains("Broken pipe")).isFalse();
+    }
+
+    @Test
     void aCloseThatAnOutageHasDelayedIsALostPath() {
         pass(50);
         assertThat(hangUp.explains(BY_PEER)).isFalse();

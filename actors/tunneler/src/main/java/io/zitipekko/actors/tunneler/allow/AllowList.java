@@ -47,7 +47,7 @@ public record AllowList(
         ROUTE("an IP address, or a network such as 10.0.0.0/8"),
         /** The servers at which a client with a source port below 1024 gets one too. They take it for this machine's root. */
         LOW_PORT("a server's address, network, name or wildcard, with ports or without, as in 10.0.0.5"),
-        /** The servers on loopback or at a link-local address to which a name under a service's wildcard may lead. */
+        /** The servers on loopback or at a link-local address to which a service's wildcard or range may lead. */
         LOCAL_TARGET("a name, a wildcard, an address or a network, with ports or without, as in *.test:8080");
 
         /** Those that are open without an option. */
@@ -227,7 +227,7 @@ public record AllowList(
     }
 
     /** Whether an option names these addresses as a route. */
-    boolean namesRoute(AddressRange range) {
+    public boolean namesRoute(AddressRange range) {
         return rules(Kind.ROUTE).orElse(List.of()).stream().anyMatch(rule -> rule.contains(range));
     }
 

@@ -53,7 +53,7 @@ public final class AllowedTargets {
     public TcpDialer dialer(HostTarget target, TransportAddress server) {
         TcpDialer limited = dialer(server.port());
         LocalTargets local = new LocalTargets(limits, target, server);
-        return local.isUnderWildcard()
+        return local.isChosen()
                 ? limited.withLookup(host -> limited.addresses(host).thenCompose(all -> {
                     List<InetAddress> allowed =
                             all.stream().filter(local::allows).toList();
@@ -63,6 +63,9 @@ public final class AllowedTargets {
     }
 
     private CompletionStage<List<InetAddress>> ofOwnName(LocalTargets local) {
+        if (local.literal().isPresent()) {
+            return CompletableFuture.failedStage(new TcpDialer.Forbidden(local.refusal()));
+        }
         return new AllowedTargets(limits, unlimited.withLookup(ownName))
                 .dialer(local.server().port())
                 .addresses(local.server().host())
@@ -83,7 +86,7 @@ public final class AllowedTargets {
 
     /** Like {@link #blocked(String, int)}, for a server that a client may have chosen from this target. */
     public CompletionStage<Optional<String>> blocked(HostTarget target, TransportAddress server) {
-        return new LocalTargets(limits, target, server).isUnderWildcard()
+        return new LocalTargets(limits, target, server).isChosen()
                 ? refusalIn(dialer(target, server).addresses(server.host()))
                 : blocked(server.host(), server.port());
     }
@@ -96,11 +99,13 @@ public final class AllowedTargets {
     }
 
     /** Why a proxy may not be asked for this server. The proxy looks up its name, so the name itself must be allowed. */
-    public Optional<String> blockedBehindProxy(String host, int port) {
-        Optional<AllowRule> server = server(host, port);
-        return isOpen() || server.filter(this::isNamed).isPresent()
-                ? Optional.empty()
-                : Optional.of(reason("the server", server));
+    public Optional<String> blockedBehindProxy(HostTarget target, TransportAddress server) {
+        Optional<AllowRule> wanted = server(server.host(), server.port());
+        if (!isOpen() && wanted.filter(this::isNamed).isEmpty()) {
+            return Optional.of(reason("the server", wanted));
+        }
+        LocalTargets local = new LocalTargets(limits, target, server);
+        return local.allowsProxy() ? Optional.empty() : Optional.of(local.refusal());
     }
 
     /** Whether clients may learn the records of this normalized name, or the name of this IP address. */

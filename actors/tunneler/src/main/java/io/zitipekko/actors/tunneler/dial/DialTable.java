@@ -5,6 +5,7 @@ import io.zitipekko.actors.tunneler.config.Intercept;
 import io.zitipekko.actors.tunneler.network.Name;
 import io.zitipekko.actors.tunneler.network.Networks;
 import io.zitipekko.actors.tunneler.network.Owners;
+import io.zitipekko.actors.tunneler.network.Route;
 import io.zitipekko.actors.tunneler.overlay.Client;
 import io.zitipekko.actors.tunneler.overlay.Protocol;
 import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
@@ -142,7 +143,10 @@ public final class DialTable {
         dialed.forEach(service -> service.names()
                 .forEach(offers.computeIfAbsent(service.identity().key(), _ -> new ArrayList<>())::add));
         if (intercepts) {
-            networks.remember(offers);
+            Map<String, List<Route>> routes = new HashMap<>();
+            dialed.forEach(service -> service.routes()
+                    .forEach(routes.computeIfAbsent(service.identity().key(), _ -> new ArrayList<>())::add));
+            networks.remember(offers, routes);
         }
         Owners now = networks.claim(offers);
         return new DialTable(

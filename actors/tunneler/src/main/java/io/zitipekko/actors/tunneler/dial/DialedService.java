@@ -6,6 +6,7 @@ import io.zitipekko.actors.tunneler.config.DialOptions;
 import io.zitipekko.actors.tunneler.config.Intercept;
 import io.zitipekko.actors.tunneler.network.Name;
 import io.zitipekko.actors.tunneler.network.Owners;
+import io.zitipekko.actors.tunneler.network.Route;
 import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
 import io.zitipekko.actors.tunneler.overlay.Service;
 import io.zitipekko.transport.refusal.NetworkName;
@@ -78,6 +79,16 @@ public record DialedService(
                                         config.domains().stream().map(Name::wildcard),
                                         config.networks().stream().map(Name::range))
                                 .flatMap(names -> names)));
+    }
+
+    /** Its addresses and subnets. An exit node has none, or it would block the internet while its network is away. */
+    Stream<Route> routes() {
+        return intercept.stream()
+                .flatMap(config -> config.networks().stream()
+                        .filter(network -> !network.isLikeDefaultRoute())
+                        .flatMap(network -> config.protocols().stream()
+                                .flatMap(protocol -> config.ports().stream()
+                                        .map(ports -> new Route(network, protocol, ports, config.sources())))));
     }
 
     /** This service without the names of other networks, and with its aliases. */

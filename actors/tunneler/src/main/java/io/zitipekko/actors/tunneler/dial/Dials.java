@@ -119,7 +119,11 @@ public final class Dials {
                                 RouteErrorCode.GENERIC,
                                 table.ownerOf(client)
                                         .map(owner -> client.target() + " " + table.lacks(owner))
-                                        .orElse("no service intercepts " + client.target()))));
+                                        .orElse("no service intercepts " + client.target()
+                                                + (table.owners().networks().stream()
+                                                                .anyMatch(table::isAway)
+                                                        ? ", and its network is not connected. After 'down', programs reach the local network there"
+                                                        : "")))));
     }
 
     private Flow<ByteString, ByteString, Circuit> intercepted(DialedService service, Client client) {

@@ -49,11 +49,8 @@ public record WantedNames(
         return new WantedNames(plain, domains, real, networks, Set.of());
     }
 
-    /** @param servers further exempt names, without which no network could come back */
-    public WantedNames withholding(Collection<String> names, Collection<String> servers) {
-        Set<String> real = new HashSet<>(exempt);
-        servers.forEach(server -> HostNames.normalized(server).ifPresent(real::add));
-        return new WantedNames(plain, domains, real, networks, Set.copyOf(names));
+    public WantedNames withholding(Collection<String> names) {
+        return new WantedNames(plain, domains, exempt, networks, Set.copyOf(names));
     }
 
     boolean withholds(String name) {
@@ -66,7 +63,7 @@ public record WantedNames(
 
     /** A wider network is a default route, and no office. */
     public static boolean hasReverseZones(AddressRange network) {
-        return network.prefixLength() >= 8;
+        return !network.isLikeDefaultRoute();
     }
 
     public boolean isEmpty() {

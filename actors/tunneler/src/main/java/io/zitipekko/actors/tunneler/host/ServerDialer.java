@@ -167,7 +167,7 @@ public final class ServerDialer {
                     RouteErrorCode.GENERIC, server + " cannot be reached through a proxy (expected: tcp)");
         }
         config.proxy()
-                .flatMap(_ -> targets.blockedBehindProxy(server.host(), server.port()))
+                .flatMap(_ -> targets.blockedBehindProxy(config.target(), server))
                 .ifPresent(reason -> {
                     throw new RouteException(RouteErrorCode.GENERIC, reason);
                 });

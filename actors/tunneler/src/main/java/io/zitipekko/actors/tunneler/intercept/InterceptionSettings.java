@@ -11,6 +11,7 @@ import io.zitipekko.actors.tunneler.host.HostSettings;
 import io.zitipekko.actors.tunneler.port.PortSettings;
 import io.zitipekko.actors.tunneler.resolver.SystemResolver.Method;
 import io.zitipekko.actors.tunneler.tproxy.Wanted;
+import io.zitipekko.actors.tunneler.tproxy.Wanted.OwnLan;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,12 +45,6 @@ public record InterceptionSettings(
 
     /** Reserved for benchmarks (RFC 2544), so that no provider or VPN should use it. */
     private static final String SPARE_POOL = "198.18.0.0/15";
-
-    /** The way to a network on a link of this machine, if a service has it too. */
-    public enum OwnLan {
-        DIRECT,
-        INTERCEPT
-    }
 
     /** The source address of this machine's programs. */
     public enum ClientAddress {
@@ -122,7 +117,7 @@ public record InterceptionSettings(
                 ipv4.isEmpty() ? usual : ipv4,
                 ipv6.stream().findFirst(),
                 choice(options, "systemResolver", Registration.values()).orElse(Registration.AUTO),
-                choice(options, "ownLan", OwnLan.values()).orElse(OwnLan.DIRECT),
+                choice(options, "ownLan", OwnLan.values()).orElse(OwnLan.AUTO),
                 choice(options, "clientAddress", ClientAddress.values()).orElse(ClientAddress.LOOPBACK),
                 lanInterfaces,
                 addressFile,

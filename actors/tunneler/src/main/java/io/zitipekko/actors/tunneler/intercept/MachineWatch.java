@@ -255,10 +255,17 @@ final class MachineWatch {
                         surroundings.filteredBridges().stream().map(MachineWatch::bridgeAdvice))
                 .flatMap(lines -> lines)
                 .toList();
-        List<String> direct = surroundings.ownNetworks().stream()
-                .map(own -> own.network() + " is this machine's own network on " + own.link()
-                        + ", so programs reach it directly and not through a service. '--own-lan intercept' changes that,"
-                        + " or 'ownLan: intercept' for a router")
+        List<String> direct = Stream.concat(
+                        surroundings.takenNetworks().stream()
+                                .map(
+                                        own -> own.network() + " on " + own.link()
+                                                + " is also a service's subnet, so programs reach it through that service. On a machine that"
+                                                + " never leaves this LAN, use '--own-lan direct', or 'ownLan: direct' for a router"),
+                        surroundings.ownNetworks().stream()
+                                .map(own -> own.network() + " is this machine's own "
+                                        + (own.network().isSingle() ? "gateway" : "network") + " on " + own.link()
+                                        + ", so programs reach it directly and not through a service. '--own-lan intercept' changes that,"
+                                        + " or 'ownLan: intercept' for a router"))
                 .toList();
         if (!stopped) {
             publish(new MachineProblems(verdicts, general, passed, direct));

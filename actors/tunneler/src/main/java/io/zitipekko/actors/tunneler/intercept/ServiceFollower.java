@@ -1,6 +1,7 @@
 package io.zitipekko.actors.tunneler.intercept;
 
 import io.zitipekko.actors.tunneler.Engine;
+import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.actors.tunneler.allow.AllowedAddresses;
 import io.zitipekko.actors.tunneler.dial.DialTable;
 import io.zitipekko.actors.tunneler.dns.AddressPool;
@@ -12,7 +13,6 @@ import io.zitipekko.actors.tunneler.network.Name;
 import io.zitipekko.actors.tunneler.tproxy.Wanted;
 import io.zitipekko.transport.address.AddressRange;
 import io.zitipekko.transport.address.HostPort;
-import io.zitipekko.transport.address.TransportAddress;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -28,6 +28,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
@@ -170,8 +171,10 @@ final class ServiceFollower extends AbstractBehavior<ServiceFollower.Command> {
     private Behavior<Command> review() {
         DialTable now = parts.engine().dials().table();
         timers.startSingleTimer(Signal.REVIEW, now == table ? REVIEW_EVERY : AFTER_CHANGE);
-        Set<TransportAddress> nodes = parts.engine().nodes();
-        Set<String> hosts = nodes.stream().map(TransportAddress::host).collect(Collectors.toSet());
+        // The engine knows no node of a network that is away.
+        Set<HostPort> nodes = new HashSet<>(now.networks().loginServers());
+        parts.engine().nodes().forEach(node -> nodes.add(new HostPort(node.host(), node.port())));
+        Set<String> hosts = nodes.stream().map(HostPort::host).collect(Collectors.toSet());
         boolean moved =
                 !pool.isEmpty() && !pool.getFirst().equals(parts.pool().ipv4().network());
         if (now != table || moved || !hosts.equals(nodeAddresses.keySet())) {
@@ -184,17 +187,11 @@ final class ServiceFollower extends AbstractBehavior<ServiceFollower.Command> {
         return this;
     }
 
-    /** The controllers come from the identity files, because the engine knows no node of a network that is away. */
     private WantedNames withholding(DialTable services, WantedNames served) {
-        return served.withholding(
-                services.owners().withheld().stream()
-                        .map(Name::toString)
-                        .filter(AllowedAddresses.names(parts.engine().allowed()))
-                        .toList(),
-                services.networks().controllers().stream()
-                        .flatMap(address -> HostPort.tryParse(address).stream())
-                        .map(HostPort::host)
-                        .toList());
+        return served.withholding(services.owners().withheld().stream()
+                .map(Name::toString)
+                .filter(AllowedAddresses.names(parts.engine().allowed()))
+                .toList());
     }
 
     private void follow(DialTable services, WantedNames wanted) {
@@ -211,7 +208,7 @@ final class ServiceFollower extends AbstractBehavior<ServiceFollower.Command> {
         if (names.plain().size() <= FEW_NAMES) {
             closePorts();
         } else {
-            entries = WantedRules.withWholePool(table, pool);
+            entries = withRoutes(WantedRules.withWholePool(table, pool));
             timers.startSingleTimer(Signal.CLOSE_PORTS, AT_REST);
         }
     }
@@ -228,7 +225,25 @@ final class ServiceFollower extends AbstractBehavior<ServiceFollower.Command> {
     }
 
     private void closePorts() {
-        entries = WantedRules.ofServices(table, parts.pool().reserve(names.plain()), pool);
+        entries = withRoutes(WantedRules.ofServices(table, parts.pool().reserve(names.plain()), pool));
+    }
+
+    /** The addresses of a network that is away stay intercepted. No service has them, so their clients are refused. */
+    private List<Wanted.Entry> withRoutes(List<Wanted.Entry> ofServices) {
+        AllowList limits = parts.engine().allowed();
+        return Stream.concat(
+                        ofServices.stream(),
+                        table.networks().routes().stream()
+                                .filter(route ->
+                                        limits.isOpen(AllowList.Kind.ROUTE) || limits.namesRoute(route.network()))
+                                .map(route -> new Wanted.Entry(
+                                        route.network(),
+                                        Wanted.Protocol.valueOf(route.protocol().name()),
+                                        route.ports().low(),
+                                        route.ports().high(),
+                                        route.sources())))
+                .distinct()
+                .toList();
     }
 
     private void follow(Set<String> hosts) {
@@ -249,9 +264,9 @@ final class ServiceFollower extends AbstractBehavior<ServiceFollower.Command> {
                         (addresses, failure) -> new Found(host, failure == null ? addresses : List.of()));
     }
 
-    private Wanted wanted(Set<TransportAddress> nodes) {
+    private Wanted wanted(Set<HostPort> nodes) {
         Set<InetSocketAddress> exempt = new HashSet<>();
-        for (TransportAddress node : nodes) {
+        for (HostPort node : nodes) {
             nodeAddresses
                     .getOrDefault(node.host(), List.of())
                     .forEach(address -> exempt.add(new InetSocketAddress(address, node.port())));
@@ -269,7 +284,7 @@ final class ServiceFollower extends AbstractBehavior<ServiceFollower.Command> {
                 parts.settings().lanInterfaces(),
                 WantedRules.hostSources(parts.engine().hosted()),
                 fromMachine,
-                parts.settings().ownLan() == InterceptionSettings.OwnLan.DIRECT);
+                parts.settings().ownLan());
     }
 
     private void apply(Wanted wanted) {
@@ -296,6 +311,10 @@ final class ServiceFollower extends AbstractBehavior<ServiceFollower.Command> {
         if (change.number() > changesInForce) {
             changesInForce = change.number();
             parts.inForce().accept(change.state());
+            // Such a name may have been withheld until now.
+            nodeAddresses.entrySet().stream()
+                    .filter(node -> node.getValue().isEmpty())
+                    .forEach(node -> lookUp(node.getKey()));
         }
         for (CompletableFuture<Done> inForce : change.waiting()) {
             if (change.failure() == null) {

@@ -14,7 +14,7 @@ import java.util.List;
  * @param older whether it may have had names before any were recorded
  * @param names those that belong to it, the oldest first
  * @param aliased its host names that it also has under an {@linkplain Owners#alias alias}
- * @param offered its host names and wildcards when it last listed its services
+ * @param offered its host names, wildcards and {@link Route}s when it last listed its services
  */
 public record Network(
         String name,

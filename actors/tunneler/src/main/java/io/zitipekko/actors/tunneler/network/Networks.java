@@ -1,5 +1,8 @@
 package io.zitipekko.actors.tunneler.network;
 
+import io.zitipekko.transport.address.AddressRange;
+import io.zitipekko.transport.address.HostPort;
+import io.zitipekko.transport.address.IpLiteral;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -38,6 +41,7 @@ public final class Networks {
         boolean listed;
         final Set<String> aliased;
         List<Name> offered;
+        List<Route> routes;
 
         @Nullable
         Instant awaitedUntil;
@@ -48,6 +52,9 @@ public final class Networks {
             this.aliased = new LinkedHashSet<>(network.aliased());
             this.offered = network.offered().stream()
                     .flatMap(text -> Name.ofStored(text).stream())
+                    .toList();
+            this.routes = network.offered().stream()
+                    .flatMap(text -> Route.ofStored(text).stream())
                     .toList();
         }
 
@@ -64,6 +71,9 @@ public final class Networks {
 
     /** The identities that have failed, the latest last. */
     private final List<String> demoted = new ArrayList<>();
+
+    /** The SSO providers of the identities whose login has expired, by their keys. */
+    private final Map<String, List<HostPort>> providers = new HashMap<>();
 
     private Runnable store = () -> {};
     private Runnable onOutdated = () -> {};
@@ -116,15 +126,43 @@ public final class Networks {
                         each.network.older(),
                         names.getOrDefault(each.name(), List.of()),
                         List.copyOf(each.aliased),
-                        each.offered.stream().map(Name::stored).toList()))
+                        Stream.concat(
+                                        each.offered.stream().map(Name::stored),
+                                        each.routes.stream().map(Route::stored))
+                                .toList()))
                 .toList();
     }
 
-    /** The hosts and ports of all networks' controllers. */
-    public synchronized List<String> controllers() {
-        return joined.stream()
-                .flatMap(each -> each.network.controllers().stream())
-                .toList();
+    /** The controllers of all networks, and the SSO providers at which a login is due. Without them, no network could come back. */
+    public synchronized Set<HostPort> loginServers() {
+        Set<HostPort> servers = new HashSet<>();
+        for (Joined each : joined) {
+            each.network
+                    .controllers()
+                    .forEach(address -> HostPort.tryParse(address).ifPresent(servers::add));
+            each.network.identities().stream()
+                    .flatMap(key -> providers.getOrDefault(key, List.of()).stream())
+                    .filter(provider -> mayUncover(each, provider.host()))
+                    .forEach(servers::add);
+        }
+        return servers;
+    }
+
+    /** A network names its provider itself, and must not send another network's traffic to the local one. */
+    private boolean mayUncover(Joined network, String host) {
+        Name name =
+                IpLiteral.parse(host).map(ip -> Name.range(AddressRange.of(ip))).orElseGet(() -> Name.host(host));
+        return Owners.ownerIn(owners, name).orElse(network.name()).equals(network.name());
+    }
+
+    /** @param servers of the identity's SSO provider; none unless its login has expired */
+    public synchronized void awaitLogin(String identity, List<HostPort> servers) {
+        providers.compute(identity, (_, _) -> servers.isEmpty() ? null : servers);
+    }
+
+    /** The routes of all networks, as each has last offered them. */
+    public synchronized List<Route> routes() {
+        return joined.stream().flatMap(each -> each.routes.stream()).toList();
     }
 
     /** @param listener is told whenever {@link #changes} grows. It must not block */
@@ -256,22 +294,34 @@ public final class Networks {
         joined.set(joined.indexOf(left), next);
     }
 
-    /** Notes the host names and wildcards among these offers, to {@linkplain Owners#withheld withhold} them while their network is away. */
-    public synchronized void remember(Map<String, List<Name>> offers) {
+    /**
+     * Notes the host names, wildcards and routes of these identities, to withhold them from the local network while theirs is away.
+     *
+     * @param routes by the same keys
+     */
+    public synchronized void remember(Map<String, List<Name>> offers, Map<String, List<Route>> routes) {
         for (Joined each : joined) {
-            List<String> listing = each.network.identities().stream()
-                    .filter(offers::containsKey)
-                    .toList();
-            List<Name> now = listing.stream()
-                    .flatMap(key -> offers.getOrDefault(key, List.of()).stream())
+            List<Name> names = latest(each, offers.keySet(), offers, each.offered)
                     .filter(Name::isOfDns)
-                    .distinct()
                     .toList();
-            if (!listing.isEmpty() && !now.equals(each.offered)) {
-                each.offered = now;
+            List<Route> taken =
+                    latest(each, offers.keySet(), routes, each.routes).toList();
+            if (!names.equals(each.offered) || !taken.equals(each.routes)) {
+                each.offered = names;
+                each.routes = taken;
                 store.run();
             }
         }
+    }
+
+    /** What was known stays while an identity of the network has not listed its services. */
+    private static <T> Stream<T> latest(
+            Joined network, Set<String> listed, Map<String, List<T>> offers, List<T> known) {
+        List<String> identities = network.network.identities();
+        return Stream.concat(
+                        listed.containsAll(identities) ? Stream.empty() : known.stream(),
+                        identities.stream().flatMap(key -> offers.getOrDefault(key, List.of()).stream()))
+                .distinct();
     }
 
     /**
@@ -412,11 +462,11 @@ public final class Networks {
                 withheld());
     }
 
-    /** A name that may be public must work again once it is withdrawn, and with a single network also while that is away. */
+    /** A name that may be public must work again once it is withdrawn. */
     private Set<Name> withheld() {
         return Stream.concat(
                         owners.keySet().stream().filter(Name::isBelowZiti),
-                        joined.stream().filter(_ -> joined.size() > 1).flatMap(each -> each.offered.stream()))
+                        joined.stream().flatMap(each -> each.offered.stream()))
                 .collect(Collectors.toSet());
     }
 

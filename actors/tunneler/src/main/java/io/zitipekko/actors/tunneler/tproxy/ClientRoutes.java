@@ -50,7 +50,15 @@ final class ClientRoutes {
         this.holes = Stream.of(
                         NOT_ROUTED.stream(),
                         wanted.fromMachine().stream(),
-                        surroundings.narrowerThan(0).stream(),
+                        surroundings
+                                .narrowerThan(
+                                        wanted.entries().stream()
+                                                        .anyMatch(entry -> IpFamily.of(entry.network()) == family
+                                                                && entry.network()
+                                                                        .isLikeDefaultRoute())
+                                                ? 0
+                                                : AddressRange.WIDEST_SUBNET)
+                                .stream(),
                         nodes.stream().map(node -> AddressRange.of(node.getAddress())))
                 .flatMap(networks -> networks)
                 .filter(network -> IpFamily.of(network) == family && network.prefixLength() > 0)

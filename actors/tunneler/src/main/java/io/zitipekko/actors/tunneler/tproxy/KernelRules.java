@@ -160,7 +160,10 @@ final class KernelRules implements Kernel {
         shown.forEach((family, text) -> priorities.put(family, RoutingPlan.priority(text)));
         String all = String.join("\n", shown.values());
         return new State(
-                wanted, Surroundings.of(wanted, MachineRoutes.onLink(all)), priorities, RoutingPlan.hasWireGuard(all));
+                wanted,
+                Surroundings.of(wanted, MachineRoutes.onLink(all), MachineRoutes.uplinks(all)),
+                priorities,
+                RoutingPlan.hasWireGuard(all));
     }
 
     private void changeTables(State next) throws IOException {
@@ -225,7 +228,8 @@ final class KernelRules implements Kernel {
     }
 
     private Map<IpFamily, String> showRouting(Wanted wanted) throws IOException {
-        boolean onLink = wanted.ownLanFirst() && !wanted.networks().isEmpty();
+        boolean onLink =
+                wanted.ownLan() != Wanted.OwnLan.INTERCEPT && !wanted.networks().isEmpty();
         Map<IpFamily, String> shown = new EnumMap<>(IpFamily.class);
         for (IpFamily family : listeners.keySet()) {
             String commands = (onLink ? MachineRoutes.showOnLink(family) : "") + RoutingPlan.show(family);

@@ -3,7 +3,10 @@ package io.zitipekko.actors.tunneler.tproxy;
 import io.zitipekko.actors.tunneler.tproxy.Surroundings.OwnNetwork;
 import io.zitipekko.transport.address.AddressRange;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,8 +15,8 @@ import java.util.regex.Pattern;
 public final class MachineRoutes {
     private static final Pattern DESTINATION = Pattern.compile("^(?:[a-z]+ )?([0-9a-f]*[.:][0-9a-f.:/]*) ");
     private static final Pattern LINK = Pattern.compile(" dev (\\S+)");
-    /** VPNs replace the default route by a few very wide ones. */
-    private static final int WIDEST = 8;
+    private static final Pattern GATEWAY = Pattern.compile("\\svia (?:inet6? )?([\\p{XDigit}:.]+) dev (\\S+)");
+    private static final Pattern LEARNED = Pattern.compile(" dev (\\S+) proto (?:dhcp|ra)\\b");
 
     private MachineRoutes() {}
 
@@ -41,15 +44,17 @@ public final class MachineRoutes {
                 .toList();
     }
 
-    /** Input for {@code ip -batch} whose output {@link #onLink} reads. */
+    /** Input for {@code ip -batch} whose output {@link #onLink} and {@link #uplinks} read. */
     static String showOnLink(IpFamily family) {
-        return family == IpFamily.V4 ? "route show scope link\n" : "route show proto kernel\nroute show proto ra\n";
+        return "route show\n";
     }
 
     /** The networks that need no gateway. Skips the lines of other commands. */
     static List<OwnNetwork> onLink(String routes) {
         return routes.lines()
-                .filter(line -> !line.matches("(?s)(local |\\d+:\\s).*|.* (via|linkdown)\\b.*|.* dev (lo|ziti-dns) .*"))
+                .filter(
+                        line -> !line.matches(
+                                "(?s)((local|blackhole|unreachable|prohibit|throw) |\\d+:\\s).*|.* (via|linkdown)\\b.*|.* dev (lo|ziti-dns) .*"))
                 .flatMap(line -> {
                     Matcher link = LINK.matcher(line);
                     return destination(line)
@@ -60,10 +65,21 @@ public final class MachineRoutes {
                 .toList();
     }
 
+    /** The links that have a gateway, or that have got a route from their network, with those gateways. */
+    static Map<String, List<AddressRange>> uplinks(String routes) {
+        Map<String, List<AddressRange>> links = new HashMap<>();
+        LEARNED.matcher(routes).results().forEach(route -> links.put(route.group(1), new ArrayList<>()));
+        GATEWAY.matcher(routes)
+                .results()
+                .forEach(route -> AddressRange.tryParse(route.group(1))
+                        .ifPresent(links.computeIfAbsent(route.group(2), _ -> new ArrayList<>())::add));
+        return links;
+    }
+
     private static Optional<AddressRange> destination(String route) {
         Matcher destination = DESTINATION.matcher(route);
         return destination.find()
-                ? AddressRange.tryParse(destination.group(1)).filter(range -> range.prefixLength() >= WIDEST)
+                ? AddressRange.tryParse(destination.group(1)).filter(range -> !range.isLikeDefaultRoute())
                 : Optional.empty();
     }
 }

@@ -15,7 +15,6 @@ import java.util.stream.Stream;
  * @param lanInterfaces the interfaces whose neighbors may use this machine as their gateway to services
  * @param hostSources addresses that this process may use as the source of its connections to servers
  * @param fromMachine networks whose clients keep an address of the machine as their source. See {@link ClientRoutes}
- * @param ownLanFirst whether a network on a link of this machine stays within direct reach
  */
 public record Wanted(
         List<Entry> entries,
@@ -25,10 +24,10 @@ public record Wanted(
         List<String> lanInterfaces,
         List<AddressRange> hostSources,
         List<AddressRange> fromMachine,
-        boolean ownLanFirst) {
+        OwnLan ownLan) {
 
     public static final Wanted NOTHING =
-            new Wanted(List.of(), List.of(), Set.of(), Set.of(), List.of(), List.of(), List.of(), true);
+            new Wanted(List.of(), List.of(), Set.of(), Set.of(), List.of(), List.of(), List.of(), OwnLan.AUTO);
 
     public Wanted {
         entries = List.copyOf(entries);
@@ -58,7 +57,7 @@ public record Wanted(
         List<Entry> others = entries.stream()
                 .filter(entry -> pool.stream().noneMatch(range -> range.contains(entry.network())))
                 .toList();
-        return new Wanted(others, pool, exempt, nameServers, lanInterfaces, hostSources, fromMachine, ownLanFirst);
+        return new Wanted(others, pool, exempt, nameServers, lanInterfaces, hostSources, fromMachine, ownLan);
     }
 
     /** Returns the name if it can be part of a rule. */
@@ -67,6 +66,17 @@ public record Wanted(
             throw new IllegalArgumentException("'" + name + "' (expected: a LAN interface, such as eth1)");
         }
         return name;
+    }
+
+    /** The way to a network on a link of this machine, if a service has it too. */
+    public enum OwnLan {
+        /**
+         * A service's subnet takes the LAN that leads to the world, except for its gateways, because that may be a hotel's. An exit
+         * node does not. Nor does a subnet take the machine's other links, such as Docker's bridge.
+         */
+        AUTO,
+        DIRECT,
+        INTERCEPT
     }
 
     /** What an entry intercepts. */

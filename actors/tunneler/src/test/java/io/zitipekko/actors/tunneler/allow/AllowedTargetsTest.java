@@ -24,6 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The check of each connection. Every name has the addresses 192.0.2.5 and 198.51.100.5, and nothing is dialed. */
 final class AllowedTargetsTest {
@@ -71,12 +72,29 @@ final class AllowedTargetsTest {
             *.test a.test                 | A.test      | 127.0.0.1                                 | ''                             | 127.0.0.1
             *.test 127.0.0.1              | a.test      | 127.0.0.1 127.0.0.2                       | ''                             | 127.0.0.1
             *.test 0.0.0.0/0 -127.0.0.0/8 | a.test      | 127.0.0.1                                 | ''                             | ''
+            *.test 0.0.0.0/0 ::/0         | a.test      | 127.0.0.1 ::1 169.254.169.254             | ''                             | ''
+            0.0.0.0/0                     | 127.0.0.1   | 127.0.0.1                                 | --allow-target=0.0.0.0/0       | ''
+            0.0.0.0/0                     | 0.0.0.0     | 0.0.0.0                                   | ''                             | ''
+            0.0.0.0/0                     | ::ffff:7f00:1 | ::ffff:7f00:1                           | ''                             | ''
+            0.0.0.0/0                     | 192.0.2.5   | 192.0.2.5                                 | ''                             | 192.0.2.5
+            64.0.0.0/2                    | 127.0.0.1   | 127.0.0.1                                 | ''                             | ''
+            100.64.0.0/10                 | 100.100.100.200 | 100.100.100.200                       | ''                             | ''
+            ::/0                          | ::1         | ::1                                       | ''                             | ''
+            ::/0                          | ::7f00:1    | ::7f00:1                                  | ''                             | ''
+            ::/0                          | fe80::1     | fe80::1                                   | ''                             | ''
+            ::/0                          | 64:ff9b::a9fe:a9fe | 64:ff9b::a9fe:a9fe                 | ''                             | ''
+            fc00::/7                      | fd00:ec2::254 | fd00:ec2::254                           | ''                             | ''
+            169.254.0.0/16                | 169.254.169.254 | 169.254.169.254                       | ''                             | ''
+            169.254.0.0/16                | 169.254.1.1 | 169.254.1.1                               | ''                             | 169.254.1.1
+            0.0.0.0/0 169.254.169.254     | 169.254.169.254 | 169.254.169.254                       | ''                             | 169.254.169.254
+            0.0.0.0/0 127.0.0.0/8         | 127.0.0.2   | 127.0.0.2                                 | ''                             | 127.0.0.2
+            0.0.0.0/0                     | 127.0.0.1   | 127.0.0.1                                 | --allow-local-target=localhost | 127.0.0.1
             *.localhost                   | a.localhost | 127.0.0.1 169.254.1.1                     | ''                             | 127.0.0.1
             *.test                        | a.test      | 127.0.0.1 169.254.1.1                     | --allow-local-target=localhost | 127.0.0.1
             *.test                        | a.test      | 127.0.0.1                                 | --allow-local-target=b.test    | ''
             *.test                        | a.test      | 127.0.0.1 169.254.1.1                     | --allow-local-target=any       | 127.0.0.1 169.254.1.1
             """)
-    void aNameUnderAWildcardGetsALocalAddressOnlyIfTheServiceOrTheOwnerSaysSo(
+    void aWildcardOrARangeLeadsToALocalAddressOnlyIfTheServiceOrTheOwnerSaysSo(
             String service, String name, String records, String options, String dialed) {
         List<String> words = List.of(service.split(" "));
         HostTarget target = new HostTarget(
@@ -152,7 +170,23 @@ final class AllowedTargetsTest {
     void aServerNeedsARuleAndBehindAProxyOneWithItsName(String options, String host, String direct, String proxied) {
         AllowListTest.assertNeeds(
                 targets(options).blocked(host, 80).toCompletableFuture().join(), direct);
-        AllowListTest.assertNeeds(targets(options).blockedBehindProxy(host, 80), proxied);
+        AllowListTest.assertNeeds(
+                targets(options).blockedBehindProxy(anything(), new TransportAddress("tcp", host, 80)), proxied);
+    }
+
+    private static HostTarget anything() {
+        List<AddressPattern> all =
+                Stream.of("*", "0.0.0.0/0", "::/0").map(AddressPattern::new).toList();
+        return new HostTarget("tcp", List.of(), "", all, 80, List.of(), List.of(), ExceptedTargets.NONE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"127.0.0.1", "::1", "169.254.169.254", "localhost", "2130706433", "0x7f.1"})
+    void aProxyIsNotAskedForALocalAddress(String host) {
+        assertThat(targets("")
+                        .blockedBehindProxy(anything(), new TransportAddress("tcp", host, 80))
+                        .orElseThrow())
+                .contains("--allow-local-target");
     }
 
     @Test

@@ -337,8 +337,8 @@ class NameServerTest {
     @Test
     void aWithheldNameIsNotForwardedUnlessItIsThatOfAController() {
         NameServer server = server(Forwarding.NONE);
-        pool.want(WantedNames.of(List.of("db.ziti"), List.of())
-                .withholding(List.of("db.ziti", "web.ziti", "*.corp"), List.of("ctrl.corp")));
+        pool.want(WantedNames.of(List.of("db.ziti"), List.of("ctrl.corp"))
+                .withholding(List.of("db.ziti", "web.ziti", "*.corp")));
 
         assertThat(List.of("WEB.ziti.", "a.b.corp."))
                 .map(name -> ask(server, name, Type.A))

@@ -13,6 +13,9 @@ import io.zitipekko.actors.tunneler.overlay.Rank;
 import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
 import io.zitipekko.actors.tunneler.overlay.Service;
 import io.zitipekko.actors.tunneler.port.Forward;
+import io.zitipekko.bodies.destination.PortRange;
+import io.zitipekko.transport.address.AddressRange;
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.IpLiteral;
 import java.net.InetSocketAddress;
 import java.time.Instant;
@@ -323,10 +326,36 @@ final class NetworksTest {
         offer(WORK, "db=db.ziti", "zone=*.corp.test", "portal=portal.vendor.test", "exit=0.0.0.0/0");
         offer(WORK, "zone=*.corp.test", "exit=0.0.0.0/0");
         restart(WORK);
-        assertThat(table.owners().withheld()).containsOnly(Name.host("db.ziti"));
-
-        restart(WORK, OTHER);
         assertThat(table.owners().withheld()).containsOnly(Name.host("db.ziti"), Name.wildcard("corp.test"));
+    }
+
+    @Test
+    void anAbsentNetworkKeepsItsSubnetsButNotItsExitNode() {
+        join(false, WORK);
+        offer(WORK, "old=10.9.0.0/24");
+        offer(WORK, "lan=192.168.50.0/24=22", "exit=0.0.0.0/0");
+
+        restart(WORK);
+
+        assertThat(networks.routes())
+                .containsExactly(new Route(
+                        AddressRange.parse("192.168.50.0/24"), Protocol.TCP, new PortRange(22, 22), List.of()));
+    }
+
+    @Test
+    void anExpiredLoginUncoversItsProviderUnlessThatIsAnotherNetworksName() {
+        join(false, WORK, OTHER);
+        offer(WORK, "zone=*.corp.test");
+        offer(OTHER, "db=db.other.example");
+        HostPort provider = new HostPort("login.corp.test", 443);
+        HostPort foreign = new HostPort("db.other.example", 443);
+        assertThat(networks.loginServers()).hasSize(2);
+
+        networks.awaitLogin(WORK.key(), List.of(provider, foreign));
+        assertThat(networks.loginServers()).contains(provider).doesNotContain(foreign);
+
+        networks.awaitLogin(WORK.key(), List.of());
+        assertThat(networks.loginServers()).doesNotContain(provider);
     }
 
     @Test

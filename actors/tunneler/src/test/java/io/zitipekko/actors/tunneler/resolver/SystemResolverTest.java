@@ -315,8 +315,7 @@ class SystemResolverTest {
 
     @Test
     void systemdResolvedAsksUsAboutWithheldNamesToo() {
-        assertThat(RoutingDomains.of(
-                        WantedNames.NONE.withholding(List.of("db.ziti", "*.corp"), List.of()), POOL, List.of()))
+        assertThat(RoutingDomains.of(WantedNames.NONE.withholding(List.of("db.ziti", "*.corp")), POOL, List.of()))
                 .contains("~db.ziti", "~corp");
     }
 }

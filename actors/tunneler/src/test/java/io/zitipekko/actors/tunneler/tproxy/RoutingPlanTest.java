@@ -23,7 +23,7 @@ final class RoutingPlanTest {
                         .map(AddressRange::parse)
                         .toList(),
                 List.of(),
-                true);
+                Wanted.OwnLan.AUTO);
 
         assertThat(RoutingPlan.of(IpFamily.V4, wanted, Surroundings.NONE, "default via 10.0.0.1 dev eth0\n", 100))
                 .filteredOn(line -> line.contains("10.0.0.") && !line.matches(".* (src|throw) .*"))
@@ -41,9 +41,9 @@ final class RoutingPlanTest {
                 List.of(),
                 List.of(),
                 fromMachine.stream().map(AddressRange::parse).toList(),
-                true);
+                Wanted.OwnLan.AUTO);
         var lan = new Surroundings.OwnNetwork(AddressRange.parse("10.1.0.0/24"), "eth0");
-        return new ClientRoutes(IpFamily.V4, wanted, new Surroundings(List.of(lan), List.of())).selectors();
+        return new ClientRoutes(IpFamily.V4, wanted, new Surroundings(List.of(lan), List.of(), List.of())).selectors();
     }
 
     private static Wanted.Entry tcp(String network, int low, int high) {

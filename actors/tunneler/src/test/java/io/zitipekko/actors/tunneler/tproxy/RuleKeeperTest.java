@@ -40,7 +40,14 @@ final class RuleKeeperTest implements Kernel {
 
     private static Wanted state(int number) {
         return new Wanted(
-                List.of(), List.of(), Set.of(), Set.of(), List.of("eth" + number), List.of(), List.of(), true);
+                List.of(),
+                List.of(),
+                Set.of(),
+                Set.of(),
+                List.of("eth" + number),
+                List.of(),
+                List.of(),
+                Wanted.OwnLan.AUTO);
     }
 
     private CompletableFuture<Surroundings> apply(int number) {

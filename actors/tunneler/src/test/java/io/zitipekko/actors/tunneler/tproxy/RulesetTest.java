@@ -29,7 +29,7 @@ final class RulesetTest {
                 List.of("eth1"),
                 List.of(AddressRange.parse("10.7.0.0/24")),
                 List.of(),
-                true);
+                Wanted.OwnLan.AUTO);
     }
 
     private static List<String> choices(Surroundings surroundings, Entry... entries) {
@@ -66,8 +66,28 @@ final class RulesetTest {
     }
 
     @Test
+    void aSubnetTakesTheLanThatLeadsToTheWorldButNotItsGatewayOrAnotherLink() {
+        String routes = """
+                default via 10.1.0.1 dev wlan0 proto dhcp src 10.1.0.9 metric 600
+                10.1.0.0/24 dev wlan0 proto kernel scope link src 10.1.0.9
+                10.2.0.0/24 dev docker0 proto kernel scope link src 10.2.0.1
+                10.3.0.0/24 dev eth1 proto dhcp scope link
+                """;
+        Entry[] entries = {tcp("10.0.0.0/8", 22, 22), tcp("0.0.0.0/0", 80, 80)};
+
+        Surroundings hotel =
+                Surroundings.of(wanted(entries), MachineRoutes.onLink(routes), MachineRoutes.uplinks(routes));
+
+        assertThat(choices(hotel, entries))
+                .contains(
+                        "ip daddr != { 10.1.0.1, 10.2.0.0/24 } ip daddr . tcp dport { 10.0.0.0/8 . 22 } goto take",
+                        "ip daddr != { 10.1.0.0/24, 10.2.0.0/24, 10.3.0.0/24 } ip daddr . tcp dport { 0.0.0.0/0 . 80 } goto take");
+    }
+
+    @Test
     void theOwnLanGoesBeforeAnEqualOrWiderNetworkButNotBeforeANarrowerOne() {
-        var lan = new Surroundings(List.of(new OwnNetwork(AddressRange.parse("10.1.0.0/24"), "eth0")), List.of());
+        var lan = new Surroundings(
+                List.of(new OwnNetwork(AddressRange.parse("10.1.0.0/24"), "eth0")), List.of(), List.of());
 
         assertThat(choices(lan, tcp("10.1.0.0/24", 22, 22), tcp("10.1.0.16/28", 22, 22)))
                 .contains(

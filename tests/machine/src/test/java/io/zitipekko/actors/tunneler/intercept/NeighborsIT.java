@@ -158,7 +158,9 @@ final class NeighborsIT {
         laptop.tunneler.send("corp *.corp.example 80 80").send("lan 192.0.0.0/16 1 65535");
 
         assertThat(laptop.test())
-                .contains("{corp=, lan=, net=, web=} [] [192.0.2.0/24 is this machine's own network on eth0");
+                .contains(
+                        "{corp=, lan=, net=, web=} [] [192.0.2.0/24 on eth0 is also a service's subnet",
+                        "192.0.2.1 is this machine's own gateway on eth0");
         assertThat(laptop.address("wiki")).startsWith("100.");
         assertThat(laptop.address("web.ziti")).isEqualTo(web);
         assertThat(laptop.address("outside.example")).isEqualTo("192.0.2.7");
@@ -166,6 +168,7 @@ final class NeighborsIT {
                         "exec 3<>/dev/tcp/192.0.2.1/8000; printf 'GET /none HTTP/1.0\\n\\n' >&3; head -n 1 <&3"))
                 .contains("404");
         laptop.client("192.0.3.1", "tcp").finish();
+        laptop.client("192.0.2.77", "tcp").finish();
         for (String closed : List.of("web.ziti/80", "wiki/7")) {
             assertThat(laptop.host.attempt("exec 3<>/dev/tcp/" + closed).output())
                     .contains("Connection refused");

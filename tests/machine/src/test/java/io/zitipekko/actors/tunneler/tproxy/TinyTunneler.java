@@ -117,7 +117,7 @@ public final class TinyTunneler {
                             Stream.of(words).skip(4).map(AddressRange::parse).toList()));
             }
         }
-        return new Wanted(entries, pool, exempt, Set.of(), lan, sources, List.of(), false);
+        return new Wanted(entries, pool, exempt, Set.of(), lan, sources, List.of(), Wanted.OwnLan.INTERCEPT);
     }
 
     public Sinks sinks() {

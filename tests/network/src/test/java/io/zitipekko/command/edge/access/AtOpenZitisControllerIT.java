@@ -108,7 +108,7 @@ final class AtOpenZitisControllerIT {
                 "revoke --logins admin",
                 "grant ann db --for 1h --reason test",
                 "direct on",
-                "trusted-routers on",
+                "trusted-routers",
                 "unused",
                 "export",
                 "pki retire --list"

@@ -76,14 +76,7 @@ public final class CircuitAccess {
             return Optional.of(new Loss("the hosting router was deleted or disabled", true));
         }
         Use use = Use.over(end.router(), dial.service().id(), PolicyType.BIND);
-        return end.host()
-                .flatMap(host -> lost("its host's ", host, end.hostedBy(), use, view, now)
-                        .or(() -> dial.identity()
-                                .flatMap(dialer -> Verdicts.ofGrantOnApp(view, dialer, dial.service(), host)
-                                        .cause())
-                                .map(_ -> new Loss(
-                                        "its identity runs OpenZiti's tunneler, on which its grant does not work",
-                                        false))));
+        return end.host().flatMap(host -> lost("its host's ", host, end.hostedBy(), use, view, now));
     }
 
     /** @param session empty if a router dials or hosts by itself */

@@ -16,12 +16,12 @@ import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.controller.status.CircuitSockets;
 import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.status.LinkId;
+import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.TerminatorId;
-import io.zitipekko.actors.model.policy.Vouching;
 import io.zitipekko.actors.model.policy.verdict.SessionOrigin;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
@@ -325,10 +325,10 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         // Each attempt has its own time. Otherwise a silent router would use up that of the next one.
         Duration timeout = state.settings().network().routeTimeout();
         ModelView view = state.model().view();
-        PeerData toHost = dial.toHost(view, terminator);
-        if (dial.vouched() && Vouching.protects(view, terminator)) {
-            toHost = dial.withVoucher(toHost, view, terminator, state.vouchers());
-        }
+        Optional<RouterStatus> last = state.routers().get(terminator.routerId()).map(ConnectedRouter::status);
+        PeerData toHost = dial.protection().vouches(view, dial.identity(), terminator, last)
+                ? dial.vouched(dial.clientData(), view, terminator, state.vouchers())
+                : dial.toHost(view, terminator);
         Map<RouterId, Route> routes = plan.creation(
                 attempt,
                 timeout,
@@ -539,7 +539,8 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         ModelView decidedBy = state.model().view();
         PeerData peerData = withOwnWords(
                 PeerData.ofBytes(terminator.peerData()).merge(strategyData).merge(egressData));
-        Optional<String> problem = dial.hostProblem(state.model().view(), peerData);
+        Optional<String> problem =
+                dial.hostProblem(decidedBy, peerData).or(() -> dial.missingProof(decidedBy, terminator, peerData));
         if (problem.isPresent()) {
             return fail(
                     EdgeErrorCode.ENCRYPTION_DATA_MISSING,
@@ -551,11 +552,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         Message answer;
         try {
             answer = CircuitReply.success(
-                    request.message(),
-                    id.value(),
-                    plan().ingressAddress(),
-                    dial.toDialer(state.model().view(), peerData),
-                    tags);
+                    request.message(), id.value(), plan().ingressAddress(), dial.toDialer(peerData), tags);
         } catch (IllegalArgumentException e) {
             return fail(new CircuitFailure(
                     CircuitFailure.Cause.ROUTER_ERR_GENERIC,

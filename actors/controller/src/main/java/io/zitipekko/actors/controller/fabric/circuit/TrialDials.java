@@ -91,7 +91,7 @@ public final class TrialDials {
                     Optional.of(new Failure(chosen.path().ingress(), stale.get())));
         }
         CircuitId id = new CircuitId(UUID.randomUUID().toString());
-        PeerData sent = dial.toHost(state.model().view(), chosen.terminator());
+        PeerData sent = dial.clientData();
         boolean verified = VerifiedServices.requires(state.model().view(), dial.service());
         if (verified) {
             // The host begins a handshake, and connects to no server before its end.
@@ -102,7 +102,7 @@ public final class TrialDials {
             // sends.
             byte[] key = new byte[32];
             RANDOM.nextBytes(key);
-            sent = dial.withVoucher(
+            sent = dial.vouched(
                     sent.with(EdgeHeader.PUBLIC_KEY, key), state.model().view(), chosen.terminator(), state.vouchers());
         }
         Map<RouterId, Route> routes = RoutePlan.fresh(id, chosen.path(), chosen.terminator())

@@ -15,6 +15,7 @@ import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.actors.model.policy.LostAccess;
+import io.zitipekko.actors.model.policy.Vouching;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Terminators;
 import io.zitipekko.transport.channel.Channel;
@@ -306,6 +307,9 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
         if (!lost.isEmpty()) {
             state.terminators().soft().recheck(commit.after(), lost).forEach(this::tellLost);
             logBarred(commit, lost);
+        }
+        if (commit.changeSet().changes().stream().anyMatch(change -> Vouching.mayMisplace(change, commit.before()))) {
+            state.terminators().soft().removeMisplaced(commit.after()).forEach(this::tellLost);
         }
         return this;
     }

@@ -1,8 +1,5 @@
 package io.zitipekko.actors.controller.fabric.datamodel;
 
-import io.zitipekko.actors.model.type.Restores;
-
-
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
@@ -21,6 +18,7 @@ import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.ServicePolicyId;
 import io.zitipekko.actors.model.posture.VersionRange;
+import io.zitipekko.actors.model.type.Restores;
 import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.ssh.SshService;
 import io.zitipekko.transport.control.proto.edge.DataState;

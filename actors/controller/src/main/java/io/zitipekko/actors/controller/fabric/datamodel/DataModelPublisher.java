@@ -1,8 +1,5 @@
 package io.zitipekko.actors.controller.fabric.datamodel;
 
-import io.zitipekko.actors.model.type.Restores;
-
-
 import io.zitipekko.actors.controller.fabric.FabricContext;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.controller.status.RouterStatus.SyncStatus;
@@ -15,6 +12,7 @@ import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.Restores;
 import io.zitipekko.actors.token.SigningKey;
 import io.zitipekko.actors.token.SigningKeys;
 import io.zitipekko.transport.channel.Lane;

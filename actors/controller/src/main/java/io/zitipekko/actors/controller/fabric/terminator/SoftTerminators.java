@@ -14,6 +14,7 @@ import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.actors.model.policy.Instances;
 import io.zitipekko.actors.model.policy.LostAccess;
+import io.zitipekko.actors.model.policy.Vouching;
 import io.zitipekko.actors.model.policy.verdict.Origin;
 import io.zitipekko.actors.model.policy.verdict.SessionOrigin;
 import io.zitipekko.actors.model.policy.verdict.Use;
@@ -24,6 +25,7 @@ import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.Terminators;
 import io.zitipekko.actors.model.type.registry.Orphans;
+import io.zitipekko.actors.model.type.trust.TrustedRouters;
 import io.zitipekko.transport.control.TerminatorDigest;
 import java.security.MessageDigest;
 import java.time.InstantSource;
@@ -545,6 +547,19 @@ public final class SoftTerminators {
         return suspects;
     }
 
+    /** Removes and returns the terminators whose hosts give no proof, and must move to a trusted router. */
+    public List<Terminator> removeMisplaced(ModelView view) {
+        return view.count(TrustedRouters.TYPE) == 0
+                ? List.of()
+                : recheck(
+                        view,
+                        all.values().stream()
+                                .map(Announced::terminator)
+                                .filter(terminator -> Vouching.isMisplaced(view, terminator))
+                                .map(Terminator::id)
+                                .toList());
+    }
+
     /** The terminators that stay, but may not serve since this change. */
     public List<Terminator> barred(Model.Commit commit, LostAccess lost) {
         return suspects(lost).stream()
@@ -581,7 +596,8 @@ public final class SoftTerminators {
             // stays, and serves again when the right is back.
             return host == null || view.get(Identities.TYPE, host).isPresent();
         }
-        return (host == null ? Verdicts.of(view, by, clock.instant()) : verdict(by, terminator, view)).holds();
+        return (host == null ? Verdicts.of(view, by, clock.instant()) : verdict(by, terminator, view)).holds()
+                && !Vouching.isMisplaced(view, terminator);
     }
 
     private Verdict verdict(Origin origin, Terminator terminator, ModelView view) {

@@ -1,8 +1,5 @@
 package io.zitipekko.actors.controller.history.query;
 
-import io.zitipekko.actors.model.type.Restores;
-
-
 import io.zitipekko.actors.controller.cluster.ClusterMember;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.history.HistoryPage;
@@ -15,6 +12,7 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.HistoryLoss;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.HistoryLosses;
+import io.zitipekko.actors.model.type.Restores;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

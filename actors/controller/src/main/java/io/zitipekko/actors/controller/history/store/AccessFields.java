@@ -87,7 +87,7 @@ final class AccessFields {
             ServiceEdgeRouterPolicy: name semantic serviceRoles edgeRouterRoles;
             ServicePolicy: name type semantic identityRoles serviceRoles postureCheckRoles;
             SsoProvider: name issuer endpoints clientId domains joinGroups anyone trustClaims groupsClaim groupPrefix adminGroup
-                loginPeriodSeconds deviceCodes boundOnly appsForbidden appGrants authPolicyId
+                loginPeriodSeconds deviceCodes boundOnly appsForbidden authPolicyId
                 | preset clientSecret scopes tightenedAt lapsed;
             SsoProvider$Endpoints: keys authorization token;
             SshHost: users | key; SshCommands: | *; SshKey: | personId key name;

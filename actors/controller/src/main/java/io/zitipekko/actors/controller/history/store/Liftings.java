@@ -12,6 +12,7 @@ import io.zitipekko.actors.model.entity.OwnEnd;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.ServiceEdgeRouterPolicy;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.ServiceId;
@@ -19,16 +20,18 @@ import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.policy.VerifiedServices;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
+import io.zitipekko.actors.model.type.EdgeRouterPolicies;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.ServiceEdgeRouterPolicies;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.trust.OwnEnds;
-import io.zitipekko.actors.model.type.trust.VouchingModes;
+import io.zitipekko.actors.model.type.trust.TrustedRouters;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -49,9 +52,14 @@ import org.jspecify.annotations.Nullable;
 final class Liftings {
     private static final List<EntityType<?>> OF_IDENTITIES =
             List.of(Identities.TYPE, Authenticators.TYPE, OwnEnds.TYPE, EdgeRouters.TYPE, Devices.TYPE, People.TYPE);
-    private static final List<EntityType<?>> OF_SERVICES = List.of(Services.TYPE, ServicePolicies.TYPE);
-    private static final List<EntityType<?>> OF_ALL =
-            List.of(ExternalJwtSigners.TYPE, AuthPolicies.TYPE, SsoProviders.TYPE, VouchingModes.TYPE);
+    private static final List<EntityType<?>> OF_SERVICES =
+            List.of(Services.TYPE, ServicePolicies.TYPE, ServiceEdgeRouterPolicies.TYPE);
+    private static final List<EntityType<?>> OF_ALL = List.of(
+            ExternalJwtSigners.TYPE,
+            AuthPolicies.TYPE,
+            SsoProviders.TYPE,
+            TrustedRouters.TYPE,
+            EdgeRouterPolicies.TYPE);
     private static final Set<String> KINDS = Stream.of(OF_IDENTITIES, OF_SERVICES, OF_ALL)
             .flatMap(List::stream)
             .map(EntityType::name)
@@ -64,7 +72,7 @@ final class Liftings {
      */
     record Lifting(@Nullable Service service, @Nullable Identity lifter, String what, Fact.Verification fact) {
         String text() {
-            return fact.lifters().count() == 0 ? what : what + " by " + fact.lifters();
+            return fact.lifters().count() == 0 ? what : what + " for " + fact.lifters();
         }
     }
 
@@ -121,6 +129,8 @@ final class Liftings {
             identities.addAll(view.policies().selectedIdentities(policy.id()));
         } else if (entity instanceof ServicePolicy policy) {
             services.addAll(view.policies().selectedServices(policy.id()));
+        } else if (entity instanceof ServiceEdgeRouterPolicy policy) {
+            services.addAll(view.policies().selectedServices(policy.id()));
         } else if (entity instanceof Person person) {
             Devices.of(view, person.id()).forEach(device -> identities.add(device.id()));
         } else if (entity != null && OF_IDENTITIES.contains(change.type())) {
@@ -172,10 +182,10 @@ final class Liftings {
                 return;
             }
             boolean wasLifted = automatic(before, side)
-                    .filter(old -> !was.demandsProof(old, side.type(), ""))
+                    .filter(old -> was.isLifted(old, side.type()))
                     .isPresent();
             if (added.isEmpty() || !AutoVerification.isOn(after, service)) {
-                if (wasLifted && is.demandsProof(service, side.type(), "")) {
+                if (wasLifted && !(AutoVerification.isOn(after, service) && is.isLifted(service, side.type()))) {
                     liftings.add(lifted(service, side.type(), " is required again", List.of()));
                 }
             } else if (wasLifted) {

@@ -1,8 +1,5 @@
 package io.zitipekko.actors.controller.login.external;
 
-import io.zitipekko.actors.model.policy.verdict.EndCause;
-
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.nimbusds.jwt.JWTClaimsSet;
 import io.zitipekko.actors.controller.event.access.TokenSubject;
@@ -22,6 +19,7 @@ import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.ExternalJwtSignerId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.policy.SignerLogins;
+import io.zitipekko.actors.model.policy.verdict.EndCause;
 import io.zitipekko.actors.model.policy.verdict.Verdict;
 import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
@@ -272,11 +270,11 @@ public final class ExternalTokens {
             return ended.why() == EndCause.RESTORE_UNCONFIRMED
                     ? LoginCheck.Failed.untilConfirmed(identity.id(), authenticator)
                     : new LoginCheck.Failed(
-                    "identity " + identity.id() + " may not log in: its "
-                            + ended.why().text(),
-                    identity.id(),
-                    authenticator,
-                    TokenAnswer.MISSING);
+                            "identity " + identity.id() + " may not log in: its "
+                                    + ended.why().text(),
+                            identity.id(),
+                            authenticator,
+                            TokenAnswer.MISSING);
         }
         if (!SignerLogins.isAdmitted(view, signer, identity)) {
             return new LoginCheck.Failed(

@@ -1,8 +1,5 @@
 package io.zitipekko.actors.controller.login.password;
 
-import io.zitipekko.actors.model.policy.verdict.EndCause;
-
-
 import io.zitipekko.actors.controller.login.LoginAttempts;
 import io.zitipekko.actors.controller.login.LoginCheck;
 import io.zitipekko.actors.controller.work.BoundedWork;
@@ -12,6 +9,7 @@ import io.zitipekko.actors.model.entity.AuthPolicy;
 import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.id.AuthenticatorId;
+import io.zitipekko.actors.model.policy.verdict.EndCause;
 import io.zitipekko.actors.model.policy.verdict.Verdict;
 import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.AuthPolicies;
@@ -115,7 +113,8 @@ public final class PasswordLogin {
                         ? strengthen(id, stored, password).thenApply(_ -> outcome)
                         : CompletableFuture.completedStage(outcome))
                 .thenApply(outcome -> switch (outcome) {
-                    case RIGHT -> waits ? LoginCheck.Failed.untilConfirmed(identity.get().id(), id) : passed;
+                    case RIGHT ->
+                        waits ? LoginCheck.Failed.untilConfirmed(identity.get().id(), id) : passed;
                     case WRONG ->
                         new LoginCheck.Failed(
                                 Reason.Code.WRONG_PASSWORD.with(identity.get().id()), authenticator.get());

@@ -168,6 +168,12 @@ public final class MemberCluster implements ControllerCluster, MemberStates, Aut
     }
 
     @Override
+    public boolean hasFormerMember() {
+        return others.values().stream()
+                .anyMatch(other -> other.reachable() && peers.releases().isFormer(other.nodeId()));
+    }
+
+    @Override
     public Optional<String> tooOld(String nodeId) {
         return peers.releases().refusal(nodeId);
     }

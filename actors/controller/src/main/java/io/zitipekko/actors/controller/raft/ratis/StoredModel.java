@@ -1,12 +1,10 @@
 package io.zitipekko.actors.controller.raft.ratis;
 
-import io.zitipekko.actors.controller.raft.folder.LogTail;
-
-
 import io.zitipekko.actors.controller.raft.RaftLogException;
 import io.zitipekko.actors.controller.raft.entry.LogEntry;
 import io.zitipekko.actors.controller.raft.entry.Replica;
 import io.zitipekko.actors.controller.raft.entry.SnapshotFile;
+import io.zitipekko.actors.controller.raft.folder.LogTail;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
@@ -101,9 +99,11 @@ public final class StoredModel {
     private static void apply(LogEntryProto entry, Replica replica) {
         if (entry.hasStateMachineLogEntry()) {
             try {
-                LogEntry decoded = LogEntry.decode(entry.getStateMachineLogEntry().getLogData().toByteArray());
+                LogEntry decoded = LogEntry.decode(
+                        entry.getStateMachineLogEntry().getLogData().toByteArray());
                 if (decoded.baseIndex() > replica.state().index()) {
-                    throw new IOException("the changes after index " + replica.state().index() + " are missing");
+                    throw new IOException(
+                            "the changes after index " + replica.state().index() + " are missing");
                 }
                 replica.apply(decoded, 0);
             } catch (IOException e) {

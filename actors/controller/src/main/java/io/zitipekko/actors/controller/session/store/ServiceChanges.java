@@ -30,7 +30,6 @@ import io.zitipekko.actors.model.type.ServiceEdgeRouterPolicies;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.trust.TrustedRouters;
-import io.zitipekko.actors.model.type.trust.VouchingModes;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -68,7 +67,6 @@ public final class ServiceChanges {
             ServicePolicies.TYPE,
             EdgeRouterPolicies.TYPE,
             ServiceEdgeRouterPolicies.TYPE,
-            VouchingModes.TYPE,
             TrustedRouters.TYPE);
 
     private final Model model;
@@ -218,7 +216,7 @@ public final class ServiceChanges {
                             .forEach((policy, checks) -> addChecks(digest, policy, checks, required, view));
                 }
             }
-            Set<RouterId> shared = Vouching.routers(view, identity, service, PolicyType.DIAL);
+            Set<RouterId> shared = Vouching.ownRouters(view, identity, service, PolicyType.DIAL);
             // Most services have the same routers as the one before. To hash hundreds of ids takes longer.
             if (!MemberSet.isSame(routers, shared)) {
                 add(digest, "routers" + shared.size());

@@ -57,7 +57,7 @@ public final class ServicePermissions {
     /** The routers that both the identity and the service may use, online or not, ordered by id. */
     static Set<RouterId> sharedRouters(ModelView view, IdentityId identity, ServiceId service, PolicyType type) {
         Set<RouterId> shared = new TreeSet<>(java.util.Comparator.comparing(RouterId::value));
-        shared.addAll(Vouching.routers(view, identity, service, type));
+        shared.addAll(Vouching.ownRouters(view, identity, service, type));
         return shared;
     }
 }

@@ -1,8 +1,5 @@
 package io.zitipekko.actors.model.policy.verdict;
 
-import io.zitipekko.actors.model.type.Restores;
-
-
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.ApiSession;
 import io.zitipekko.actors.model.entity.ApiSessionCertificate;
@@ -11,9 +8,7 @@ import io.zitipekko.actors.model.entity.Device;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Logout;
 import io.zitipekko.actors.model.entity.Person;
-import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Revocation;
-import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.Session;
 import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.id.AuthPolicyId;
@@ -21,7 +16,6 @@ import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.SessionId;
-import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.policy.ClientKind;
 import io.zitipekko.actors.model.policy.EarlierRevocations;
 import io.zitipekko.actors.model.policy.PostureAccess;
@@ -32,10 +26,10 @@ import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Logouts;
 import io.zitipekko.actors.model.type.Mfas;
+import io.zitipekko.actors.model.type.Restores;
 import io.zitipekko.actors.model.type.Revocations;
 import io.zitipekko.actors.model.type.Sessions;
 import io.zitipekko.actors.model.type.StrictModes;
-import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.people.Apps;
 import io.zitipekko.actors.model.type.people.DefaultPassword;
 import io.zitipekko.actors.model.type.people.Devices;
@@ -45,7 +39,6 @@ import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.ProviderPolicies;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.registry.Orphans;
-import io.zitipekko.actors.model.type.trust.VouchingModes;
 import io.zitipekko.actors.model.type.web.KeyReplacements;
 import io.zitipekko.transport.identity.Fingerprint;
 import java.time.Instant;
@@ -90,25 +83,6 @@ public final class Verdicts {
                                 .routers(session.identityId(), use.service(), use.type())
                                 .isEmpty(),
                         EndCause.ROUTER_NOT_PERMITTED));
-    }
-
-    /**
-     * Whether a grant still works on an app at this host. The host itself refuses new dials once the provider takes no grants on
-     * apps, but keeps its open connections.
-     */
-    public static Verdict ofGrantOnApp(ModelView view, IdentityId dialer, Service service, IdentityId host) {
-        return unless(
-                view.count(Grants.TYPE) > 0
-                        && !VouchingModes.isOn(view)
-                        && LoginPeriods.provider(view, dialer)
-                                .filter(provider -> !Apps.takeGrants(provider))
-                                .isPresent()
-                        && Apps.isOne(view, dialer)
-                        && !view.policies().withoutGrants().allows(dialer, service.id(), PolicyType.DIAL)
-                        && AutoVerification.isOn(view, service)
-                        && AutoVerification.isOwn(view, host)
-                        && new AutoVerification(view).demandsProof(service, PolicyType.DIAL, ""),
-                EndCause.NOT_PERMITTED);
     }
 
     /** Whether the identity could log in now, if it had a credential. */

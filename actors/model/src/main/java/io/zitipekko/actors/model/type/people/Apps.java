@@ -28,11 +28,6 @@ public final class Apps {
                 .filter(provider -> !provider.allowsApps() && isOne(entities, device));
     }
 
-    /** Whether a grant works on the apps of the provider's people. */
-    public static boolean takeGrants(SsoProvider provider) {
-        return provider.allowsApps() && provider.appGrants();
-    }
-
     /** How many devices of the provider's people are apps. */
     public static long count(Entities entities, SsoProvider provider) {
         return entities.findAll(People.TYPE, People.BY_PROVIDER, provider.id()).stream()

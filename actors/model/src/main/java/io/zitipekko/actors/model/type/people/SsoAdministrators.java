@@ -1,8 +1,5 @@
 package io.zitipekko.actors.model.type.people;
 
-import java.util.stream.Stream;
-
-
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.entity.Identity;
@@ -16,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The members of a provider's admin group. Each logs in as a device of its own that has no key, so that no tunneler's key

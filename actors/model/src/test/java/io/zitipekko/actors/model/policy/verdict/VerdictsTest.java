@@ -1,14 +1,9 @@
 package io.zitipekko.actors.model.policy.verdict;
 
-import io.zitipekko.actors.model.type.HistoryLosses;
-import io.zitipekko.actors.model.type.Restores;
-
-
 import static io.zitipekko.actors.model.Samples.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.actors.model.Change;
-import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.SampleProviders;
 import io.zitipekko.actors.model.Samples;
@@ -25,7 +20,6 @@ import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.PostureCheck;
 import io.zitipekko.actors.model.entity.Semantic;
-import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.Session;
 import io.zitipekko.actors.model.id.ApiSessionCertificateId;
 import io.zitipekko.actors.model.id.ApiSessionId;
@@ -35,30 +29,27 @@ import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.RevocationId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
-import io.zitipekko.actors.model.policy.AutoVerification;
-import io.zitipekko.actors.model.policy.LostAccess;
 import io.zitipekko.actors.model.type.ApiSessionCertificates;
 import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Cas;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
+import io.zitipekko.actors.model.type.HistoryLosses;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Restores;
 import io.zitipekko.actors.model.type.Revocations;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.StrictModes;
-import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.SsoProviders;
-import io.zitipekko.actors.model.type.trust.OwnEnds;
 import io.zitipekko.actors.model.type.web.KeyReplacements;
 import io.zitipekko.actors.model.writer.Draft;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.pem.Pem;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -79,7 +70,7 @@ final class VerdictsTest {
     private static final ApiSessionId SESSION = new ApiSessionId("session");
     private static final Use DIAL = Use.of(new ServiceId("db"), PolicyType.DIAL);
 
-    private final WebWorld world = new WebWorld(SampleProviders.named("company").withAppGrants(true));
+    private final WebWorld world = new WebWorld(SampleProviders.named("company"));
     private final IdentityId browsers = world.browser("alice", "staff");
 
     @BeforeEach
@@ -160,12 +151,15 @@ final class VerdictsTest {
     void untilARestoreIsConfirmedOnlyAdministratorsLogInAndNobodyUsesAService() {
         Origin root = new Origin.NextLogin(new IdentityId("root"));
         Origin[] others = allOfAlice();
-        world.change(put(Samples.administrator("root")), Restores.note("ctrl1", START, List.of("a reason"), view(), world.now));
+        world.change(
+                put(Samples.administrator("root")),
+                Restores.note("ctrl1", START, List.of("a reason"), view(), world.now));
 
         assertEnded(EndCause.RESTORE_UNCONFIRMED, others);
         assertEnded(EndCause.RESTORE_UNCONFIRMED, new Origin.Tunneler(KIOSK));
         assertHold(root);
-        assertThat(Verdicts.of(view(), root, DIAL, world.now)).isEqualTo(new Verdict.Ended(EndCause.RESTORE_UNCONFIRMED));
+        assertThat(Verdicts.of(view(), root, DIAL, world.now))
+                .isEqualTo(new Verdict.Ended(EndCause.RESTORE_UNCONFIRMED));
 
         world.change(Restores.confirm(view().all(HistoryLosses.TYPE).iterator().next(), "root", world.now));
 
@@ -557,31 +551,6 @@ final class VerdictsTest {
                         .holds())
                 .isTrue();
         assertThat(Verdicts.of(view(), session, world.now).holds()).isTrue();
-    }
-
-    @Test
-    void aGrantStopsWorkingOnAnAppWhenItsProviderSaysSo() {
-        Service vault = Samples.service("vault")
-                .withEncryptionRequired(true)
-                .withMeta(Entity.Meta.created(START, Map.of(AutoVerification.TAG, AutoVerification.AUTO)));
-        Authenticator own = Samples.certificate("own", "kiosk");
-        world.change(put(vault), put(own));
-        world.change(OwnEnds.after(own, true, view()));
-        world.change(Grants.create(Samples.grant("g1", alice().id(), "vault")));
-        assertThat(Verdicts.ofGrantOnApp(view(), LAPTOP, vault, KIOSK).holds()).isTrue();
-        List<Model.Commit> commits = new ArrayList<>();
-        world.model.subscribe(commits::add);
-
-        world.edit(SsoProviders.TYPE, provider -> provider.withAppGrants(false));
-
-        assertThat(LostAccess.of(commits.get(0)).concerned()).contains(vault.id());
-        assertThat(Verdicts.ofGrantOnApp(view(), LAPTOP, vault, KIOSK).cause()).contains(EndCause.NOT_PERMITTED);
-        assertThat(Verdicts.ofGrantOnApp(view(), browsers, vault, KIOSK).holds())
-                .as("no app")
-                .isTrue();
-        assertThat(Verdicts.ofGrantOnApp(view(), LAPTOP, vault, LAPTOP).holds())
-                .as("a host that demands no proof")
-                .isTrue();
     }
 
     @Test

@@ -31,6 +31,7 @@ import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.trust.OwnEnds;
+import io.zitipekko.actors.model.type.trust.TrustedRouters;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import io.zitipekko.transport.verified.Verification;
 import java.time.Instant;
@@ -57,6 +58,7 @@ final class DeviceInvitationsTest {
     @BeforeEach
     void aliceIsKnown() {
         change(Samples.put(SsoProviders.TYPE, COMPANY), Samples.put(People.TYPE, ALICE), Samples.put(DB));
+        change(Samples.untrustedRouter());
     }
 
     private void change(Change... changes) {
@@ -105,7 +107,7 @@ final class DeviceInvitationsTest {
     }
 
     private boolean isVerified() {
-        return new AutoVerification(model.view()).demandsProof(DB, PolicyType.DIAL, "");
+        return !new AutoVerification(model.view()).isLifted(DB, PolicyType.DIAL);
     }
 
     @Test
@@ -294,38 +296,10 @@ final class DeviceInvitationsTest {
     }
 
     @Test
-    void aGrantCannotWorkOnAnAppWhileAHostDemandsProof() {
-        join("laptop", NOW, true);
-        assertThat(warning()).isEmpty();
-
-        join("phone", NOW, false);
-        assertThat(warning().orElseThrow()).startsWith("A grant of db will not work on phone: ");
-        assertThat(new UnprovenDevices(model.view()).of(new IdentityId("laptop"), DB))
-                .isEmpty();
-        assertThat(new UnprovenDevices(model.view()).of(PHONE, DB.withEncryptionRequired(false)))
-                .isEmpty();
-
-        change(Samples.put(Samples.identity("host")));
-        allow(PolicyType.BIND, "@host");
-        assertThat(warning()).as("a host that is only invited").isPresent();
-
-        change(Samples.put(Samples.certificate("of-host", "host")));
-        assertThat(warning()).as("a host that is another program").isEmpty();
-    }
-
-    private void allowAppGrants() {
-        change(Samples.replace(SsoProviders.TYPE, COMPANY, COMPANY.withAppGrants(true)));
-    }
-
-    @Test
     void reportsNameAnAppThatLiftsVerificationByItsGrantAlone() {
         join("phone", NOW, false);
         change(Grants.create(Samples.grant("g1", ALICE.id(), "db")));
         IdentityId phone = Devices.of(model.view(), ALICE.id()).get(0).id();
-        assertThat(new AutoVerification(model.view()).liftedBy(phone, PolicyType.DIAL))
-                .isEmpty();
-
-        allowAppGrants();
         AutoVerification rule = new AutoVerification(model.view());
         assertThat(rule.liftedBy(phone, PolicyType.DIAL)).containsExactly(DB.id());
         assertThat(rule.liftersByGrant(DB, PolicyType.DIAL)).hasSize(1).isEqualTo(rule.lifters(DB, PolicyType.DIAL));
@@ -342,32 +316,21 @@ final class DeviceInvitationsTest {
         join("laptop", NOW, true);
         join("phone", NOW, false);
         change(Grants.create(grant));
-        assertThat(isVerified())
-                .as("a provider that was stored without the setting")
-                .isTrue();
-        assertThat(warning().orElseThrow()).contains("ask an administrator");
-
-        allowAppGrants();
         assertThat(isVerified()).isFalse();
         assertThat(new UnprovenDevices(model.view()).of(ALICE.id(), DB)).isEmpty();
-        assertThat(new AutoVerification(model.view()).demandsProof(DB, PolicyType.BIND, ""))
-                .isTrue();
         assertThat(new AutoVerification(model.view().withExpired(Map.of(grant.id(), grant)))
-                        .demandsProof(DB, PolicyType.DIAL, ""))
+                        .isLifted(DB, PolicyType.DIAL))
                 .as("expired, but not yet deleted")
-                .isTrue();
+                .isFalse();
 
         change(new Change.Delete(Grants.TYPE, grant.id()));
         assertThat(isVerified()).isTrue();
     }
 
     @Test
-    void aGrantLiftsNothingWithoutAnAppOfAProvidersPerson() {
-        allowAppGrants();
+    void aGrantLiftsNothingWithoutAWorkingApp() {
         join("laptop", NOW, true);
-        change(Samples.put(Samples.identity("kiosk")), Samples.put(Samples.certificate("of-kiosk", "kiosk")));
         change(Grants.create(Samples.grant("g1", ALICE.id(), "db")));
-        change(Grants.create(Samples.grant("g2", new IdentityId("kiosk"), "db")));
         assertThat(isVerified()).isTrue();
 
         join("phone", NOW, false);
@@ -380,7 +343,6 @@ final class DeviceInvitationsTest {
 
     @Test
     void aGrantNeverLiftsARequiredVerification() {
-        allowAppGrants();
         join("phone", NOW, false);
         Service vault = Samples.service("vault").withMeta(DB.meta()).withEncryptionRequired(true);
         change(
@@ -389,18 +351,15 @@ final class DeviceInvitationsTest {
         change(Grants.create(Samples.grant("g1", ALICE.id(), "vault")));
 
         Service stored = model.view().get(Services.TYPE, vault.id()).orElseThrow();
-        assertThat(new AutoVerification(model.view()).demandsProof(stored, PolicyType.DIAL, ""))
-                .isTrue();
         assertThat(new UnprovenDevices(model.view()).warning(ALICE.id(), stored).orElseThrow())
                 .contains("will not work on phone")
-                .doesNotContain("disables", "--app-grants");
+                .doesNotContain("hostile");
     }
 
     @Test
     void theApproverIsWarnedOfALiftingAlsoBeforeTheHolderHasAnApp() {
-        allowAppGrants();
         join("laptop", NOW, true);
-        assertThat(warning().orElseThrow()).contains("disables its verification", "if its holder adds");
+        assertThat(warning().orElseThrow()).contains("No trusted router leads to db", "if they add");
         assertThat(new UnprovenDevices(model.view()).warning(new IdentityId("laptop"), DB))
                 .isEmpty();
 
@@ -408,10 +367,9 @@ final class DeviceInvitationsTest {
         assertThat(new UnprovenDevices(model.view()).warning(PHONE, DB)).isPresent();
 
         useInvitation();
-        assertThat(warning().orElseThrow()).contains("disables its verification", "on iphone");
+        assertThat(warning().orElseThrow()).contains("could pose as iphone");
 
-        SsoProvider stored = COMPANY.withAppGrants(true);
-        change(Samples.replace(SsoProviders.TYPE, stored, stored.withAppsForbidden(true)));
+        change(Samples.replace(SsoProviders.TYPE, COMPANY, COMPANY.withAppsForbidden(true)));
         assertThat(warning()).isEmpty();
     }
 
@@ -419,18 +377,22 @@ final class DeviceInvitationsTest {
     void aGrantWorksForOurSdkWithoutTheMark() {
         Identity program = Samples.identity("program");
         change(Samples.put(program), Samples.put(Samples.certificate("of-program", "program")));
-        assertThat(new UnprovenDevices(model.view()).of(program.id(), DB)).containsExactly(program);
+        change(Samples.put(Samples.config("always", Verification.CONFIG_TYPE, "{}")));
+        Service vault = DB.withConfigs(List.of(new ConfigId("always")));
+        assertThat(new UnprovenDevices(model.view()).of(program.id(), vault)).containsExactly(program);
 
         change(Samples.replace(Identities.TYPE, program, program.withSdkInfo(Map.of("type", "ziti-pekko-sdk"))));
 
-        assertThat(new UnprovenDevices(model.view()).of(program.id(), DB)).isEmpty();
+        assertThat(new UnprovenDevices(model.view()).of(program.id(), vault)).isEmpty();
     }
 
     @Test
-    void aGrantWorksOnAnAppIfAPolicyHasLiftedVerification() {
+    void withATrustedRouterAGrantWorksOnAnAppAndLiftsNothing() {
         join("phone", NOW, false);
-        change(Samples.put(Samples.identity("other")), Samples.put(Samples.certificate("of-other", "other")));
-        allow(PolicyType.DIAL, "@other");
+        change(Grants.create(Samples.grant("g1", ALICE.id(), "db")));
+        change(TrustedRouters.add(model.view(), Samples.router("edge", false), "", NOW));
+
+        assertThat(isVerified()).isTrue();
 
         assertThat(warning()).isEmpty();
     }

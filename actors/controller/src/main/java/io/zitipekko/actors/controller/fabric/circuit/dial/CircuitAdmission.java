@@ -1,8 +1,5 @@
 package io.zitipekko.actors.controller.fabric.circuit.dial;
 
-import io.zitipekko.actors.model.type.Restores;
-
-
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.zitipekko.actors.controller.session.DialAuthorizer;
 import io.zitipekko.actors.controller.session.DialDecision;
@@ -24,6 +21,7 @@ import io.zitipekko.actors.model.policy.VerifiedServices;
 import io.zitipekko.actors.model.policy.Vouching;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Restores;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.control.ControlContentType;
@@ -128,18 +126,14 @@ public record CircuitAdmission(Model model, DialAuthorizer authorizer) {
                                     + " use the SDK or tunneler of ziti-pekko")
                     .of(dial.parties());
         }
-        boolean vouched = !dial.offersProof()
-                && dial.resume().isEmpty()
-                && dial.identity()
-                        .filter(dialer -> Vouching.covers(view, dialer, dial.service()))
-                        .isPresent();
-        return vouched ? vouched(view, ingress, dial) : withinService(view, admitted);
+        return withProtection(view, ingress, dial, dial.offersProof());
     }
 
-    /** Such a dial always has an identity. The code of the refusal makes OpenZiti's SDKs ask for their routers again. */
-    private static Verdict vouched(ModelView view, EdgeRouter ingress, CircuitDial dial) {
-        return Vouching.mayEnter(view, dial.identity().orElseThrow(), ingress.id())
-                ? withinService(view, new Admitted(dial.asVouched()))
+    /** The code of the refusal makes OpenZiti's SDKs ask for their routers again. */
+    private static Verdict withProtection(ModelView view, EdgeRouter ingress, CircuitDial dial, boolean offersProof) {
+        Optional<KeyProtection> protection = KeyProtection.of(view, ingress.id(), dial, offersProof);
+        return protection.isPresent()
+                ? withinService(view, new Admitted(dial.with(protection.get())))
                 : new Refused(
                                 EdgeErrorCode.INVALID_EDGE_ROUTER_FOR_SESSION,
                                 RetryHint.START_OVER,
@@ -211,9 +205,7 @@ public record CircuitAdmission(Model model, DialAuthorizer authorizer) {
                 Optional.of(dialer.id()),
                 Optional.empty(),
                 Optional.empty());
-        return Vouching.confines(view, dialer.id(), service)
-                ? vouched(view, router.get(), dial)
-                : withinService(view, new Admitted(dial));
+        return withProtection(view, router.get(), dial, !Vouching.givesNoProof(view, dialer.id()));
     }
 
     private Verdict forSession(

@@ -8,12 +8,13 @@ import io.zitipekko.actors.model.destination.ServiceTargets;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.IdentityId;
-import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.policy.GrantedAccess;
+import io.zitipekko.actors.model.policy.UnprovenDevices;
 import io.zitipekko.actors.model.policy.VerifiedServices;
 import io.zitipekko.actors.model.policy.verdict.SessionOrigin;
 import io.zitipekko.actors.model.policy.verdict.StoredOrigin;
+import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.edge.EdgeHeader;
@@ -41,7 +42,7 @@ import org.apache.pekko.util.ByteString;
  * @param identity the proved identity of the dialer; empty if a router requests the circuit without an identity
  * @param access access of the dialer's session, which must last as long as the circuit; empty if the router itself dials
  * @param requestedId requested id of the circuit; empty for a new one
- * @param vouched whether it offers no proof, and needs a voucher in its place
+ * @param protection of its keys, once it is admitted
  */
 public record CircuitDial(
         Service service,
@@ -52,7 +53,7 @@ public record CircuitDial(
         Optional<IdentityId> identity,
         Optional<SessionOrigin> access,
         Optional<CircuitId> requestedId,
-        boolean vouched)
+        KeyProtection protection)
         implements LogSubject {
     public CircuitDial(
             Service service,
@@ -63,26 +64,46 @@ public record CircuitDial(
             Optional<IdentityId> identity,
             Optional<SessionOrigin> access,
             Optional<CircuitId> requestedId) {
-        this(service, instanceId, clientData, clientId, clientTag, identity, access, requestedId, false);
+        this(
+                service,
+                instanceId,
+                clientData,
+                clientId,
+                clientTag,
+                identity,
+                access,
+                requestedId,
+                KeyProtection.NOT_NEEDED);
     }
 
-    CircuitDial asVouched() {
+    CircuitDial with(KeyProtection admitted) {
         return new CircuitDial(
-                service, instanceId, clientData, clientId, clientTag, identity, access, requestedId, true);
+                service, instanceId, clientData, clientId, clientTag, identity, access, requestedId, admitted);
     }
 
-    /** Adds a voucher to the data for this terminator's host, if that would ask for proof. */
-    public PeerData withVoucher(PeerData toHost, Entities entities, Terminator terminator, Vouchers vouchers) {
+    /** This data for the host of a terminator, so that it takes the dial without proof. */
+    public PeerData vouched(PeerData data, Entities entities, Terminator terminator, Vouchers vouchers) {
         IdentityId host = terminator.hostId();
-        byte[] key = toHost.bytes(EdgeHeader.PUBLIC_KEY).orElse(null);
+        byte[] key = data.bytes(EdgeHeader.PUBLIC_KEY).orElse(null);
         if (host == null
                 || key == null
                 || !AutoVerification.isOn(entities, service)
-                || !AutoVerification.isOwn(entities, host)) {
-            return toHost;
+                || !mayAskForVoucher(entities, terminator, host)) {
+            return data;
         }
         DialTerms terms = new DialTerms(service.id().value(), instanceId, ByteString.fromArray(appData()));
-        return toHost.with(EdgeHeader.CONNECTION_MARKER, vouchers.marker(terms, key, host));
+        return data.with(EdgeHeader.CONNECTION_MARKER, vouchers.marker(terms, key, host));
+    }
+
+    /** OpenZiti's SDKs do not, which saves their dials a signature. A router's tunneler has the dial from a controller itself. */
+    private static boolean mayAskForVoucher(Entities entities, Terminator terminator, IdentityId host) {
+        return !terminator.binding().equals("tunnel")
+                && (AutoVerification.isOwn(entities, host)
+                        || terminator.peerData().containsKey(EdgeHeader.RESUME_MARK)
+                        || entities.get(Identities.TYPE, host)
+                                .filter(known ->
+                                        !known.sdkInfo().containsKey("type") || UnprovenDevices.hasOurSdk(known))
+                                .isPresent());
     }
 
     public Parties parties() {
@@ -140,17 +161,26 @@ public record CircuitDial(
                 : Optional.empty();
     }
 
-    /** The client's data for the router of this terminator. */
+    /** The client's data for the router of this terminator, if the controller does not vouch for the dial. */
     public PeerData toHost(Entities entities, Terminator terminator) {
-        return terminator.binding().equals("tunnel") && AutoVerification.binds(entities, service, terminator.routerId())
+        return terminator.binding().equals("tunnel") && AutoVerification.isOn(entities, service)
                 ? Verification.autoIn(clientData)
                 : clientData;
     }
 
+    /** Why a host that has answered with this data has left the keys open to a router; empty if it has not. */
+    public Optional<String> missingProof(ModelView view, Terminator terminator, PeerData ofHost) {
+        return protection == KeyProtection.NOT_NEEDED
+                        || protection != KeyProtection.TRUST && Verification.isAnswered(ofHost)
+                        || protection.takesNoProof(view, terminator)
+                ? Optional.empty()
+                : Optional.of("requires a host's proof or trusted routers, but the host answered without proof");
+    }
+
     /** The host's data for the router that has asked for the circuit. */
-    public PeerData toDialer(Entities entities, PeerData ofHost) {
-        return identity.filter(dialer -> AutoVerification.binds(entities, service, new RouterId(dialer.value())))
-                        .isPresent()
+    public PeerData toDialer(PeerData ofHost) {
+        boolean ofTunneler = identity.isPresent() && access.isEmpty();
+        return ofTunneler && (protection == KeyProtection.PROOF || protection == KeyProtection.PROOF_OR_TRUST)
                 ? Verification.autoIn(ofHost)
                 : ofHost;
     }

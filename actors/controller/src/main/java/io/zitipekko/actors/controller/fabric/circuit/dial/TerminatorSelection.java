@@ -5,11 +5,14 @@ import io.zitipekko.actors.controller.fabric.path.Path;
 import io.zitipekko.actors.controller.fabric.path.Topology;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.controller.fabric.terminator.TerminatorStrategy;
+import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Precedence;
 import io.zitipekko.actors.model.entity.Terminator;
+import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.TerminatorId;
+import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.policy.Vouching;
 import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.resume.ResumeTarget;
@@ -77,16 +80,12 @@ public final class TerminatorSelection {
                             // The reason names the host and its router, which the dialer need not know.
                             + (known.isEmpty() ? "" : " allowed by policy"));
         }
-        if (dial.vouched()) {
-            all = all.stream()
-                    .filter(terminator -> Vouching.mayReach(view, terminator))
-                    .toList();
-            if (all.isEmpty()) {
-                return none(
-                        CircuitFailure.Cause.NO_TERMINATORS,
-                        "service '" + service + "'" + RefusalCode.NO_TERMINATORS.phrase()
-                                + " at a trusted router, which a client without proof needs");
-            }
+        List<Terminator> unprotected = all;
+        all = all.stream()
+                .filter(terminator -> dial.protection().mayReach(view, terminator, status(state, terminator)))
+                .toList();
+        if (all.isEmpty()) {
+            return none(CircuitFailure.Cause.NO_TERMINATORS, unprotected(state, dial, unprotected.getFirst()));
         }
         Topology topology = state.topology();
         Predicate<RouterId> frozen = router ->
@@ -128,6 +127,14 @@ public final class TerminatorSelection {
                                 .get(terminator.routerId())
                                 .filter(ConnectedRouter::noticesSilence)
                                 .isPresent());
+        if (dial.protection() == KeyProtection.TRUST) {
+            // A host that can prove itself serves its other clients there.
+            leaveOut(
+                    candidates,
+                    terminator -> terminator.hostId() instanceof IdentityId host
+                            && !Vouching.isSafe(view, host, terminator.routerId())
+                            && AutoVerification.isOwn(view, host));
+        }
         TerminatorStrategy.Choice choice =
                 strategy.get().choose(candidates, dial.clientData().toBytes(), ThreadLocalRandom.current());
         Terminator chosen = choice.candidate().terminator();
@@ -136,6 +143,24 @@ public final class TerminatorSelection {
                 paths.getOrDefault(chosen.routerId(), Optional.empty()).orElseThrow(),
                 PeerData.ofBytes(choice.peerData()),
                 choice.candidate().biasedCost());
+    }
+
+    private static Optional<RouterStatus> status(CircuitContext state, Terminator terminator) {
+        return state.routers().get(terminator.routerId()).map(ConnectedRouter::status);
+    }
+
+    /** Our SDK tries another router only if the text does not say that the service has no terminators. */
+    private static String unprotected(CircuitContext state, CircuitDial dial, Terminator example) {
+        String service = "service '" + dial.service().name() + "'";
+        if (dial.protection() != KeyProtection.TRUST && KeyProtection.dropsProof(example, status(state, example))) {
+            return service
+                    + " needs a proof of its host, which the host's router drops: upgrade that router to OpenZiti "
+                    + KeyProtection.PASSES_ANSWERS + " or later";
+        }
+        return dial.protection() == KeyProtection.PROOF
+                ? service + " has only hosts without proof, which a client reaches only through a trusted router"
+                : service + RefusalCode.NO_TERMINATORS.phrase()
+                        + " at a trusted router, which an end without proof needs";
     }
 
     /** Leaves out these terminators unless there are no others. Each is asked once, because a host may fall silent meanwhile. */

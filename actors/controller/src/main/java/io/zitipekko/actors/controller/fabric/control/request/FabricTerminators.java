@@ -7,6 +7,7 @@ import io.zitipekko.actors.controller.fabric.control.Routers;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.ModelException;
+import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Precedence;
@@ -14,8 +15,10 @@ import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.TerminatorId;
+import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.Terminators;
+import io.zitipekko.actors.model.type.trust.TrustedRouters;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Results;
 import io.zitipekko.transport.control.ControlContentType;
@@ -76,6 +79,9 @@ public record FabricTerminators(ControlContext state, ActorRef<Routers.Command> 
             // router.
             refusal = "no service edge router policy allows service " + request.getServiceId() + " on router "
                     + router.id();
+        } else if (!mayHostWithoutProof(router, new ServiceId(request.getServiceId()))) {
+            refusal = "router " + router.id() + " is not trusted, so only an administrator can give it a terminator of"
+                    + " the encrypted service " + request.getServiceId();
         }
         if (refusal != null) {
             router.reply(message, Results.failure(refusal));
@@ -115,6 +121,15 @@ public record FabricTerminators(ControlContext state, ActorRef<Routers.Command> 
                 List.of(new Change.Put<>(Terminators.TYPE, terminator, null)),
                 terminator.id().value(),
                 () -> routers.tell(new Routers.ToRouter(router, new RouterActor.TerminatorCreated(terminator.id()))));
+    }
+
+    /** Clients take such a terminator's router for the host, without a proof. */
+    private boolean mayHostWithoutProof(ConnectedRouter router, ServiceId service) {
+        ModelView view = state.model().view();
+        return TrustedRouters.has(view, router.id())
+                || view.get(Services.TYPE, service)
+                        .filter(known -> AutoVerification.isOn(view, known))
+                        .isEmpty();
     }
 
     private void propose(

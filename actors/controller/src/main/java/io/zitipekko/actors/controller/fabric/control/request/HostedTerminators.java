@@ -14,6 +14,7 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Precedence;
+import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
@@ -21,6 +22,7 @@ import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.actors.model.policy.ClientKind;
 import io.zitipekko.actors.model.policy.RouterRefusal;
+import io.zitipekko.actors.model.policy.Vouching;
 import io.zitipekko.actors.model.policy.verdict.SessionOrigin;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
@@ -134,7 +136,9 @@ public record HostedTerminators(ControlContext state, DialAuthorizer authorizer,
                             precedence(request.getPrecedence()).orElseThrow(),
                             new PeerData(request.getPeerDataMap()).toBytes(),
                             allowed.identity().id());
-                    refusal = announce(router, terminator, allowed.right(), false);
+                    refusal = Vouching.isMisplaced(state.model().view(), terminator)
+                            ? misplaced(router, allowed.service())
+                            : announce(router, terminator, allowed.right(), false);
                     if (refusal == null) {
                         refusal = lostMeanwhile(router, allowed, terminator);
                     }
@@ -153,6 +157,15 @@ public record HostedTerminators(ControlContext state, DialAuthorizer authorizer,
                     .setRetryHint(refusal.hint().code());
         }
         router.reply(message, ControlContentType.CREATE_TERMINATOR_V2_RESPONSE, answer.build());
+    }
+
+    /** The code makes OpenZiti's SDKs ask for their routers again. */
+    private static Refusal misplaced(ConnectedRouter router, Service service) {
+        return new Refusal(
+                EdgeErrorCode.INVALID_EDGE_ROUTER_FOR_SESSION,
+                RetryHint.START_OVER,
+                "service '" + service.name() + "' takes a host without proof only at a trusted router, and "
+                        + router.id() + " is none");
     }
 
     /** @param service counts only without a session token */
