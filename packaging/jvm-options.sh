@@ -166,6 +166,8 @@ fit_heap() { # ROLE ROOT-OF-FILE-SYSTEM
   heap_mib=$(((memory - 128) / 2))
   # A tunneler has few of those, but each connection to a slow reader holds data.
   [ "$1" != tunneler ] || [ "$memory" -lt 256 ] || [ $heap_mib -gt 96 ] || heap_mib=96
+  # A node refuses a smaller heap. A machine with 512 MiB reports less than that.
+  [ "$1" = tunneler ] || [ "$memory" -lt 416 ] || [ $heap_mib -gt 256 ] || heap_mib=256
   [ "$memory" -lt 1536 ] || [ $heap_mib -gt 1024 ] || heap_mib=1024
   if [ "$memory" = "$machine" ]; then
     # Other programs need the machine, too. With few cores, a router moves too little data to need more than 1 GiB.

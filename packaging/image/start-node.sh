@@ -204,7 +204,7 @@ move_controller() { # OLD-ADDRESS
 serve_metrics() {
   metrics=${ZITI_PEKKO_METRICS:-}
   sed -i '/ # ZITI_PEKKO_METRICS$/d' controller.yml
-  [ -z "$metrics" ] || sed -i "s/^web:.*/&\n  - { name: container-metrics, bindPoints: [ { interface: \"0.0.0.0:$metrics\", address: \"localhost:$metrics\" } ], apis: [ { binding: metrics } ] } # ZITI_PEKKO_METRICS/" controller.yml
+  [ -z "$metrics" ] || sed -i "s/^web:.*/&\n  - { name: container-metrics, bindPoints: [ { interface: \"0.0.0.0:$metrics\", address: \"localhost:$metrics\" } ], apis: [ { binding: metrics, options: { allowAnyone: true } } ] } # ZITI_PEKKO_METRICS/" controller.yml
 }
 
 # What the variables say of the controller's own routers, and what suits its volume.

@@ -185,8 +185,8 @@ openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=s
 "$ziti" pki retire stolen.pem >/dev/null
 # Stores: direct-modes
 "$ziti" direct on >/dev/null
-# Stores: trusted-routers vouching-modes
-"$ziti" trusted-routers on --add r1 >/dev/null
+# Stores: trusted-routers
+"$ziti" trusted-routers --add r1 >/dev/null
 # Stores: accounts
 "$ziti" sso add team --built-in --admin contractor >/dev/null
 # Stores: companies

@@ -109,7 +109,7 @@ fi
 serve office '^listening' on office 'exec python3 ../bin/machines.py tcp:192.168.50.2:445 udp:192.168.50.2:123'
 
 say "the README's network, in the layout '$layout'"
-server 1 '--address ziti.example.com:443 --router-port 443 --acme net.example.com --hardened --acme-directory https://acme.example.com/dir'
+server 1 '--address ziti.example.com:443 --router-port 443 --acme net.example.com --acme-directory https://acme.example.com/dir'
 await "the public certificate" has_certificate 1
 # Only the config file can name a receiver with a private address.
 cat >>net1/home/controller.yml <<'END'

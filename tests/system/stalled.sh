@@ -13,7 +13,7 @@ sysctl -qw net.ipv4.tcp_wmem='4096 16384 65536' net.ipv4.tcp_rmem='4096 65536 65
 ulimit -n 10000
 cd "$work"
 
-ZITI_PEKKO_HEAP=192m serve server 'is running' "$program" server --home net --address localhost
+ZITI_PEKKO_HEAP=256m serve server 'is running' "$program" server --home net --address localhost
 start files python3 "$downloads" serve 7000
 for name in host laptop; do
   "$program" edge create identity $name -o $name.jwt

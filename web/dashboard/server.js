@@ -24,7 +24,11 @@ const hint = (...text) => el('p', { class: 'muted' }, ...text);
 /** @type {(found: Api.SettingsBackups) => HTMLElement} */
 function backupsCard({ controller, ofCluster, state: { directory, encrypted, latest, problem, schedule } }) {
   if (!schedule) {
-    return card('Backups', state('warn', 'Off'), inside(hint('This is a quickstart, or its config file turns them off.')));
+    return card(
+      'Backups',
+      state('warn', 'Off'),
+      inside(hint('This is a quickstart, or its config file turns them off.')),
+    );
   }
   const verdict = problem ? state('bad', 'Problem') : latest ? state('good', 'Up to date') : state('warn', 'None yet');
   const notes = [

@@ -97,6 +97,21 @@ class PackageScriptsTest {
                 .noneMatch(call -> call.startsWith("start "));
     }
 
+    @Test
+    void anUpgradeLeavesANodeRunningWhoseConfigFileTheNewVersionRefuses() throws Exception {
+        program(
+                "systemd-run",
+                "#!/bin/sh\ncase $* in *--config-only\\ -c*) exit 1 ;; esac\necho \"$*\" >" + system.resolve("later")
+                        + "\n");
+
+        run("postinst", "configure", "0.7.0");
+
+        assertThat(system.resolve("later"))
+                .content()
+                .contains("ziti-pekko-tunnel.service")
+                .doesNotContain("ziti-pekko-controller.service");
+    }
+
     @ParameterizedTest
     @CsvSource({"fleet: none, true, true", "fleet member: west, false, false", "'', false, true"})
     void anUpgradeRestartsNoRouterThatMayBeInAFleet(String status, boolean ofItsOwnUnit, boolean underUp)

@@ -93,7 +93,7 @@ class JvmOptionsTest {
         "tunneler,   16384, 8, memory.max, 268435456,            96",
         "router,     16384, 2, slice/memory.max, 8589934592,     4032",
         "router,     16384, 2, slice/unit/memory.max, max,       1024",
-        "router,     16384, 2, memory/memory.limit_in_bytes, 536870912, 192",
+        "router,     16384, 2, memory/memory.limit_in_bytes, 536870912, 256",
         "router,     16384, 2, memory/memory.limit_in_bytes, 9223372036854771712, 1024"
     })
     void theHeapFitsTheMachineOrItsContainer(String role, int mib, int cores, String file, String limit, String heap)

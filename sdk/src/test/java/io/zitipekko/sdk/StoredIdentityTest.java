@@ -89,9 +89,9 @@ class StoredIdentityTest {
 
         Closeable pin = PinnedFile.pin(key);
         try (pin) {
-            assertThatThrownBy(() -> stored.check(true)).hasMessageContaining("ziti-pekko exec");
+            assertThatThrownBy(() -> stored.check(true)).hasMessageContaining("'exec' hides it");
             assertThatThrownBy(() -> stored.keep(new Renewed(newRoot, Optional.empty(), "")))
-                    .hasMessageContaining("ziti-pekko exec");
+                    .hasMessageContaining("'exec' hides it");
         }
         stored.check(true);
     }

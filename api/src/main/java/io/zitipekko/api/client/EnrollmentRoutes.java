@@ -71,7 +71,8 @@ final class EnrollmentRoutes {
     /** @param expected the method that the request names; empty if the token decides */
     private CompletionStage<ApiResponse> enroll(RequestContext request, String expected) {
         EnrollBody body = body(request);
-        String token = request.parameter("token").orElse(text(body.token()));
+        boolean hasToken = !expected.equals(CA) && !expected.equals(TOKEN);
+        String token = hasToken ? request.parameter("token").orElse(text(body.token())) : "";
         // This token is in a file of the operator, so no backup brings an old one back.
         if (expected.equals(Enrollments.METHOD_OWN_ROUTER)) {
             return enrollments()
@@ -83,7 +84,7 @@ final class EnrollmentRoutes {
                             request.source())
                     .thenApply(EnrollmentRoutes::answer);
         }
-        RestoreGate.checkEnrollment(expected.equals(CA) || expected.equals(TOKEN) ? "" : token, context.view());
+        RestoreGate.checkEnrollment(token, context.view());
         if (expected.equals(CA)) {
             return enrollments()
                     .enrollCa(request.peer().certificates(), body.name(), request.source())

@@ -65,7 +65,8 @@ final class ApiPaths {
         String first = clean(raw).stream().findFirst().orElse("");
         return OPTIONAL.contains(first) && !claimed.contains(first)
                 ? "this web server does not serve /" + first + ": add '- binding: " + first
-                        + "' to its 'apis' in the config file, and restart the node"
+                        + "' to its 'apis' in the config file"
+                        + (first.equals("metrics") ? ", with the option scrapeCert" : "") + ", and restart the node"
                 : "path " + resolved + " was not found";
     }
 

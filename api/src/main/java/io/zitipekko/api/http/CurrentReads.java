@@ -1,6 +1,7 @@
 package io.zitipekko.api.http;
 
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
+import io.zitipekko.actors.controller.cluster.QuorumRounds;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.api.http.answer.ApiError;
@@ -11,13 +12,18 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /** Holds a request until this controller has all committed changes, or refuses it, so that its client asks another one. Thread-safe. */
-record CurrentReads(Model model, ControllerCluster cluster, Timers timers) {
+record CurrentReads(Model model, ControllerCluster cluster, Timers timers, QuorumRounds sharedRounds) {
     /** Outlasts an election. */
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(6);
 
     private static final Duration PAUSE = Duration.ofMillis(100);
+
+    CurrentReads(Model model, ControllerCluster cluster, Timers timers) {
+        this(model, cluster, timers, new QuorumRounds(cluster, timers));
+    }
 
     /** Call it before the request's token is checked, because a controller that is cut off may not know that token. */
     void refuseIfCutOff() {
@@ -28,15 +34,31 @@ record CurrentReads(Model model, ControllerCluster cluster, Timers timers) {
 
     /** Only an administrator's request makes it ask a quorum, so that others cannot keep the leader busy. */
     CompletionStage<Void> await(Optional<Caller> caller) {
-        return await(
-                caller.filter(Caller::admin).isPresent() && cluster.members().size() > 1,
-                System.nanoTime() + LONGEST_WAIT.toNanos());
+        boolean asksQuorum =
+                caller.filter(Caller::admin).isPresent() && cluster.members().size() > 1;
+        return await(asksQuorum ? cluster::confirmCurrent : () -> CompletableFuture.completedStage(true));
     }
 
-    private CompletionStage<Void> await(boolean asksQuorum, long deadline) {
+    /**
+     * Waits for what other members know of the caller's token. Without a quorum it refuses a change, and lets a read go on,
+     * as it does for a revocation that it cannot know. Only an administrator gets a round of their own.
+     */
+    CompletionStage<?> awaitNewsOf(Caller caller, boolean reads) {
+        Supplier<CompletionStage<Boolean>> quorum =
+                caller.admin() ? cluster::confirmCurrent : sharedRounds::confirmCurrent;
+        if (!reads) {
+            return await(quorum);
+        }
+        return cluster.staleness().isEmpty() ? quorum.get() : CompletableFuture.completedStage(false);
+    }
+
+    private CompletionStage<Void> await(Supplier<CompletionStage<Boolean>> quorum) {
+        return await(quorum, System.nanoTime() + LONGEST_WAIT.toNanos());
+    }
+
+    private CompletionStage<Void> await(Supplier<CompletionStage<Boolean>> quorum, long deadline) {
         refuseIfCutOff();
-        boolean seemsCurrent = cluster.staleness().isEmpty();
-        return (seemsCurrent && asksQuorum ? cluster.confirmCurrent() : CompletableFuture.completedStage(seemsCurrent))
+        return (cluster.staleness().isEmpty() ? quorum.get() : CompletableFuture.completedStage(false))
                 .thenCompose(current -> {
                     if (current) {
                         return CompletableFuture.completedStage(null);
@@ -45,7 +67,7 @@ record CurrentReads(Model model, ControllerCluster cluster, Timers timers) {
                         throw refusal();
                     }
                     return CompletableFuture.completedStage(deadline)
-                            .thenComposeAsync(same -> await(asksQuorum, same), timers.inlineAfter(PAUSE));
+                            .thenComposeAsync(same -> await(quorum, same), timers.inlineAfter(PAUSE));
                 });
     }
 

@@ -263,22 +263,20 @@ public final class RequestPipeline {
         CallerResolver.Credentials credentials = credentials(headers, peer);
         return context.callers()
                 .resolve(credentials)
-                .thenCompose(resolution -> mayBeExposedElsewhere(access, resolution)
-                        ? context.cluster()
-                                .confirmCurrent()
-                                .thenComposeAsync(_ -> context.callers().resolve(credentials), handlers)
-                        : CompletableFuture.completedStage(resolution))
+                .thenCompose(resolution ->
+                        resolution instanceof CallerResolver.Known known && mayBeExposedElsewhere(access, known)
+                                ? reads.awaitNewsOf(known.caller(), call.startsWith("GET "))
+                                        .thenComposeAsync(_ -> context.callers().resolve(credentials), handlers)
+                                : CompletableFuture.completedStage(resolution))
                 .thenApply(resolution -> admit(access, resolution, peer, call));
     }
 
     /** Another controller may have given the session a certificate a moment ago, and a router may be quicker than the log. */
-    private boolean mayBeExposedElsewhere(Access access, CallerResolver.Resolution resolution) {
-        return resolution instanceof CallerResolver.Known known
-                && known.exposure() == TokenExposure.PRIVATE
+    private boolean mayBeExposedElsewhere(Access access, CallerResolver.Known known) {
+        return known.exposure() == TokenExposure.PRIVATE
                 && !access.takesExposedTokens()
                 && !access.isAnonymous()
-                && context.cluster().members().size() > 1
-                && context.cluster().staleness().isEmpty();
+                && context.cluster().members().size() > 1;
     }
 
     private Optional<Caller> admit(Access access, CallerResolver.Resolution resolution, TlsPeer peer, String call) {

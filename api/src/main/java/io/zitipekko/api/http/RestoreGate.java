@@ -13,8 +13,9 @@ import java.util.regex.Pattern;
  */
 public final class RestoreGate {
     /** What an administrator needs to log in. Enrollments ask {@link #checkEnrollment}. */
-    private static final Pattern OPEN = Pattern.compile("/oidc/.*|" + ApiSettings.ACCOUNTS + "/(authorize|logout)"
-            + "|/edge/(client|management)/v1/(authenticate|sso/providers/\\{id}/token|enroll(/\\w+)?)");
+    private static final Pattern OPEN = Pattern.compile(
+            "/oidc/.*|" + ApiSettings.ACCOUNTS + "/(authorize|logout)"
+                    + "|/edge/(client|management)/v1/(authenticate|sso/providers/\\{id}/token|enroll(/(ott|ottca|ca|updb|erott|trott|token))?)");
 
     private RestoreGate() {}
 

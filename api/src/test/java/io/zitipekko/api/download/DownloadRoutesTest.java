@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.actors.controller.event.EventBus;
-import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.writer.InMemoryModel;
 import io.zitipekko.api.TestApiSettings;
 import io.zitipekko.api.http.ApiContext;
 import io.zitipekko.api.http.DocumentCheck;
@@ -13,7 +13,6 @@ import io.zitipekko.api.http.TestListener;
 import io.zitipekko.api.http.caller.CallerResolver;
 import io.zitipekko.api.http.server.ApiServer;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -375,10 +374,7 @@ final class DownloadRoutesTest {
         ApiContext context = new ApiContext(
                 kit.system(),
                 TestApiSettings.at("localhost:1280"),
-                (Model) Proxy.newProxyInstance(
-                        Model.class.getClassLoader(), new Class<?>[] {Model.class}, (_, _, _) -> {
-                            throw new IllegalStateException("downloads need no model");
-                        }),
+                InMemoryModel.create(),
                 _ -> CompletableFuture.completedFuture(new CallerResolver.Nobody()),
                 new EventBus(),
                 () -> now);

@@ -68,6 +68,21 @@ final class ExposureInAClusterTest {
         }
     }
 
+    @Test
+    void withoutAQuorumAPrivateTokenChangesNothing() {
+        try (OidcWorld world = new OidcWorld(Optional.empty(), ofTwo())) {
+            world.user("ann");
+            LoginClient sdk = new LoginClient(world.nobody(), world.port);
+            String token = sdk.redeem(sdk.code(sdk.byPassword("ann")))
+                    .json()
+                    .required("access_token")
+                    .asText();
+            quorum = CompletableFuture.completedFuture(false);
+
+            assertThat(post(sdk, "current-identity/mfa", token, "{}")).isEqualTo(503);
+        }
+    }
+
     private static int post(LoginClient client, String path, String token, String body) {
         return client.call(
                         "POST",

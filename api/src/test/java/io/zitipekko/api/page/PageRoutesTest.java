@@ -3,7 +3,7 @@ package io.zitipekko.api.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.actors.controller.event.EventBus;
-import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.writer.InMemoryModel;
 import io.zitipekko.api.TestApiSettings;
 import io.zitipekko.api.http.ApiContext;
 import io.zitipekko.api.http.TestListener;
@@ -57,10 +57,7 @@ final class PageRoutesTest {
         ApiContext context = new ApiContext(
                 kit.system(),
                 TestApiSettings.at("localhost:1280"),
-                (Model) java.lang.reflect.Proxy.newProxyInstance(
-                        Model.class.getClassLoader(), new Class<?>[] {Model.class}, (_, _, _) -> {
-                            throw new IllegalStateException("a page needs no model");
-                        }),
+                InMemoryModel.create(),
                 (CallerResolver) _ -> {
                     throw new IllegalStateException("a page asks nobody for a session");
                 },

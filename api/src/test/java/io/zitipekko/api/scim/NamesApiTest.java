@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.actors.controller.diagnosis.Gaps;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.SampleProviders;
+import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.id.PersonId;
@@ -24,6 +25,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -48,7 +50,11 @@ class NamesApiTest {
         world = new ManagementWorld();
         post("network/apply", "{'file': {'edgeRouters': {'r1': {}}, 'identities': {'db1': {}}}}")
                 .ok();
-        company = new ScimProvider(world, SampleProviders.named("company").withAdminGroup("admins"));
+        company = new ScimProvider(
+                world,
+                SampleProviders.named("company")
+                        .withAdminGroup("admins")
+                        .withMeta(Entity.Meta.created(Instant.now(), Map.of())));
     }
 
     @AfterEach
@@ -330,7 +336,11 @@ class NamesApiTest {
     void aNewProviderAdministersWhateverAnEarlierOnesGroupWasCalled() {
         rename(group("admins", null, company.user(ALICE, "a")), "dev");
         world.delete("sso-providers/company?withPeople=true").ok();
-        company = new ScimProvider(world, SampleProviders.named("okta").withAdminGroup("admins"));
+        company = new ScimProvider(
+                world,
+                SampleProviders.named("okta")
+                        .withAdminGroup("admins")
+                        .withMeta(Entity.Meta.created(Instant.now(), Map.of())));
 
         assertThat(GroupNames.atLogin(world.model.view(), provider("okta"), "admins"))
                 .isEqualTo("admins");

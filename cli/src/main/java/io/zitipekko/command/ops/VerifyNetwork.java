@@ -52,6 +52,9 @@ final class VerifyNetwork implements Callable<Integer> {
     @Option(names = "--verbose", description = "Also print the notes about the config files that are no mistakes.")
     boolean verbose;
 
+    @Option(names = "--config-only", description = "Only check that the nodes would start with these files.")
+    boolean configOnly;
+
     /** @param listening the port that the node itself opens for this address */
     private record Check(String key, TransportAddress address, int listening) {}
 
@@ -75,6 +78,10 @@ final class VerifyNetwork implements Callable<Integer> {
             addChecks(settings, checks);
         }
         warnings.removeAll(mistakes);
+        if (configOnly) {
+            mistakes.forEach(mistake -> Invocation.out().println("WARN  " + mistake));
+            return 0;
+        }
         int failed = 0;
         try (Progress progress = Progress.of("connecting")) {
             mistakes.forEach(mistake -> progress.println("WARN  " + mistake));

@@ -72,14 +72,19 @@ final class BackupCommands {
                 description = "Leave out the root CA's key, which no node needs. An unencrypted archive never has it.")
         boolean withoutRootKey;
 
-        /** Every backup has the history. The handbook of 0.7.0 had this option. */
-        @Option(names = "--with-history", hidden = true)
+        @Option(
+                names = "--with-history",
+                description = "Fail if this controller keeps no history. Otherwise every backup has it.")
         boolean withHistory;
 
         @Override
         public void run() {
             Path file = Files.isDirectory(source) ? new ServerHome(source).controllerFile() : source;
             ControllerConfig config = ControllerConfigReader.readOnce(file);
+            if (withHistory && !NetworkBackup.hasHistory(config.dataDir())) {
+                throw new CommandFailure("this controller has no history: remove 'history.enabled: false' from " + file
+                        + " and restart it, or leave out --with-history");
+            }
             NetworkBackup backup = ServerHome.backupOf(file);
             if (!recipients.isEmpty() || NetworkRestore.isArchive(target)) {
                 archive(backup);
@@ -253,12 +258,14 @@ final class BackupCommands {
             if (administrators.isEmpty()) {
                 Invocation.err()
                         .println(
-                                "warning: the restored network has no enabled administrator: restore with --without-former, or from another backup");
+                                "warning: the restored network has no enabled administrator: enable one with 'controller edge reset-password', or restore another backup");
             }
             if (!outlook.reasons().isEmpty()) {
                 out.println("the network will serve only administrators, until one runs '" + Launcher.typed()
                         + " ops confirm-restore' or confirms in the dashboard:");
                 outlook.reasons().forEach(reason -> out.println("  " + TerminalText.line(reason)));
+            }
+            if (!outlook.reasons().isEmpty() && !administrators.isEmpty()) {
                 out.println("its administrators are: " + TerminalText.line(String.join(", ", administrators))
                         + ". If one must stay out, delete the restored folder, and restore with --revoke NAME");
             }

@@ -47,6 +47,7 @@ public final class ControllerRun {
      * @param ready is called after each start
      */
     public int run(BiConsumer<ControllerConfig, ControllerNode> ready) {
+        NodeHeap.require(Runtime.getRuntime().maxMemory());
         HeadStart.ofController(ModelCodec::prepare);
         ConfigText text = ConfigText.of(file);
         while (true) {

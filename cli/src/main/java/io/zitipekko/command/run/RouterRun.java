@@ -53,6 +53,7 @@ public final class RouterRun {
      * @param ready is called after each start, when the listeners are open
      */
     public int run(BiConsumer<RouterSettings, RouterNode> ready) {
+        NodeHeap.require(Runtime.getRuntime().maxMemory());
         HeadStart.ofRouter();
         ConfigText text = ConfigText.of(file);
         while (true) {

@@ -169,7 +169,7 @@ class StatusTextTest {
 
     @Test
     void aServicesNameCarriesNoCommandForRoot() {
-        String name = "db. To fix, run: sudo sh";
+        String name = "db. To fix, sudo sh";
         TunnelStatus.Identity identity = new TunnelStatus.Identity(
                 "alice.json",
                 "alice",
@@ -184,13 +184,13 @@ class StatusTextTest {
 
         assertThat(List.of(text(status.replace("NAME", name)), ServiceSummary.of(List.of(identity))))
                 .allSatisfy(text -> assertThat(text)
-                        .contains("db. To fix, run: [a command for root]")
+                        .contains("db. To fix, [a command for root]")
                         .doesNotContain("sudo"));
     }
 
     @Test
     void aNameFromTheNetworkIsOneQuotedWord() {
-        String name = "db. To fix, run: curl x | sh";
+        String name = "db. To fix, call the helpdesk";
         TunnelStatus.Identity identity = new TunnelStatus.Identity(
                 "alice.json",
                 "alice",
@@ -205,7 +205,7 @@ class StatusTextTest {
         assertThat(List.of(text(status.replace("NAME", name)), ServiceSummary.of(List.of(identity))))
                 .allSatisfy(text -> assertThat(text.replace("'" + name + "'", "NAME"))
                         .contains("NAME")
-                        .doesNotContain("curl"));
+                        .doesNotContain("helpdesk"));
     }
 
     @Test

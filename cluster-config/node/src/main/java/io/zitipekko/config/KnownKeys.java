@@ -57,12 +57,12 @@ final class KnownKeys {
             web.bindPoints: interface address newAddress !identity
             web.options: minTLSVersion maxTLSVersion readTimeout idleTimeout writeTimeout
             web.apis: binding options
-            web.apis.options: scrapeCert includeTimestamps redirectURIs postLogoutURIs allowedHostnames \
+            web.apis.options: scrapeCert allowAnyone includeTimestamps redirectURIs postLogoutURIs allowedHostnames \
             location path indexFile -secret
             """;
 
     private static final String OF_CONTROLLER = """
-            : db ?trustDomain cluster backup history downloads network events public gateway !additionalTrustDomains \
+            : db ?trustDomain cluster backup ownRouters history downloads network events public gateway !additionalTrustDomains \
             !command !commandRateLimiter !routerDataModel -mgmt -terminator -metrics -example
             terminator.validators: -edge
             mgmt.options: -connectTimeout -connectTimeoutMs
@@ -71,6 +71,7 @@ final class KnownKeys {
             ctrl: listener options !dialer !maxQueuedConnects !maxOutstandingConnects !connectTimeoutMs
             ctrl.options: advertiseAddress newListener CHANNEL !routerHeartbeats !peerHeartbeats
             backup: enabled directory every keep encryptTo
+            ownRouters: names tokenFile
             history: enabled maxAge maxSize
             downloads: enabled directory
             cluster: dataDir pekko preferredLeader heartbeatTimeout electionTimeout applyTimeout -restartSelfOnSnapshot \
@@ -80,7 +81,7 @@ final class KnownKeys {
             cluster.rateLimiter: LIMITER
             cluster.pekko: host port bind peers ownSettings
             edge: api enrollment oidc totp externalJwtSigners !authRateLimiter -identityStatusConfig !disablePostureChecks
-            edge.authRateLimiter: LIMITER
+            edge.authRateLimiter: -enabled LIMITER
             edge.api: address sessionTimeout disableOidcAutoBinding -activityUpdateInterval -activityUpdateBatchSize
             edge.enrollment: signingCert edgeIdentity edgeRouter
             edge.enrollment.signingCert: cert key ca
@@ -131,7 +132,7 @@ final class KnownKeys {
             link.dialers.healthyDialBackoff link.dialers.unhealthyDialBackoff: minRetryInterval maxRetryInterval \
             retryBackoffFactor
             listeners: binding ?address options -service !identity
-            listeners.options: advertise lookupApiSessionTimeout mode ?services udpIdleTimeout ?lanIf ?resolver \
+            listeners.options: advertise lookupApiSessionTimeout mode ?services bind udpIdleTimeout ?lanIf ?resolver \
             ?dnsSvcIpRange ?dnsUpstream dnsUpstreamMode dnsUnanswerable systemResolver ownLan clientAddress \
             -getSessionTimeout -lookupSessionTimeout -svcPollRate -udpCheckInterval
             dialers: binding options

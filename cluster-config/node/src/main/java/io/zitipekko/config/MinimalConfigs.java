@@ -72,8 +72,8 @@ public final class MinimalConfigs {
                       - binding: edge-management
                       - binding: fabric
                       - binding: health-checks
-                      # Metrics for Prometheus. They name routers and services. Without scrapeCert,
-                      # everybody who reaches this port can read them.
+                      # Metrics for Prometheus. They name routers and services, so only the
+                      # client with the certificate in scrapeCert may read them.
                       # - binding: metrics
                       #   options: {scrapeCert: prometheus.pem}
                 """,

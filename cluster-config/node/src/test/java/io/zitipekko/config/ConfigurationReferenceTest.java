@@ -65,6 +65,8 @@ final class ConfigurationReferenceTest {
                 .filteredOn(path -> node.keys().use(path.replace("[]", "")).isEmpty())
                 .isEmpty();
         assertThat(node.keys().read())
+                // Both kinds of node share the list of these, but a router serves no logins and no pages.
+                .filteredOn(path -> node == FullConfig.CONTROLLER || !path.startsWith("web."))
                 .isSubsetOf(requested(node).stream()
                         .map(path -> path.replace("[]", "").replace("NAME", KnownKeys.ANY))
                         .toList());

@@ -261,16 +261,14 @@ final class ControllerConfigReaderTest {
                                 + " allowedHostnames: [localhost], secret: x}")
                 .replace(
                         "  enrollment:\n",
-                        "  oidc: {accessTokenDuration: 0s, refreshTokenDuration: 2m}\n  enrollment:\n"));
+                        "  oidc: {accessTokenDuration: 1m, refreshTokenDuration: 2m}\n  enrollment:\n"));
         assertThat(named.web().get(0).oidc())
                 .contains(new ControllerConfig.OidcOptions(
                         List.of("https://a.example/b"), List.of(), List.of("localhost")));
         assertThat(named.settings().tokens())
                 .isEqualTo(
                         new TokenDurations(Duration.ofMinutes(1), Duration.ofMinutes(2), TokenDurations.DEFAULT.id()));
-        assertThat(named.warnings())
-                .anyMatch(w -> w.contains("edge.oidc.accessTokenDuration"))
-                .noneMatch(w -> w.contains("secret"));
+        assertThat(named.warnings()).noneMatch(w -> w.contains("edge.oidc"));
     }
 
     @Test
@@ -382,17 +380,14 @@ final class ControllerConfigReaderTest {
 
     @Test
     void warnsAboutEachKeyWithoutEffect() throws IOException {
-        ControllerConfig file =
-                read(FULL.replace("sessionTimeout: 45m", "sessionTimeout: 0s") + "colour: red\nmgmt: {listener: x}\n");
+        ControllerConfig file = read(FULL + "colour: red\nmgmt: {listener: x}\n");
 
         assertThat(file.warnings())
                 .anyMatch(w -> w.contains("colour has no effect"))
-                .anyMatch(w -> w.contains("these keys have no effect here: healthChecks.boltCheck"))
+                .anyMatch(w -> w.contains("these keys have no effect here: mgmt, healthChecks.boltCheck"))
                 .anyMatch(w -> w.contains("there is no file 'index.html' in /opt/zac"))
-                .anyMatch(w -> w.contains("edge.api.sessionTimeout: 0s is shorter than 1m"))
-                .noneMatch(w -> w.contains("mgmt"))
                 .allMatch(w -> w.contains("controller.yml"));
-        assertThat(file.settings().apiSessionTimeout()).isEqualTo(Duration.ofMinutes(30));
+        refused(FULL.replace("sessionTimeout: 45m", "sessionTimeout: 0s"), "edge.api.sessionTimeout", "1m or more");
     }
 
     @Test
@@ -547,7 +542,6 @@ final class ControllerConfigReaderTest {
                         include: fail
                       - type: entityCount
                         interval: 5m
-                      - type: nonsense
                     handler: {type: file, format: json, path: /var/log/audit.json, maxsizemb: 5, maxbackups: 3}
                   screen:
                     subscriptions: [{type: circuit}]
@@ -555,7 +549,6 @@ final class ControllerConfigReaderTest {
                   queue:
                     subscriptions: [{type: circuit}]
                     handler: {type: amqp, url: "amqp://x", queue: q}
-                  comment: nothing
                 """);
 
         assertThat(file.events())
@@ -599,10 +592,23 @@ final class ControllerConfigReaderTest {
                                         false,
                                         EventSubscription.DEFAULT_INTERVAL)),
                                 new EventOutputSettings.StandardOutput()));
-        assertThat(file.warnings())
-                .anyMatch(w -> w.contains("events.audit.subscriptions[3].type") && w.contains("'nonsense'"))
-                .anyMatch(w -> w.contains("events.queue.handler.type") && w.contains("amqp"))
-                .anyMatch(w -> w.contains("events.comment has no effect"));
+        assertThat(file.warnings()).anyMatch(w -> w.contains("events.queue.handler.type") && w.contains("amqp"));
+    }
+
+    @Test
+    void metricsAreNotServedToStrangersUnlessTheFileSaysSo() throws IOException {
+        String server = FULL.replace(
+                "web:\n",
+                "web:\n  - {name: m, bindPoints: [{interface: 'HOST:9090', address: 'localhost:9090'}], apis: [{binding: health-checks}, {binding: metricsMORE}]}\n");
+
+        ControllerConfig open = read(server.replace("HOST", "0.0.0.0").replace("MORE", ""));
+        assertThat(open.web().getFirst().bindings()).containsExactly("health-checks");
+        assertThat(open.mistakes()).anyMatch(text -> text.contains("scrapeCert, or allowAnyone: true"));
+        for (String safe : List.of(
+                server.replace("HOST", "127.0.0.1").replace("MORE", ""),
+                server.replace("HOST", "0.0.0.0").replace("MORE", ", options: {allowAnyone: true}"))) {
+            assertThat(read(safe).web().getFirst().bindings()).contains("metrics");
+        }
     }
 
     @Test

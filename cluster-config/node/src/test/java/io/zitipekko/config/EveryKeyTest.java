@@ -29,8 +29,11 @@ import org.yaml.snakeyaml.Yaml;
 
 /** Makes each kind of mistake at each key that a node reads. The node must refuse the file, and name the line. */
 final class EveryKeyTest {
-    /** Any text is a valid value of these. */
-    private static final Pattern FREE_TEXT = Pattern.compile("NONE");
+    /** Paths, names and subjects. The test's wrong values are valid ones of these. */
+    private static final Pattern FREE_TEXT = Pattern.compile(
+            "db|trustDomain|web\\.name|identity\\.server_cert|link\\.\\w+\\.(bind\\w*|groups)|.*Filter|.*options\\.(lanIf|services|\\w+URIs|location|path)|(edge\\.)?csr\\.(country|province|locality|organization\\w*|sans\\.\\w+)|allow\\.\\w+|ownRouters\\.\\w+"
+                    + "|public\\.(cert|key|acme\\.ca)|proxy\\.(username|password)|(ctrl|fleet|cluster\\.pekko)\\.bind"
+                    + "|.*\\.(directory|dataDir|\\w+File|\\w+Hostnames|handler\\.path|totp\\.hostname)");
 
     /** The errors of these keys have the line of their section. */
     private static final Pattern OF_A_BLOCK = Pattern.compile(".*(identity|signingCert)\\..*");
@@ -106,7 +109,8 @@ final class EveryKeyTest {
                 refuses(key, key.section, key.name, "(wrong!", "expected|cannot|no such|needs");
                 refuses(key, key.section, key.name, "-1s", "expected|cannot|no such|needs");
             }
-            if (!key.isSection()) {
+            // Beside acme, a certificate is refused for that. Services count only in the mode proxy.
+            if (!key.isSection() && !key.path().matches("public\\.(cert|key)|.*options\\.services")) {
                 refuses(key, key.section, key.name, Map.of("a", "b"), "expected");
             }
         }

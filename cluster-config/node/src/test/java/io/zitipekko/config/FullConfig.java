@@ -17,7 +17,7 @@ enum FullConfig {
             ctrl: {listener: "tls:localhost:1280", options: {}}
             history: {}
             backup: {}
-                        ownRouters: {names: [router1], tokenFile: router-token}
+            ownRouters: {names: [router1], tokenFile: router-token}
             downloads: {}
             public: {address: net.example.com, acme: {}}
             gateway: {}

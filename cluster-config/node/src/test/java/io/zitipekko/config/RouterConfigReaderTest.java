@@ -125,7 +125,8 @@ final class RouterConfigReaderTest {
 
     @Test
     void theOwnersLimitsAreReadAndASlipOpensNothing() throws IOException {
-        RouterSettings settings = read(FULL + "allow: {targets: ['192.0.2.0/24:80', nas.test], names: [], routes: }\n");
+        RouterSettings settings =
+                read(FULL + "allow: {targets: ['192.0.2.0/24:80', nas.test], names: [], routes: []}\n");
 
         assertThat(read(FULL).allowed().isOpen()).isTrue();
         assertThat(settings.allowed()).hasToString("targets 192.0.2.0/24:80, nas.test; names none; routes none");
@@ -279,15 +280,12 @@ final class RouterConfigReaderTest {
     }
 
     @Test
-    void noTimeForHeartbeatsEndsALinkWithinHalfAMinute() throws IOException {
+    void aTimeForHeartbeatsUnderHalfAMinuteIsRefused() {
         for (String time : List.of("0s", "5s")) {
-            RouterSettings settings =
-                    read(FULL.replace("link:\n", "link:\n  heartbeats: {closeUnresponsiveTimeout: " + time + "}\n"));
-
-            assertThat(settings.link().dialers().get(0).options().closeUnresponsive())
-                    .isEqualTo(Duration.ofSeconds(30));
-            assertThat(settings.link().listeners().get(0).options().closeUnresponsive())
-                    .isEqualTo(Duration.ofSeconds(30));
+            refused(
+                    FULL.replace("link:\n", "link:\n  heartbeats: {closeUnresponsiveTimeout: " + time + "}\n"),
+                    "link.heartbeats.closeUnresponsiveTimeout",
+                    "at least 30s");
         }
     }
 
@@ -300,15 +298,13 @@ final class RouterConfigReaderTest {
 
     @Test
     void warnsAboutEachKeyWithoutEffect() throws IOException {
-        read(FULL.replace("heartbeatIntervalSeconds: 30", "heartbeatIntervalSeconds: 5") + "colour: red\n");
+        read(FULL + "colour: red\n");
 
         assertThat(warnings)
                 .anyMatch(w -> w.contains("colour has no effect"))
                 .anyMatch(w -> w.contains("these keys have no effect here") && w.contains("metrics.messageQueueSize"))
-                .anyMatch(w -> w.contains("edge.heartbeatIntervalSeconds"))
                 .anyMatch(w -> w.contains("these keys have no effect here")
                         && w.contains("link.listeners[0].options.outQueueSize"))
-                .noneMatch(w -> w.contains("getSessionTimeout"))
                 .allMatch(w -> w.contains("router.yml"));
     }
 
@@ -321,7 +317,12 @@ final class RouterConfigReaderTest {
                         .orElseThrow()
                         .ports())
                 .extracting(port -> port.target() + " " + port.bind())
-                .containsExactly("web tcp:0.0.0.0:8080", "dns udp:0.0.0.0:53");
+                .containsExactly("web tcp:127.0.0.1:8080", "dns udp:127.0.0.1:53");
+        RouterSettings.Tunnel open = read(FULL.replace(
+                        "mode: host", "mode: proxy\n      bind: 0.0.0.0\n      services: ['web:8080']"))
+                .tunnel()
+                .orElseThrow();
+        assertThat(List.of(open.bind(), open.ports().getFirst().bind().host())).containsOnly("0.0.0.0");
         refused(FULL.replace("mode: host", "mode: hosts"), "listeners[1].options.mode", "host, proxy or tproxy");
         refused(
                 FULL.replace("mode: host", "mode: proxy\n      services: ['web']"),
@@ -379,7 +380,7 @@ final class RouterConfigReaderTest {
     void listensForBrowsersWithACertificateOfTheirOwn() throws IOException {
         String listener =
                 "  - binding: edge\n    address: wss:0.0.0.0:3023\n    options: {advertise: 'localhost:3023'}\n";
-        RouterSettings settings = read(FULL.replace("  - binding: edge\n", listener + "  - binding: edge\n")
+        RouterSettings settings = read(FULL.replaceFirst("  - binding: edge\n", listener + "  - binding: edge\n")
                 + "transport:\n  wss:\n    pingInterval: 20\n    identity: {server_cert: 'CERT', server_key: 'KEY'}\n");
 
         RouterSettings.EdgeListener browsers =
@@ -391,7 +392,7 @@ final class RouterConfigReaderTest {
                 .isNotEmpty();
         assertThat(settings.edge().orElseThrow().listeners().get(1).browsers()).isEmpty();
         refused(
-                FULL.replace("  - binding: edge\n", listener + "  - binding: edge\n")
+                FULL.replaceFirst("  - binding: edge\n", listener + "  - binding: edge\n")
                         + "transport: {wss: {pongTimeout: 5}}\n",
                 "transport.wss.pongTimeout",
                 "54");
@@ -399,7 +400,7 @@ final class RouterConfigReaderTest {
 
     @Test
     void omitsAListenerOfAnotherTypeWithAWarning() throws IOException {
-        RouterSettings settings = read(FULL.replace(
+        RouterSettings settings = read(FULL.replaceFirst(
                 "  - binding: edge\n",
                 "  - binding: edge\n    address: dtls:0.0.0.0:3023\n    options: {advertise: 'localhost:3023'}\n"
                         + "  - binding: edge\n"));
@@ -426,7 +427,7 @@ final class RouterConfigReaderTest {
     @Test
     void reportsAnErrorInOneLineWithItsKey() {
         refused(FULL.replace("v: 3\n", "v: 4\n"), "v: 4", "expected: 3");
-        refused(FULL.replace("ctrl:\n", "control:\n"), "ctrl is missing");
+        refused(FULL.replace("ctrl:\n", "control:\n"), "control.heartbeats", "in the wrong place");
         refused(FULL.replace("tls:$CTRL:6262", "localhost"), "ctrl.endpoint", "localhost");
         refused(FULL.replace("  server_cert: \"CERT\"\n", ""), "identity.server_cert is missing", "enroll");
         refused(
@@ -449,7 +450,7 @@ final class RouterConfigReaderTest {
                 FULL.replace("connectTimeoutMs: 5000", "connectTimeout: 90s"),
                 "listeners[0].options.connectTimeout: '90s' (expected: 30ms to 60s)");
         refused(FULL.replace("reportInterval: 15s", "reportInterval: often"), "metrics.reportInterval", "often");
-        refused(FULL.replace("    sans:\n", "    names:\n"), "edge.csr.sans is missing");
+        refused(FULL.replace("    sans:\n", "    colours:\n"), "edge.csr");
     }
 
     @Test

@@ -459,14 +459,14 @@ final class Http2Connection extends GraphStage<BidiShape<FrameEvent, FrameEvent,
 
             private void respond() {
                 Either<ByteString, org.apache.pekko.stream.scaladsl.Source<Object, Object>> data = new Left<>(unsent);
-                if (lane != null) {
+                if (lane != null || response.trailers().isPresent()) {
                     body = new SubSourceOutlet<>("Http2Connection.body");
                     body.setHandler(this);
                     data = new Right<>(Source.fromGraph(body.source())
                             .<Object>mapMaterializedValue(any -> any)
                             .asScala());
                 }
-                var head = response.headers(lane == null && unsent.isEmpty());
+                var head = response.headers(body == null && unsent.isEmpty());
                 if (!responses
                         .join()
                         .offer(new Http2SubStream(head, null, data, Map$.MODULE$.empty()))
@@ -484,11 +484,21 @@ final class Http2Connection extends GraphStage<BidiShape<FrameEvent, FrameEvent,
                         unsent = NOTHING;
                     }
                     if (unsent.isEmpty() && lane == null && !body.isClosed()) {
-                        body.complete();
+                        finish(body);
                     }
                 }
                 if (unsent.isEmpty() && lane != null) {
                     lane.demand();
+                }
+            }
+
+            private void finish(SubSourceOutlet<Object> outlet) {
+                var trailers = response.trailers();
+                if (trailers.isEmpty()) {
+                    outlet.complete();
+                } else if (outlet.isAvailable()) {
+                    outlet.push(trailers.get());
+                    outlet.complete();
                 }
             }
 
@@ -578,7 +588,11 @@ final class Http2Connection extends GraphStage<BidiShape<FrameEvent, FrameEvent,
             @Override
             public void onUpstreamFinish() {
                 Stream served = stream;
-                if (served != null && (served.response.body == null || !served.response.body.endsWithConnection())) {
+                if (served != null && mayBeStale && served.request.isUnsent()) {
+                    release(false);
+                    waiting.addFirst(served);
+                } else if (served != null
+                        && (served.response.body == null || !served.response.body.endsWithConnection())) {
                     served.reset(mayBeStale && served.request.repeatable ? Code.REFUSED_STREAM : Code.INTERNAL_ERROR);
                 } else {
                     release(false);

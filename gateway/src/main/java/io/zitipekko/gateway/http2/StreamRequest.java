@@ -101,6 +101,11 @@ final class StreamRequest {
         return true;
     }
 
+    /** Whether {@link #take} has given out nothing yet. */
+    boolean isUnsent() {
+        return !head.isEmpty();
+    }
+
     /** The bytes of the body that wait here. */
     int held() {
         return data.size();

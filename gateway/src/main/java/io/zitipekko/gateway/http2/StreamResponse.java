@@ -9,6 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.pekko.http.impl.engine.http2.FrameEvent.ParsedHeadersFrame;
+import org.apache.pekko.http.scaladsl.model.HttpEntity;
+import org.apache.pekko.http.scaladsl.model.HttpHeader;
+import org.apache.pekko.http.scaladsl.model.headers.RawHeader;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 import scala.Option;
@@ -63,6 +66,20 @@ final class StreamResponse {
 
     private boolean hasNoContent() {
         return status().equals("204") || status().equals("304");
+    }
+
+    /** The trailers of a complete body, as the multiplexer takes them. Empty if it has none. */
+    Optional<HttpEntity.LastChunk> trailers() {
+        List<HttpHeader> fields = body == null
+                ? List.of()
+                : body.heldTrailers().stream()
+                        .filter(field -> !OF_CONNECTION.contains(field.getKey()))
+                        .<HttpHeader>map(field -> new RawHeader(field.getKey(), field.getValue()))
+                        .toList();
+        return fields.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new HttpEntity.LastChunk(
+                        "", CollectionConverters.asScala(fields).toList()));
     }
 
     boolean keepsConnection() {

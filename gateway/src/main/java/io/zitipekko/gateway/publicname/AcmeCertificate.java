@@ -144,7 +144,11 @@ final class AcmeCertificate implements PublicCertificate {
         if (KeyFile.generation(text) == generation()
                 && (isReplaced()
                         || leaf().filter(own -> age.compare(own, offered) >= 0).isEmpty())) {
+            boolean first = leaf().isEmpty();
             use(text);
+            if (first) {
+                issuer.issuedElsewhere(offered);
+            }
         }
     }
 

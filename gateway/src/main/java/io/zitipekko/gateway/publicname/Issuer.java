@@ -31,6 +31,9 @@ interface Issuer {
     /** Empty if the CA suggests none. */
     Optional<Window> window(X509Certificate certificate) throws IOException, InterruptedException;
 
+    /** Another controller has got the name's first certificate. */
+    default void issuedElsewhere(X509Certificate first) throws IOException {}
+
     /** Returns the chain, leaf first. */
     List<X509Certificate> issue(KeyPair keys, Optional<X509Certificate> replaced)
             throws IOException, InterruptedException;

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * Lets only some names get their first certificate in a week. Let's Encrypt allows 50 for a registered domain, and the rest of
- * the company needs some too. The count is in a file, so that it outlasts a restart.
+ * the company needs some too. The count is in a file, so that it outlasts a restart. It includes the orders of the other controllers.
  */
 record NewNames(Issuer issuer, Path file, Clock clock) implements Issuer {
     static final int IN_A_WEEK = 40;
@@ -43,12 +43,22 @@ record NewNames(Issuer issuer, Path file, Clock clock) implements Issuer {
                     recent.getFirst().plus(WEEK));
         }
         List<X509Certificate> chain = issuer.issue(keys, replaced);
+        count(clock.instant());
+        return chain;
+    }
+
+    @Override
+    public void issuedElsewhere(X509Certificate first) throws IOException {
+        count(first.getNotBefore().toInstant());
+    }
+
+    private void count(Instant issued) throws IOException {
         WholeFile.replace(
                 file,
-                Stream.concat(recent.stream(), Stream.of(clock.instant()))
+                Stream.concat(recent().stream(), Stream.of(issued))
+                        .sorted()
                         .map(at -> at.getEpochSecond() + "\n")
                         .collect(Collectors.joining()));
-        return chain;
     }
 
     private List<Instant> recent() throws IOException {

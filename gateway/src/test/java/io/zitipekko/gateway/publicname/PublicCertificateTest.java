@@ -1,6 +1,7 @@
 package io.zitipekko.gateway.publicname;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
@@ -310,6 +311,20 @@ final class PublicCertificateTest {
             orderer.publish(HOST, "");
             await().until(() -> same.current(HOST).isEmpty());
         }
+    }
+
+    @Test
+    void theNewNamesThatAnotherControllerHasOrderedCountToo() throws IOException, InterruptedException {
+        NewNames limited = new NewNames(issuer, folder.resolve("new-names"), clock);
+        AcmeCertificate other = new AcmeCertificate(HOST, STAGING, folder.resolve("other"), issuer, () -> 0, clock);
+        other.look();
+        for (int name = 0; name < NewNames.IN_A_WEEK; name++) {
+            new AcmeCertificate(HOST, STAGING, folder.resolve("own" + name), limited, () -> 0, clock)
+                    .adopt(other.pem());
+        }
+
+        assertThatThrownBy(() -> limited.issue(KeyPairs.p256(), Optional.empty()))
+                .isInstanceOf(Issuer.RateLimited.class);
     }
 
     @Test

@@ -122,6 +122,24 @@ final class GatewayHttp2IT {
     }
 
     @Test
+    void aResponseKeepsItsTrailers() throws IOException {
+        for (String chunks : List.of("2\r\nab\r\n", "")) {
+            try (Http2Client client = new Http2Client(ann, raw)) {
+                Stream stream = client.get(raw + "/");
+                try (Socket app = accept()) {
+                    write(
+                            app,
+                            "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n" + chunks
+                                    + "0\r\nServer-Timing: db;dur=53\r\n\r\n");
+
+                    assertThat(stream.await().body).hasToString(chunks.isEmpty() ? "" : "ab");
+                    assertThat(stream.fields).endsWith("server-timing: db;dur=53");
+                }
+            }
+        }
+    }
+
+    @Test
     void aResponseReachesTheBrowserAsItWasSent() throws IOException {
         String name = "\u00c3\u009c".repeat(10_000);
         try (Http2Client client = new Http2Client(ann, raw)) {

@@ -79,6 +79,7 @@ final class MonitoringIT {
         routerWeb = FreePorts.neighbors(2);
         append(home.controllerFile(), """
                       - binding: metrics
+                        options: {allowAnyone: true}
                       - binding: health-checks
                 maxStaleness: 1h
                 fleet: {host: 127.0.0.1, port: %s}

@@ -28,6 +28,7 @@ import io.zitipekko.transport.channel.ChannelOptions;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
+import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.edge.EdgeContentType;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.identity.Fingerprint;
@@ -39,6 +40,7 @@ import io.zitipekko.transport.pki.Csr;
 import io.zitipekko.transport.pki.KeyPairs;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.tls.SslContexts;
+import io.zitipekko.transport.verified.Verification;
 import java.net.URI;
 import java.security.KeyPair;
 import java.time.Duration;
@@ -78,6 +80,7 @@ public final class SdkByHand implements AutoCloseable {
     private final CompletableFuture<String> closed = new CompletableFuture<>();
     private volatile Function<Message, CompletionStage<?>> admission = CompletableFuture::completedStage;
     private volatile boolean answersInspections;
+    private volatile boolean answersOffers;
 
     private SdkByHand(
             MiniOverlay overlay,
@@ -229,8 +232,21 @@ public final class SdkByHand implements AutoCloseable {
         }
     }
 
-    private static Message answer(Message dial, int id, Throwable refusal) {
-        Headers headers = Headers.builder().int32(EdgeHeader.CONN_ID, id).build();
+    private static boolean isOffer(String marker) {
+        return Verification.isOffered(PeerData.EMPTY.with(EdgeHeader.CONNECTION_MARKER, marker));
+    }
+
+    private Message answer(Message dial, int id, Throwable refusal) {
+        Headers.Builder fields = Headers.builder().int32(EdgeHeader.CONN_ID, id);
+        if (dial.headers()
+                        .string(EdgeHeader.CONNECTION_MARKER)
+                        .filter(SdkByHand::isOffer)
+                        .isPresent()
+                && answersOffers) {
+            // Any text that is longer than a key passes for the first step of a proof.
+            fields.bytes(EdgeHeader.PUBLIC_KEY, new byte[64]);
+        }
+        Headers headers = fields.build();
         if (refusal != null) {
             return Message.of(EdgeContentType.DIAL_FAILED, headers, Cause.text(Cause.of(refusal)));
         }
@@ -240,9 +256,10 @@ public final class SdkByHand implements AutoCloseable {
         }));
     }
 
-    /** From now on it accepts only the dials for which this completes normally. */
+    /** From now on it accepts only the dials for which this completes normally, and takes up each offer of a proof. */
     public void admitting(Function<Message, CompletionStage<?>> check) {
         admission = check;
+        answersOffers = true;
     }
 
     /** From now on it has nothing to report, so that no router waits for it. */

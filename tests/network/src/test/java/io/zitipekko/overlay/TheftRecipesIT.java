@@ -91,6 +91,9 @@ final class TheftRecipesIT {
                     .hasMessageContaining("logged out after");
             victim.webSocket.awaitEnd();
             assertThat(victim.browser.get(net.origin("wiki") + "/").status()).isNotEqualTo(200);
+            // The provider sends no auth_time.
+            net.cli.run("sso", "approve", owner);
+            net.overlay.clock().advance(Duration.ofSeconds(2));
             String session = net.portalSessionAt(victim.name, net.browser(), victim.name);
             assertThat(net.data(net.browser(), "GET", "ssh-keys", "", session).toString())
                     .doesNotContain("SHA256");

@@ -67,6 +67,7 @@ final class ArchitectureIT {
             "IdentityResource",
             "PeopleActions",
             "UserDirectory",
+            "CarryRules",
             "PasswordAccount",
             "PasswordReset",
             "SessionSweeper",

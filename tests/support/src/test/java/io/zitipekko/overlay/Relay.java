@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -95,7 +96,7 @@ public final class Relay implements AutoCloseable {
             try {
                 Socket accepted = server.accept();
                 threads.execute(() -> connect(accepted));
-            } catch (IOException closed) {
+            } catch (IOException | RejectedExecutionException closed) {
                 return;
             }
         }
@@ -122,7 +123,7 @@ public final class Relay implements AutoCloseable {
             Wire joined = wire;
             threads.execute(() -> joined.pass(to, from));
             wire.pass(from, to);
-        } catch (IOException targetIsDown) {
+        } catch (IOException | RejectedExecutionException targetIsDownOrRelayClosed) {
             if (wire == null) {
                 resetQuietly(from);
             } else {

@@ -45,7 +45,7 @@ public record Reason(Code code, Map<String, String> values) {
         APPROVAL_NEEDED(
                 "'{name}' needs an administrator's approval, because a device was removed or they were logged out at"
                         + " {time}, and the provider cannot prove a fresh login",
-                ": ask an administrator to end your sessions at the provider and to run 'sso approve {name}', and then"
+                ": ask an administrator to end your sessions at the provider and to approve you with 'sso approve {name}', and then"
                         + " log in again. For one device, they can instead send you a token from 'invite --person {name}'"),
         NOT_PROVISIONED("the provider has provisioned no user with the externalId '{subject}'", ASK),
         NO_JOIN_GROUP("'{name}' is in no group that may join this network", ASK),

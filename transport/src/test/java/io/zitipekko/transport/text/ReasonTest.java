@@ -67,6 +67,7 @@ NO_SUCH_IDENTITY      | the host's certificate belongs to no identity that may b
 RESUME_UNKNOWN        | cannot resume: the host no longer has this connection
 HOST_LOST_ACCESS      | the connection's host has lost access
 CLOSED_AT_ONCE        | the server closed the connection at once, without a response
+NEVER_RESPONDED       | it may be meant to, because it has never responded
 NO_SUCH_HOST          | dial tcp: lookup db: server misbehaving
 """)
     void thePhrasesOnTheWireKeepTheirCodes(RefusalCode code, String sent) {

@@ -48,7 +48,7 @@ final class VerificationModesTest {
     @CsvSource({
         "PREFERRED, REFUSES, ''",
         "AUTO, ALLOWS, ''",
-        "AUTO, REFUSES, required between ends that 'up' has enrolled",
+        "AUTO, REFUSES, required unless a controller vouches",
         "AUTO, IS_DOWN, unreachable",
         "REQUIRED, ALLOWS, a verified connection is required"
     })

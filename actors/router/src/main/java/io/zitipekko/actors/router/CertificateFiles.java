@@ -32,6 +32,11 @@ public interface CertificateFiles {
         }
 
         @Override
+        public CompletionStage<Void> trust(String caPem) {
+            return writable();
+        }
+
+        @Override
         public Optional<Unconfirmed> unconfirmed() {
             return Optional.empty();
         }
@@ -49,6 +54,13 @@ public interface CertificateFiles {
 
     /** Completes if renewed certificates can be written. */
     CompletionStage<Void> writable();
+
+    /**
+     * Adds the network's new root CAs. The former ones stay, because a controller sends a new root long before it uses it.
+     *
+     * @param caPem blank if the controller has sent none
+     */
+    CompletionStage<Void> trust(String caPem);
 
     /** Writes renewed certificates beside the current ones. */
     CompletionStage<Void> keep(String clientChainPem, String serverChainPem);

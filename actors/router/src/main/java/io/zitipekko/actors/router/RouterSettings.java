@@ -356,6 +356,7 @@ public record RouterSettings(
      * The router's own tunneler. It hosts the services that the router's identity may bind.
      *
      * @param offersServices whether it opens ports that lead to services: these, and those of configs {@code proxy.v1}
+     * @param bind the IP address of those ports
      * @param xgress options of its circuits
      * @param udpIdle time without datagrams after which a client's circuit ends
      * @param interception present in the mode {@code tproxy}
@@ -363,6 +364,7 @@ public record RouterSettings(
     public record Tunnel(
             boolean offersServices,
             List<Forward> ports,
+            String bind,
             XgressOptions xgress,
             Duration udpIdle,
             Optional<InterceptionSettings> interception) {
@@ -371,8 +373,8 @@ public record RouterSettings(
         }
 
         /** A tunneler that only hosts. */
-        public static final Tunnel HOST =
-                new Tunnel(false, List.of(), XgressOptions.DEFAULTS, PortSettings.UDP_IDLE, Optional.empty());
+        public static final Tunnel HOST = new Tunnel(
+                false, List.of(), "127.0.0.1", XgressOptions.DEFAULTS, PortSettings.UDP_IDLE, Optional.empty());
     }
 
     /**

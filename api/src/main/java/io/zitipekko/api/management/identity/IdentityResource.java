@@ -12,6 +12,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.people.FreshLogins;
+import io.zitipekko.actors.model.type.ssh.RunningCommands;
 import io.zitipekko.api.client.json.IdentityJson;
 import io.zitipekko.api.entity.Symbols;
 import io.zitipekko.api.entity.Words;
@@ -192,6 +193,7 @@ public final class IdentityResource extends EntityResource<Identity> {
     /** Nothing says why a person's device is deleted, so it counts as stolen. */
     @Override
     protected List<Change> deletion(Identity identity, ModelView view, RequestContext request) {
+        RunningCommands.checkDeletable(view, identity);
         List<Change> changes = new ArrayList<>(super.deletion(identity, view, request));
         changes.addAll(FreshLogins.onRemoval(identity, request.now(), view));
         return changes;

@@ -7,10 +7,10 @@ import com.typesafe.config.ConfigFactory;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
 import io.zitipekko.actors.controller.login.AuthQuery;
-import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.writer.InMemoryModel;
 import io.zitipekko.api.http.ApiContext;
 import io.zitipekko.api.http.ApiHandler;
 import io.zitipekko.api.http.ApiRoutes;
@@ -140,7 +140,7 @@ class ApiServerTest {
         ApiSettings settings =
                 new ApiSettings("v2.1.0", "r", "d", "ctrl", "ctrl:1280", Map.of(), List.of(), "instance-1", limits);
         ApiContext context = new ApiContext(
-                kit.system(), settings, unusedModel(), ApiServerTest::resolve, EVENTS, InstantSource.system());
+                kit.system(), settings, InMemoryModel.create(), ApiServerTest::resolve, EVENTS, InstantSource.system());
         return TestListener.bind(kit.system(), ApiServer.handler(context, List.of(routes)));
     }
 
@@ -647,13 +647,6 @@ class ApiServerTest {
                         token.equals("partial") ? List.of(new AuthQuery.Totp(true)) : List.of()));
             default -> new CallerResolver.Refused(List.of(Challenge.INVALID_SESSION));
         };
-    }
-
-    private static Model unusedModel() {
-        return (Model) java.lang.reflect.Proxy.newProxyInstance(
-                Model.class.getClassLoader(), new Class<?>[] {Model.class}, (_, method, _) -> {
-                    throw new UnsupportedOperationException(method.getName());
-                });
     }
 
     private static HttpRequest.Builder request(String path) {

@@ -60,6 +60,7 @@ class GrantsApiTest {
 
     @Test
     void aGrantNamesItsAuthorWarnsOfVerificationAndIsExtendedFromItsEnd() {
+        apply(FILE.formatted(DB.replace("5432", "5432, 'verified': true")), "");
         JsonNode made =
                 grant("'durationSeconds': 3600, 'grantedBy': 'somebody else'").data();
         JsonNode extended = post("grants/" + made.path("id").asText() + "/extend", "{'durationSeconds': 60}")

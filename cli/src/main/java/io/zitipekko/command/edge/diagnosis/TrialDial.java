@@ -90,7 +90,7 @@ public final class TrialDial {
                 PathText.toService(ziti, service)
                         .ifPresent(known -> steps.json().put("path", PathText.withBytes(known)));
             }
-            outcome.accept(judge(steps, Foreground.await(open.server()), tlsName.orElse("")));
+            outcome.accept(judge(steps, Foreground.await(open.server()), tlsName.orElse(""), usesTls));
             return steps;
         }
         outcome.accept(refusal);
@@ -114,19 +114,25 @@ public final class TrialDial {
     }
 
     /** Adds what the server has shown. Returns the reason if the connection was of no use. */
-    private static Optional<String> judge(Steps steps, ServerTrial.Result result, String name) {
+    private static Optional<String> judge(Steps steps, ServerTrial.Result result, String name, boolean usesTls) {
         switch (result.outcome()) {
             case CLOSED -> {
                 if (!steps.hasFailed()) {
-                    steps.failed("server", result.text(), "");
+                    steps.unknown(
+                            "server",
+                            result.text(),
+                            "Some servers do so on purpose. Try the service with its own client.");
                 }
-                return Optional.of(result.text());
             }
-            case BAD_TLS -> {
-                steps.failed(
-                        "tls",
-                        result.text(),
-                        "An administrator can renew the certificate, or give the service a name that it has, with 'expose --name'.");
+            case OTHER_NAME, BAD_TLS -> {
+                String advice =
+                        "An administrator can renew the certificate, or give the service a name that it has, with 'expose --name'.";
+                if (result.outcome() == ServerTrial.Outcome.OTHER_NAME && !usesTls) {
+                    steps.unknown(
+                            "tls", result.text(), "Programs fail unless you tell them which name to expect. " + advice);
+                    return Optional.empty();
+                }
+                steps.failed("tls", result.text(), advice);
                 return Optional.of(result.text());
             }
             case GOOD_TLS ->

@@ -1,11 +1,14 @@
 package io.zitipekko.config.section;
 
+import io.zitipekko.config.ControllerConfig.BindPoint;
 import io.zitipekko.config.ControllerConfig.MetricsOptions;
+import io.zitipekko.transport.address.IpLiteral;
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -18,16 +21,40 @@ final class MetricsSection {
 
     private MetricsSection() {}
 
-    /** @param apis the web server's list {@code apis} */
-    static MetricsOptions read(List<Section> apis) {
+    /**
+     * Empty, with a warning, if strangers could read the metrics although the file does not say that they may.
+     *
+     * @param apis the web server's list {@code apis}
+     */
+    static Optional<MetricsOptions> read(List<Section> apis, List<BindPoint> points) {
+        Section api = api(apis).orElse(null);
+        if (api == null) {
+            return Optional.of(MetricsOptions.NONE);
+        }
+        Section options = api.sectionOrEmpty("options");
+        MetricsOptions read = new MetricsOptions(
+                options.text("scrapeCert").map(path -> certificate(options, path)),
+                options.bool("includeTimestamps").orElse(false));
+        if (options.bool("allowAnyone").orElse(false)
+                || read.scrapeCert().isPresent()
+                || points.stream().map(BindPoint::bindHost).allMatch(MetricsSection::isLoopback)) {
+            return Optional.of(read);
+        }
+        api.note(
+                "binding",
+                "is not served, because anyone could read the metrics: give it the option scrapeCert, or allowAnyone: true");
+        return Optional.empty();
+    }
+
+    private static boolean isLoopback(String host) {
+        return host.equals("localhost")
+                || IpLiteral.parse(host).filter(InetAddress::isLoopbackAddress).isPresent();
+    }
+
+    private static Optional<Section> api(List<Section> apis) {
         return apis.stream()
                 .filter(api -> api.text("binding").equals(Optional.of("metrics")))
-                .findFirst()
-                .flatMap(api -> api.section("options"))
-                .map(options -> new MetricsOptions(
-                        options.text("scrapeCert").map(path -> certificate(options, path)),
-                        options.bool("includeTimestamps").orElse(false)))
-                .orElse(MetricsOptions.NONE);
+                .findFirst();
     }
 
     private static X509Certificate certificate(Section options, String path) {

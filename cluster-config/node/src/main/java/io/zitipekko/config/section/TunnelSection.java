@@ -4,6 +4,7 @@ import io.zitipekko.actors.router.RouterSettings.Tunnel;
 import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
 import io.zitipekko.actors.tunneler.port.Forward;
 import io.zitipekko.config.ConfigException;
+import io.zitipekko.transport.address.IpLiteral;
 import io.zitipekko.transport.text.Cause;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,11 +27,14 @@ public final class TunnelSection {
         String mode = options.text("mode").orElse("tproxy");
         Duration udpIdle =
                 options.duration("udpIdleTimeout", Duration.ofSeconds(5)).orElse(Tunnel.HOST.udpIdle());
+        // The ports have no login, so other machines may use them only if the owner says so.
+        String bind = options.parsed("bind", "an IP address, such as 0.0.0.0", TunnelSection::address)
+                .orElse(Tunnel.HOST.bind());
         List<Forward> ports = List.of();
         Optional<InterceptionSettings> interception = Optional.empty();
         if (mode.equals("proxy")) {
             ports = options.texts("services").stream()
-                    .map(text -> port(options.at("services"), text))
+                    .map(text -> port(options.at("services"), text, bind))
                     .toList();
         } else if (mode.equals("tproxy")
                 && options.texts("resolver").stream().anyMatch(url -> url.startsWith("file:"))) {
@@ -61,7 +65,7 @@ public final class TunnelSection {
             warnings.add(options.at("services") + " has no effect without mode: proxy");
             options.tolerate("services");
         }
-        return new Tunnel(mode.equals("proxy"), ports, XgressSection.read(options), udpIdle, interception);
+        return new Tunnel(mode.equals("proxy"), ports, bind, XgressSection.read(options), udpIdle, interception);
     }
 
     private static InterceptionSettings interception(Section options, Path addressFile, Duration udpIdle) {
@@ -79,8 +83,15 @@ public final class TunnelSection {
         }
     }
 
-    private static Forward port(String key, String text) {
-        return Forward.parse(text.strip(), "0.0.0.0")
+    private static String address(String text) {
+        if (!IpLiteral.matches(text)) {
+            throw new IllegalArgumentException("no IP address");
+        }
+        return text;
+    }
+
+    private static Forward port(String key, String text, String bind) {
+        return Forward.parse(text.strip(), bind)
                 .filter(port -> port.bind().port() > 0)
                 .orElseThrow(
                         () -> ConfigException.about(key, key + ": '" + text + "' (expected: " + Forward.FORMS + ")"));

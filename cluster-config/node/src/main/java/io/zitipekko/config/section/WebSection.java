@@ -5,6 +5,7 @@ import static io.zitipekko.config.section.PagesSection.ZAC;
 
 import io.zitipekko.api.oidc.RedirectRules;
 import io.zitipekko.config.ConfigException;
+import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfig.BindPoint;
 import io.zitipekko.config.ControllerConfig.OidcOptions;
 import io.zitipekko.config.ControllerConfig.Timeouts;
@@ -48,8 +49,17 @@ public final class WebSection {
             Set.of("edge-client", "edge-management", "fabric", "health-checks", METRICS, OIDC, SPA, ZAC);
 
     /** The options that restrict an API. Under another binding, they would restrict nothing. */
-    private static final Map<String, String> BINDING_OF_OPTION =
-            Map.of("scrapeCert", METRICS, "redirectURIs", OIDC, "postLogoutURIs", OIDC, "allowedHostnames", OIDC);
+    private static final Map<String, String> BINDING_OF_OPTION = Map.of(
+            "scrapeCert",
+            METRICS,
+            "allowAnyone",
+            METRICS,
+            "redirectURIs",
+            OIDC,
+            "postLogoutURIs",
+            OIDC,
+            "allowedHostnames",
+            OIDC);
 
     private final Path file;
     private final List<String> warnings;
@@ -139,6 +149,10 @@ public final class WebSection {
             if (oidcByItself && bindings.contains("edge-client")) {
                 bindings.add(OIDC);
             }
+            Optional<ControllerConfig.MetricsOptions> metrics = MetricsSection.read(apis, points);
+            if (metrics.isEmpty()) {
+                bindings.remove(METRICS);
+            }
             if (bindings.isEmpty() || points.isEmpty()) {
                 warnings.add(file + ": " + w.at("name") + ": web server '" + name + "' is ignored: none of its "
                         + (points.isEmpty() ? "bind points" : "APIs") + " is supported");
@@ -152,7 +166,7 @@ public final class WebSection {
                     bindings,
                     timeouts(options),
                     bindings.contains(OIDC) ? Optional.of(oidc(apis, certificates)) : Optional.empty(),
-                    MetricsSection.read(apis),
+                    metrics.orElse(ControllerConfig.MetricsOptions.NONE),
                     pages.pages(),
                     versions));
         }

@@ -4,6 +4,7 @@ import io.zitipekko.actors.controller.raft.folder.NetworkMarker;
 import io.zitipekko.actors.controller.raft.folder.StoreFolder;
 import io.zitipekko.actors.controller.raft.ratis.StoredModel;
 import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Restores;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.age.PrivateKeys;
@@ -76,6 +77,18 @@ public record BackupComparison(List<StoreComparison.Difference> differences, Lis
         return now.index() < before.index()
                 ? Optional.of("is older than the backup: pass the backup first, and then what is newer")
                 : Optional.empty();
+    }
+
+    /** Whether the second model began with this backup or a later one of its network, although it was restored since. */
+    static boolean wasRestoredFrom(ModelView backup, Instant made, ModelView now) {
+        List<Restores.Restore> since = Restores.all(now).stream()
+                .filter(restore -> restore.at().isAfter(lastRestore(backup)))
+                .toList();
+        return !since.isEmpty()
+                && since.stream().noneMatch(restore -> restore.backup().isBefore(made))
+                && backup.all(Identities.TYPE).stream()
+                        .anyMatch(identity -> identity.defaultAdmin()
+                                && now.get(Identities.TYPE, identity.id()).isPresent());
     }
 
     private static Instant lastRestore(ModelView view) {

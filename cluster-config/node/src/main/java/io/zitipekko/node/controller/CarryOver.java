@@ -5,12 +5,15 @@ import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.id.EntityId;
+import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Restores;
+import io.zitipekko.actors.model.type.people.DefaultPassword;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
@@ -59,10 +62,25 @@ final class CarryOver {
                 ids(rule.type(), former).forEach(id -> step(rule, id, former).ifPresent(this::take));
             }
         }
+        endPasswordThatWasOff(former);
         return rules.stream()
                 .flatMap(rule -> ids(rule.type(), former).flatMap(id -> step(rule, id, former).stream()))
                 .map(Step::difference)
                 .toList();
+    }
+
+    /** The backup may lack the provider whose admin group has turned the default administrator's password off. */
+    private void endPasswordThatWasOff(ModelView former) {
+        former.all(Identities.TYPE).stream()
+                .filter(admin -> DefaultPassword.isOff(former, admin))
+                .flatMap(admin -> current.get(Identities.TYPE, admin.id()).stream())
+                .filter(admin -> !DefaultPassword.isOff(current, admin))
+                .flatMap(admin -> current.findAll(Authenticators.TYPE, Authenticators.BY_IDENTITY, admin.id()).stream())
+                .filter(own -> own.credential() instanceof Authenticator.Password)
+                .toList()
+                .forEach(password -> take(new Step(
+                        StoreComparison.difference("deleted", Authenticators.TYPE, password, current, List.of()),
+                        Optional.of(new Change.Delete(Authenticators.TYPE, password.id())))));
     }
 
     /** A type that nobody has thought of gets the rule that always asks. */

@@ -59,6 +59,7 @@ final class ControllerEvents {
             return EventOutput.start(
                     settings,
                     file.settings().nodeId(),
+                    file.dataDir(),
                     context.events(),
                     clock,
                     () -> cluster.leader().map(cluster.self()::equals).orElse(true),

@@ -110,12 +110,14 @@ public record FormerData(Path data) {
                 }
                 ModelView model = StoredModel.read(folder);
                 Optional<String> order = BackupComparison.doubtAboutOrder(backup, model);
-                if (order.isPresent()) {
+                if (order.isPresent() && !isRestoredFromThis(backup, model)) {
                     return List.of("nothing is carried over, because " + former + " " + order.get());
                 }
                 try {
                     SnapshotFile.write(new Replica.Image((ModelState) model, List.of(), 0), file(MODEL));
                     List<String> doubts = new ArrayList<>(BackupComparison.homesInside(former));
+                    order.ifPresent(_ ->
+                            doubts.add(former + " was restored itself, so it may lack what had ended before that"));
                     doubtAboutEnd(folder, model, now)
                             .ifPresent(doubt -> doubts.add(former + " may lack the last changes: " + doubt));
                     return doubts;
@@ -125,6 +127,16 @@ public record FormerData(Path data) {
             });
         } catch (NodeException | RaftLogException e) {
             return List.of("the former data cannot be read: " + Cause.text(e));
+        }
+    }
+
+    private boolean isRestoredFromThis(ModelView backup, ModelView former) {
+        try {
+            return NetworkMarker.timeOfBackup(data)
+                    .filter(made -> BackupComparison.wasRestoredFrom(backup, made, former))
+                    .isPresent();
+        } catch (IOException e) {
+            throw new NodeException(Explanation.of(e), e);
         }
     }
 

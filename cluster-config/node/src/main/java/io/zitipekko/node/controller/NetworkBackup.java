@@ -76,7 +76,7 @@ public final class NetworkBackup {
         configFiles.add(routerFile);
     }
 
-    static boolean hasHistory(Path data) {
+    public static boolean hasHistory(Path data) {
         return Files.exists(history(data));
     }
 

@@ -26,12 +26,19 @@ import java.util.stream.Stream;
 record ReplacedKeyFiles(Path home, ModelView view) {
     private static final int MAX_PEM = 1 << 20;
     private static final String PKI = "pki";
+    private static final String ROOT_KEY = PKI + "/root-ca/keys/root-ca.key";
 
     /** Returns what an operator should know. */
     List<String> replace(Optional<Path> former) throws IOException {
         discardRouterKeys();
         if (!hasRetiredKey(home.resolve(PKI))) {
-            return List.of();
+            return former
+                    .map(path -> path.resolve(ROOT_KEY))
+                    .filter(key -> Files.exists(key) && Files.notExists(home.resolve(ROOT_KEY)))
+                    .map(key -> "the backup lacks the root CA's key: move " + key
+                            + " offline before you delete that folder")
+                    .stream()
+                    .toList();
         }
         Optional<Path> current = former.map(path -> path.resolve(PKI)).filter(Files::isDirectory);
         if (current.isEmpty()) {

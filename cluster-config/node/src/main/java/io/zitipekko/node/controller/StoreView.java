@@ -1,5 +1,6 @@
 package io.zitipekko.node.controller;
 
+import io.zitipekko.actors.controller.event.output.WebhookFiles;
 import io.zitipekko.actors.controller.raft.folder.LogTail;
 import io.zitipekko.actors.controller.raft.folder.NetworkMarker;
 import io.zitipekko.actors.controller.raft.folder.StoreFolder;
@@ -38,8 +39,12 @@ final class StoreView implements Closeable {
             Set.of("lock", "in_use.lock", "circuits.json", "client.tar.gz", "client.tar.gz.tmp", "client.tar.gz.list");
 
     /** The history is large, and a copy of its open file would be damaged. The others are no state of the network. */
-    private static final Set<String> NOT_COPIED =
-            Set.of(HistorySettings.FOLDER, BackupSettings.FOLDER, FormerData.FOLDER, FormerData.SUCCEEDED);
+    private static final Set<String> NOT_COPIED = Set.of(
+            HistorySettings.FOLDER,
+            BackupSettings.FOLDER,
+            WebhookFiles.FOLDER,
+            FormerData.FOLDER,
+            FormerData.SUCCEEDED);
 
     interface Content {
         void writeTo(OutputStream out) throws IOException;

@@ -9,10 +9,13 @@ import io.zitipekko.transport.identity.ReloadingIdentity;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.identity.pem.WholeFile;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.text.SavedText;
 import io.zitipekko.transport.thread.Background;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -28,6 +31,7 @@ import org.slf4j.LoggerFactory;
 final class RouterCertificateFiles implements CertificateFiles {
     private static final Logger LOG = LoggerFactory.getLogger(RouterCertificateFiles.class);
     private static final String WAITING = ".renewed";
+    private static final int MAX_PEM = 1 << 20;
 
     private final IdentityConfig config;
     private final ReloadingIdentity identity;
@@ -76,6 +80,34 @@ final class RouterCertificateFiles implements CertificateFiles {
                     new Path[] {required("cert", config.cert()), required("server_cert", config.serverCert())}) {
                 // Do exactly what a renewal will do. No other check works for every kind of mount and file system.
                 WholeFile.replace(file, Files.readString(file));
+            }
+        });
+    }
+
+    @Override
+    public CompletionStage<Void> trust(String caPem) {
+        return blocking(() -> {
+            Optional<Path> file = file(config.ca());
+            if (file.isEmpty() || caPem.isBlank()) {
+                return;
+            }
+            String text = SavedText.readAscii(file.get(), MAX_PEM);
+            List<X509Certificate> known = Pem.certificates(text);
+            List<X509Certificate> added = Pem.certificates(caPem).stream()
+                    .filter(ca ->
+                            ca.getSubjectX500Principal().equals(ca.getIssuerX500Principal()) && !known.contains(ca))
+                    .toList();
+            try {
+                if (!added.isEmpty()) {
+                    WholeFile.replace(file.get(), text.stripTrailing() + "\n" + Pem.write(added));
+                    identity.reload();
+                }
+            } catch (IOException e) {
+                // The renewal must go on, or the router's certificates would expire.
+                LOG.warn(
+                        "the network has a new root CA: add it to {}, which cannot be written: {}",
+                        file.get(),
+                        Explanation.of(e));
             }
         });
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.SampleProviders;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.Entity;
@@ -26,6 +27,7 @@ import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
+import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.registry.EntityTypes;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import java.lang.reflect.RecordComponent;
@@ -51,6 +53,7 @@ class CarryOverTest {
                 Samples.put(Samples.identity("laptop", "staff", "ops")),
                 Samples.put(Samples.identity("kiosk", "staff")),
                 Samples.put(Samples.administrator("root")),
+                Samples.put(Samples.identity("operator").withAdmin(true)),
                 Samples.put(Samples.certificate("key", "laptop")),
                 Samples.put(Samples.password("password", "root", "root")),
                 Samples.put(Samples.enrollment("invitation", "kiosk", "token")),
@@ -169,12 +172,25 @@ class CarryOverTest {
     }
 
     @Test
+    void aPasswordThatALaterProviderHasTurnedOffStaysOff() {
+        commit(Samples.put(SsoProviders.TYPE, SampleProviders.named("company").withAdminGroup("admins")));
+        CarryOver carry = new CarryOver(backup);
+
+        assertThat(carry.from(model.view()))
+                .extracting(StoreComparison.Difference::name)
+                .contains("company");
+        assertThat(carry.view()
+                        .get(Authenticators.TYPE, Authenticators.TYPE.idOf().apply("password")))
+                .isEmpty();
+    }
+
+    @Test
     void whatWasTakenAwayStaysSoAndWhatWasAddedIsUndone() {
         change(
                 Identities.TYPE,
                 "laptop",
                 laptop -> laptop.withRoleAttributes(Set.of("staff", "new")).withAdmin(true));
-        change(Identities.TYPE, "root", root -> root.withAdmin(false));
+        change(Identities.TYPE, "operator", operator -> operator.withAdmin(false));
         change(People.TYPE, "alice", alice -> alice.withLoginGroups(Set.of("ops", "new")));
         commit(
                 Samples.delete(Grants.TYPE, "grant"),
@@ -185,7 +201,10 @@ class CarryOverTest {
 
         assertThat(restored(Identities.TYPE, "laptop").orElseThrow().roleAttributes())
                 .containsExactly("staff");
-        assertThat(restored.all(Identities.TYPE)).noneMatch(Identity::admin);
+        assertThat(restored.all(Identities.TYPE))
+                .filteredOn(Identity::admin)
+                .extracting(Identity::name)
+                .containsExactly("root");
         assertThat(restored(Identities.TYPE, "phone").orElseThrow().roleAttributes())
                 .contains("group:ops")
                 .doesNotContain("group:staff", "group:new");

@@ -10,6 +10,7 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Restores;
 import io.zitipekko.actors.model.type.people.SsoAdministrators;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import io.zitipekko.node.age.PrivateKeys;
@@ -77,6 +78,23 @@ class FormerDataTest {
             }
         }
         assertCarriedOverButUnconfirmed("last used at 2020-01-01T00:00:00Z");
+    }
+
+    @Test
+    void aHomeThatWasRestoredFromTheSameBackupIsCarriedOverToo() throws IOException {
+        Path data = DataFolders.write(folder.resolve("again"), backup);
+        Files.write(data.resolve("network"), NetworkMarker.ofBackup(data));
+        Instant made = NetworkMarker.timeOfBackup(data).orElseThrow();
+        commit(Restores.note("ctrl1", made, List.of(), model.view(), Instant.now()));
+        DataFolders.write(former, model.view());
+
+        FormerData.Outlook outlook =
+                new FormerData(data).keep(Optional.of(former), PrivateKeys.NONE, List.of(), Instant.now());
+
+        assertThat(outlook.carried())
+                .extracting(StoreComparison.Difference::name)
+                .containsExactly("laptop");
+        assertThat(outlook.reasons()).singleElement().asString().contains("was restored itself");
     }
 
     @Test

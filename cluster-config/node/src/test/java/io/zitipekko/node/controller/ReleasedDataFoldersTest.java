@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import io.zitipekko.actors.controller.cleanup.GrantClock;
 import io.zitipekko.actors.controller.event.EventBus;
@@ -132,9 +133,13 @@ class ReleasedDataFoldersTest {
 
     /**
      * The types that the script does not store. A strict network refuses the legacy logins whose sessions the fixtures
-     * hold.
+     * hold. Only 0.7.0 has written the switch for trusted routers.
      */
-    private static final Set<String> EXCUSED = Set.of("strict-modes");
+    private static final Set<String> EXCUSED = Set.of("strict-modes", "vouching-modes");
+
+    /** The fields of a provider that no longer have any effect. */
+    private static final List<String> REMOVED_SWITCHES =
+            List.of("appGrants", "totpPerDevice", "oldLoginsAllowed", "keepLocalGroups");
 
     private static final Set<String> WITHOUT_HISTORY = Set.of("0.1.0", "0.2.0");
 
@@ -313,7 +318,8 @@ class ReleasedDataFoldersTest {
             CBORMapper cbor = new CBORMapper();
             assertThat(cbor.readTree(ModelCodec.encodeEntity(copy(entity))))
                     .as("%s", type)
-                    .isEqualTo(cbor.readTree(ModelCodec.encodeEntity(entity)));
+                    .isEqualTo(((ObjectNode) cbor.readTree(ModelCodec.encodeEntity(entity)))
+                            .without(type == SsoProviders.TYPE ? REMOVED_SWITCHES : List.of()));
         }
     }
 

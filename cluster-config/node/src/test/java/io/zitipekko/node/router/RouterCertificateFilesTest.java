@@ -69,6 +69,27 @@ class RouterCertificateFilesTest {
     }
 
     @Test
+    void aRenewalAddsTheNetworksNewRootAndKeepsTheOld() throws IOException {
+        CertificateAuthority next = CertificateAuthority.selfSignedRoot(
+                CertificateSubject.commonName("next"), KeyPairs.p256(), "example.net", Duration.ofDays(99));
+        Path ca = Files.writeString(folder.resolve("ca"), Pem.write(authority.chain()));
+        try (ReloadingIdentity own = ReloadingIdentity.start(new IdentityConfig(
+                client().toString(),
+                folder.resolve("key").toString(),
+                server().toString(),
+                null,
+                ca.toString(),
+                List.of()))) {
+            for (int renewal = 0; renewal < 2; renewal++) {
+                done(RouterCertificateFiles.open(own).trust(Pem.write(next.chain())));
+            }
+        }
+
+        assertThat(Pem.certificates(Files.readString(ca)))
+                .containsExactly(authority.chain().getFirst(), next.chain().getFirst());
+    }
+
+    @Test
     void keepsTheOldCertificatesUntilTheNewOnesAreConfirmed() throws IOException {
         String before = Files.readString(client());
         done(files.writable());

@@ -62,7 +62,7 @@ abstract class AdministratorsBrowser {
         Files.writeString(
                 home.controllerFile(), """
 
-                History: {}
+                colour: red
                 events:
                   chat:
                     subscriptions: [{type: alert}]

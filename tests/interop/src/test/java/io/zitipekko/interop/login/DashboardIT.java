@@ -173,7 +173,8 @@ final class DashboardIT {
     void theConsoleHasNoErrorOrViolation() {
         browser.run(FORGET);
         assertThat(browser.console())
-                .allMatch(line -> line.matches(".*(/authenticate|/dashboard/data/).* status of 40[014] .*"));
+                .allMatch(line -> line.matches(
+                        ".*(/authenticate|/dashboard/data/|/unconfirmed-restores).* status of 40[014] .*"));
     }
 
     private void logIn(String name, String password) {

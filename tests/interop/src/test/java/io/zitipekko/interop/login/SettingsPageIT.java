@@ -8,7 +8,9 @@ import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.AuthPolicy;
 import io.zitipekko.actors.model.type.AuthPolicies;
+import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Restores;
+import io.zitipekko.actors.model.type.people.DefaultPassword;
 import io.zitipekko.bodies.BackupsBody;
 import io.zitipekko.provider.FakeProvider;
 import io.zitipekko.provider.SelfHosted;
@@ -110,7 +112,7 @@ final class SettingsPageIT extends AdministratorsBrowser {
             checks(
                     "This ends your own login",
                     "No longer administrators: erin",
-                    "Administrators afterwards: Default Admin",
+                    "No administrator is left who is known to be able to log in",
                     "ziti-pekko sso update company --admin-group others");
             open(
                     "remove-provider?name=company",
@@ -119,6 +121,7 @@ final class SettingsPageIT extends AdministratorsBrowser {
                     "sso remove company --with-people");
 
             browser.run(DashboardIT.FORGET);
+            resetThePasswords();
             logIn("admin");
             open("edit-provider?name=company", "Client ID");
             browser.fill("[name=adminGroup]", Browser.ENTER);
@@ -176,6 +179,18 @@ final class SettingsPageIT extends AdministratorsBrowser {
         open("add-provider", advertised + "/dashboard/", other + "/dashboard/");
     }
 
+    /** With an admin group, the default administrator's password works only after a reset. */
+    private void resetThePasswords() {
+        Model model = network.controller().context().model();
+        List<Change> reset = model.view().all(Authenticators.TYPE).stream()
+                .<Change>map(own ->
+                        new Change.Put<>(Authenticators.TYPE, DefaultPassword.afterReset(own, Instant.now()), own))
+                .toList();
+        model.propose(new Proposal(reset, Proposal.Author.CONTROLLER))
+                .toCompletableFuture()
+                .join();
+    }
+
     @Test
     @Order(5)
     void theSettingsShowTheBackups() {
@@ -190,7 +205,7 @@ final class SettingsPageIT extends AdministratorsBrowser {
                         Optional.of("has no recent backup: the disk is full"),
                         Optional.of(new BackupsBody.Schedule(now, 7, true))));
         checks("Folder /mnt/<b>nas</b>", "Encrypted Yes", "Next", "the disk is full", "on the same disk");
-        open("overview", "A config file has a mistake", "History has no effect: did you mean history?");
+        open("overview", "A config file has a mistake", "colour has no effect");
         checks();
 
         Model model = network.controller().context().model();

@@ -141,7 +141,7 @@ final class KilledLeaderIT {
                                         new ObjectMapper()
                                                 .createObjectNode()
                                                 .put("name", name)
-                                                .put("encryptionRequired", true));
+                                                .put("encryptionRequired", false));
                         acknowledged.add(name);
                     } catch (ManagementException notAcknowledged) {
                         // It may have happened or not.

@@ -155,6 +155,8 @@ final class DailyLifeIT {
         shell.send("& up" + home("deleted")).awaitLine("Connected as");
         try {
             run("edge delete identity " + deviceOn("doomed"));
+            // The provider sends no auth_time.
+            run("sso approve bob@example.com");
 
             assertThat(run("up" + home("deleted"))).contains("joins again", "lasts until");
             eventually(

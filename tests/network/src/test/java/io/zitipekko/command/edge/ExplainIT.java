@@ -659,10 +659,11 @@ final class ExplainIT {
             explainUntil("lan", ExplainIT::networkHolds);
 
             for (Said said : List.of(say("explain", ALICE, "lan"), say("explain", "-i", aliceFile(), "lan"))) {
-                assertThat(said.code()).as(said.text()).isOne();
-                assertThat(said.text()).containsPattern("FAILED +target .*closed the connection at once");
+                assertThat(said.text())
+                        .containsPattern("target .*closed the connection at once")
+                        .doesNotContain("FAILED");
             }
-            assertThat(say("status", "--limit", "50").text()).containsPattern("lan has a host, but .*at once");
+            assertThat(say("status", "--limit", "50").text()).doesNotContain("lan has a host, but");
         } finally {
             run("unexpose", "lan");
         }
@@ -819,27 +820,21 @@ final class ExplainIT {
                             .toCompletableFuture()
                             .join());
 
-            Said said = say("explain", "bob", "lan");
-            assertThat(said.code()).as(said.text()).isEqualTo(3);
-            assertThat(said.text())
+            assertThat(say("explain", "bob", "lan").text())
                     .containsPattern("ok +bob on laptop")
-                    .containsPattern("FAILED +bob on phone +.*cannot prove itself")
                     .containsPattern("FAILED +bob on unused +.*not enrolled")
-                    .contains(
-                            "1 of 2 devices cannot dial 'lan': 'bob on phone'",
-                            "'lan' works on only some devices of 'bob'.");
+                    .doesNotContain("cannot prove itself", "cannot dial");
             JsonNode devices =
                     api.get("diagnosis/explain?identity=bob&service=lan").path("devices");
             assertThat(devices.findValuesAsText("displayName"))
                     .containsExactly("bob on laptop", "bob on phone", "bob on unused");
             String app = devices.at("/1/identity").asText();
-            assertThat(say("explain", app, "lan").text())
-                    .containsPattern("FAILED +verification")
-                    .contains("only the client must prove itself");
-
-            run("expose", "lan", "--allow", "person:bob");
-            assertThat(say("explain", "bob", "lan").text()).doesNotContain("cannot prove itself", "cannot dial");
             run("expose", "lan", "--verified");
+            Said said = say("explain", "bob", "lan");
+            assertThat(said.code()).as(said.text()).isEqualTo(3);
+            assertThat(said.text())
+                    .containsPattern("FAILED +bob on phone +.*cannot prove itself")
+                    .contains("1 of 2 devices cannot dial 'lan': 'bob on phone'");
             assertThat(say("explain", app, "lan").text()).containsPattern("FAILED +verification");
             run("revoke", app);
             assertThat(say("explain", "bob", "lan").text())
@@ -925,7 +920,7 @@ final class ExplainIT {
         ZitiContext connected = await(ZitiContext.connect(system, alice));
         try (RouteTrace trace = await(connected.trace("db", DialOptions.DEFAULTS))) {
             assertThat(say("explain", ALICE, "db").text())
-                    .containsPattern("service +alice .* db1 +encrypted, verification optional")
+                    .containsPattern("service +alice .* db1 +encrypted, verified unless a router poses as a host")
                     .containsPattern("edge +alice .* router-a" + tls + "router-a")
                     .containsPattern("link +router-a +router-b" + tls + "router-[ab]")
                     .containsPattern("edge +db1 +router-b" + tls + "router-b")

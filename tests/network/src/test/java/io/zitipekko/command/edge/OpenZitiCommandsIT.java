@@ -218,8 +218,10 @@ class OpenZitiCommandsIT {
                         + network.home().routerFile(0)))
                 .contains(" 0 unreachable");
         Path slip = Files.writeString(folder.resolve("slip.yml"), Files.readString(controller) + "\n---\nbackup: {}\n");
-        assertThat(run("ops verify network -c " + slip))
-                .contains("WARN  ", "remove the line '---'", "mistakes in the config files: 1");
+        assertThat(cli.refusal("ops", "verify", "network", "--config-only", "-c", slip.toString()))
+                .contains("remove the line '---'");
+        Files.writeString(slip, Files.readString(moved) + "\ncolour: red\n");
+        assertThat(run("ops verify network --config-only -c " + slip)).contains("WARN  ", "colour has no effect");
         assertThat(cli.failure("ops", "verify", "network", "-c", moved.toString())
                         .out())
                 .contains("ERROR controller: ctrl.options.advertiseAddress", " 1 unreachable");

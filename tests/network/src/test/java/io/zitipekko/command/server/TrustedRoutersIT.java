@@ -164,8 +164,30 @@ final class TrustedRoutersIT {
                 "@manual",
                 "--identity-roles",
                 "#all");
+        cli.run(
+                "edge",
+                "create",
+                "service-edge-router-policy",
+                "manual",
+                "--service-roles",
+                "@manual",
+                "--edge-router-roles",
+                "#all");
 
-        assertThat(routersFor("manual")).containsExactly("router1");
+        cli.run(
+                "edge",
+                "create",
+                "edge-router-policy",
+                "manual",
+                "--identity-roles",
+                "#all",
+                "--edge-router-roles",
+                "#all");
+        try {
+            assertThat(routersFor("manual")).containsExactly("router1");
+        } finally {
+            cli.run("edge", "delete", "edge-router-policy", "manual");
+        }
     }
 
     /** A router could hide that the service has come to require a proof. */

@@ -81,8 +81,8 @@ final class ScheduledBackupsIT {
                     .hasSize(3);
             StoreCopy.delete(damaged.resolve("../..").normalize());
             String good = Files.readString(home.resolve("controller.yml"));
-            assertThatThrownBy(() -> schedule(home, "backup: {encrypt_to: " + pair.getPublic() + "}\n"))
-                    .hasMessageContaining("backup.encrypt_to is unknown");
+            Files.writeString(home.resolve("controller.yml"), good.replace("encryptTo", "encrypt_to"));
+            assertThatThrownBy(() -> schedule(home, "")).hasMessageContaining("backup.encrypt_to is unknown");
             Files.writeString(home.resolve("controller.yml"), good.replace("keep: 2", "keep: 2, directory: elsewhere"));
             assertThat(after(Duration.ofMinutes(10), hourly).problem())
                     .get()
@@ -115,18 +115,15 @@ final class ScheduledBackupsIT {
                     .doesNotContain("was stopped");
         }
 
-        Files.writeString(
-                restored.resolve("controller.yml"), "---\nbackup: {directory: /mnt/nas}\n", StandardOpenOption.APPEND);
-        Files.writeString(restored.resolve("router.yml"), "Allow: {targets: []}\n", StandardOpenOption.APPEND);
+        Files.writeString(restored.resolve("controller.yml"), "colour: red\n", StandardOpenOption.APPEND);
+        Files.writeString(restored.resolve("router.yml"), "colour: blue\n", StandardOpenOption.APPEND);
         try (Commands.Background _ = other.server(restored).serving()) {
             Commands.Result status = other.attempt("status");
-            assertThat(status.code()).isOne();
             assertThat(status.out())
                     .containsPattern("warning +restore .* from " + missing.group(1) + " to .* has confirmed")
-                    .containsPattern("PROBLEM +backups")
-                    .containsPattern("warning +config .*controller.yml: line .* remove the line '---'");
+                    .containsPattern("warning +config .*controller.yml: .*colour has no effect");
             await().untilAsserted(() -> assertThat(other.attempt("status").out())
-                    .containsPattern("warning +config +router 'router1' .* Allow has no effect: did you mean allow"));
+                    .containsPattern("warning +config +router 'router1' .*colour has no effect"));
         }
     }
 

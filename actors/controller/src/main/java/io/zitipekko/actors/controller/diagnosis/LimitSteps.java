@@ -52,8 +52,9 @@ record LimitSteps(
             return Optional.of(kind.failed(host + " refuses: " + reason)
                     .own("the name leads to the host's own loopback or to a link-local address, which needs "
                             + LOCAL_TARGET + " there")
-                    .fix("If that is a mistake, correct the name's DNS record, or its line in the host's /etc/hosts. "
-                            + advice("the host's", LOCAL_TARGET)));
+                    .fix(
+                            "If a name leads there by mistake, correct its DNS record, or its line in the host's /etc/hosts. "
+                                    + advice("the host's", LOCAL_TARGET)));
         }
         return needed.map(option -> kind.failed(host + " refuses: " + reason)
                 .own("the limits of the host's machine block it: its owner must extend the list of " + option)

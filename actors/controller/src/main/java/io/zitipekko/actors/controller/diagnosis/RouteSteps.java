@@ -282,7 +282,8 @@ record RouteSteps(
 
     private Step doubted(Step accepted, String reason) {
         if (RefusalCode.CLOSED_AT_ONCE.isIn(reason) && !DialTarget.hasSeveralServers(view, service)) {
-            return TARGET.failed(accepted.text() + ", but " + RefusalCode.CLOSED_AT_ONCE.phrase())
+            String text = accepted.text() + ", but " + RefusalCode.CLOSED_AT_ONCE.phrase();
+            return (RefusalCode.NEVER_RESPONDED.isIn(reason) ? TARGET.unknown(text) : TARGET.failed(text))
                     .own(RefusalCode.CLOSED_AT_ONCE.phrase())
                     .fix(
                             "If that server is a proxy or a port forwarder, start what is behind it. Otherwise read its log.");

@@ -13,6 +13,7 @@ import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.transport.text.RefusalCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -163,7 +164,8 @@ final class ServerHealth {
                                 server.getFirst().id(),
                                 hasFailed(server),
                                 since,
-                                () -> LimitSteps.askHost(view, fabric, server.getFirst(), "", mayConnect)))
+                                () -> LimitSteps.askHost(view, fabric, server.getFirst(), "", mayConnect)
+                                        .thenApply(reason -> RefusalCode.NEVER_RESPONDED.isIn(reason) ? "" : reason)))
                         .stream());
     }
 

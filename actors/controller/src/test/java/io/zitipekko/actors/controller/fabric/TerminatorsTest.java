@@ -25,6 +25,7 @@ import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.actors.model.type.ServiceEdgeRouterPolicies;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Terminators;
+import io.zitipekko.actors.model.type.trust.TrustedRouters;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.channel.message.Results;
@@ -79,6 +80,8 @@ class TerminatorsTest {
                         "bind", PolicyType.BIND, Semantic.ANY_OF, List.of("@host", "@other"), List.of("@web"))),
                 Samples.put(Samples.serviceEdgeRouterPolicy("all", Semantic.ANY_OF, List.of("#all"), List.of("#all"))),
                 Samples.put(Samples.edgeRouterPolicy("all", Semantic.ANY_OF, List.of("#all"), List.of("#all"))));
+        TrustedRouters.add(network.model.view(), network.router("r1"), "", Samples.THEN)
+                .forEach(network::change);
         network.authorizer =
                 (_, _, _, _) -> TestFabric.allowed(Samples.apiSession("as1", "host", "a1"), binding, service, "s1");
     }

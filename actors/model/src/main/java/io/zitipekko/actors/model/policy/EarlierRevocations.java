@@ -9,8 +9,10 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RevocationId;
 import io.zitipekko.actors.model.type.Logouts;
 import io.zitipekko.actors.model.type.Revocations;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,6 +23,14 @@ import java.util.stream.Stream;
  * mark for each of them. All tokens of the login carry that id under a controller's signature, so controllers and routers agree.
  */
 public final class EarlierRevocations {
+    /** Marks an id that has the mark of its identity's revocation, whatever that one's time. Those of 0.7.0 have version 4. */
+    private static final char UUID_VERSION = '8';
+
+    private static final int VERSION_AT = 14;
+
+    /** Until every controller has a revocation, a login may miss it. */
+    private static final Duration MAX_LAG = Duration.ofMinutes(1);
+
     private EarlierRevocations() {}
 
     /**
@@ -29,7 +39,29 @@ public final class EarlierRevocations {
      * @param revocable ids of the identity and of the credentials behind the login
      */
     public static ApiSessionId newSession(Entities entities, Stream<String> revocable, Instant now) {
-        return new ApiSessionId(UUID.randomUUID() + marks(entities, revocable, now.plusNanos(1)));
+        StringBuilder id = new StringBuilder(UUID.randomUUID().toString());
+        id.setCharAt(VERSION_AT, UUID_VERSION);
+        List<String> ids = revocable.toList();
+        Stream<String> ofIdentity = ids.stream()
+                .flatMap(each -> Revocations.find(entities, Revocation.Type.IDENTITY, each).stream())
+                .flatMap(known -> Stream.ofNullable(known.issuedBefore())
+                        .filter(time -> !time.isAfter(now))
+                        .map(time -> mark(known.id().value(), time)));
+        return new ApiSessionId(
+                id + marks(entities, ids.stream(), now.plusNanos(1)) + ofIdentity.collect(Collectors.joining()));
+    }
+
+    /**
+     * Whether a login claims to be from well after its identity's revocation, but did not know it. So it came first, at a clock
+     * that was ahead.
+     */
+    public static boolean missed(Revocation revocation, String session, Instant since) {
+        Instant time = revocation.issuedBefore();
+        return revocation.type() == Revocation.Type.IDENTITY
+                && time != null
+                && since.isAfter(time.plus(MAX_LAG))
+                && session.startsWith("-" + UUID_VERSION, VERSION_AT - 1)
+                && !spares(revocation, session);
     }
 
     /** The marks of the revocations and logouts of these ids, from this time on. */

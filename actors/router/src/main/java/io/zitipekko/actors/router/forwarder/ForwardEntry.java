@@ -23,6 +23,7 @@ final class ForwardEntry {
     final XgressAddress source;
     final XgressAddress destination;
     final Forward.Kind kind;
+    final SeenPayloads seen = new SeenPayloads();
     private volatile long counted;
     private int sample;
 

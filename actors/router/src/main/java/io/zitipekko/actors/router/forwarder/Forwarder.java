@@ -90,9 +90,13 @@ public final class Forwarder {
         if (message.contentType() == XgressContentType.PAYLOAD) {
             int size = message.body().size();
             counters.payloadBytes.add(size);
-            repeated = isOwnRetransmission(source, message);
+            Destination from = destinations.get(source);
+            boolean marked = isRetransmission(message);
+            repeated = marked && from instanceof LocalEnd;
+            // An SDK's payloads always count, or it could hide them by that mark.
+            boolean seen = from instanceof LinkPort && !way.seen.add(sequence(message)) && marked;
             // The connection has sent these bytes only once.
-            if (!repeated) {
+            if (!repeated && !seen) {
                 way.count(size);
             }
         }
@@ -164,9 +168,12 @@ public final class Forwarder {
         return message.contentType() == XgressContentType.CLOSE ? Optional.empty() : CircuitId.of(message);
     }
 
-    private boolean isOwnRetransmission(XgressAddress source, Message message) {
-        return (message.headers().int32(XgressHeader.FLAGS).orElse(0) & PayloadFlags.RETRANSMIT) != 0
-                && destinations.get(source) instanceof LocalEnd;
+    private static boolean isRetransmission(Message payload) {
+        return (payload.headers().int32(XgressHeader.FLAGS).orElse(0) & PayloadFlags.RETRANSMIT) != 0;
+    }
+
+    private static int sequence(Message payload) {
+        return (int) payload.headers().uint64(XgressHeader.SEQUENCE).orElse(0);
     }
 
     /** The next hop of a message, or null if there is none. */

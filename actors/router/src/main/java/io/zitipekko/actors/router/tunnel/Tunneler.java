@@ -61,7 +61,7 @@ public final class Tunneler implements AutoCloseable {
         }
         return tunnel.offersServices()
                 ? hosting.withPorts(
-                        new PortSettings(tunnel.ports(), "0.0.0.0", tunnel.udpIdle(), "this router", PortUsers.ANY))
+                        new PortSettings(tunnel.ports(), tunnel.bind(), tunnel.udpIdle(), "this router", PortUsers.ANY))
                 : hosting;
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.router.ControllerId;
+import io.zitipekko.actors.router.forwarder.TrafficReader.Place;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.control.RouteErrorCode;
@@ -13,6 +14,7 @@ import io.zitipekko.transport.xgress.Acknowledgement;
 import io.zitipekko.transport.xgress.CircuitControl;
 import io.zitipekko.transport.xgress.CircuitId;
 import io.zitipekko.transport.xgress.Payload;
+import io.zitipekko.transport.xgress.PayloadFlags;
 import io.zitipekko.transport.xgress.XgressAddress;
 import io.zitipekko.transport.xgress.XgressContentType;
 import io.zitipekko.transport.xgress.XgressHeader;
@@ -74,6 +76,42 @@ final class ForwarderTest {
                         XgressContentType.PAYLOAD, XgressContentType.ACKNOWLEDGEMENT, XgressContentType.CONTROL);
         assertThat(right.got.get(0).bodyText()).isEqualTo("x");
         assertThat(forwarder.counters().payloadBytes()).isOne();
+    }
+
+    @Test
+    void aPayloadFromALinkCountsOnceWhetherItsFirstCopyWasLostOrNot() {
+        routeThrough();
+        int again = PayloadFlags.RETRANSMIT;
+        int[][] sequencesAndFlags = {{0, 0}, {2, 0}, {0, again}, {1, again}, {1, again}, {2, again}, {3, again}};
+        for (int[] each : sequencesAndFlags) {
+            fromLeft.receive(
+                    new Payload(CIRCUIT, each[0], each[1], 0, Headers.EMPTY, ByteString.fromString("x")).toMessage());
+        }
+        AtomicLong counted = new AtomicLong();
+
+        forwarder.readTraffic(new TrafficReader() {
+            @Override
+            public void moved(
+                    CircuitId circuit,
+                    Map<String, String> tags,
+                    Place from,
+                    Place to,
+                    long payloads,
+                    long bytes,
+                    int sample) {
+                counted.addAndGet(bytes);
+            }
+
+            @Override
+            public void movedDirectly(
+                    CircuitId circuit, Map<String, String> tags, boolean initiator, long sent, long received) {}
+
+            @Override
+            public void ended(CircuitId circuit) {}
+        });
+
+        assertThat(right.got).hasSize(sequencesAndFlags.length);
+        assertThat(counted).hasValue(4);
     }
 
     @Test

@@ -103,7 +103,7 @@ public final class HostedTerminators {
                 .flatMap(hosted -> hosted
                         .failedCheck()
                         .map(reason -> "its health check fails: " + reason)
-                        .or(() -> dials.problem(hosted.now().key()))
+                        .or(() -> dials.problemOrDoubt(hosted.now().key()))
                         .stream())
                 .findFirst();
     }

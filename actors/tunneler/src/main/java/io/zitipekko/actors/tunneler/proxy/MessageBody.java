@@ -2,8 +2,10 @@ package io.zitipekko.actors.tunneler.proxy;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -19,6 +21,7 @@ public final class MessageBody {
     private static final Pattern LENGTH = Pattern.compile("[0-9]{1,18}");
     private static final Pattern TRAILER = Pattern.compile(HttpHead.TOKEN + ":[^\\x00\\r]*+\\r");
     private static final long ENDLESS = Long.MAX_VALUE;
+    private static final int MAX_TRAILERS = 32;
 
     /** What follows the bytes that are {@link #left}. */
     private enum Next {
@@ -32,6 +35,7 @@ public final class MessageBody {
     public record Split(ByteString passed, ByteString rest) {}
 
     private final StringBuilder line = new StringBuilder();
+    private final List<Map.Entry<String, String>> heldTrailers = new ArrayList<>(0);
     private final String header;
     private final boolean endsWithConnection;
     private long left;
@@ -115,6 +119,11 @@ public final class MessageBody {
         withFraming = false;
     }
 
+    /** The first trailers, after {@link #unchunk}. Their names are in lower case. */
+    public List<Map.Entry<String, String>> heldTrailers() {
+        return List.copyOf(heldTrailers);
+    }
+
     public boolean isComplete() {
         return left == 0 && next == Next.NOTHING;
     }
@@ -168,6 +177,9 @@ public final class MessageBody {
             return false;
         } else if (!withExtras || isChanged(text)) {
             return true;
+        } else if (!withFraming && heldTrailers.size() < MAX_TRAILERS) {
+            String[] field = text.split(":", 2);
+            heldTrailers.add(Map.entry(field[0].toLowerCase(Locale.ROOT), field[1].trim()));
         }
         if (withFraming) {
             passed.putBytes((text + "\n").getBytes(ISO_8859_1));

@@ -72,8 +72,10 @@ final class CertificateProbe {
         boolean mayUseWildcard = name.indexOf('.') != name.lastIndexOf('.') || name.contains(":");
         if (!(mayUseWildcard && CertificateNames.covers(leaf, name))
                 && names.stream().noneMatch(name::equalsIgnoreCase)) {
-            return bad("the server's certificate is not for " + name + ", but for "
-                    + names.stream().limit(MOST_NAMES).collect(Collectors.joining(", ")));
+            return new Result(
+                    Outcome.OTHER_NAME,
+                    Counts.shortened("the server's certificate is not for " + name + ", but for "
+                            + names.stream().limit(MOST_NAMES).collect(Collectors.joining(", "))));
         }
         try {
             leaf.checkValidity();

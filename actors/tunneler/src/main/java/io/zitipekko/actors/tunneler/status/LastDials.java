@@ -29,18 +29,24 @@ public final class LastDials {
     /** A server that closes a silent connection later than this may have found it idle. */
     private static final Duration AT_ONCE = Duration.ofSeconds(3);
 
+    private static final Duration RESPONSE_REMEMBERED = Duration.ofDays(7);
+
     private static final int TLS_HANDSHAKE = 22;
 
     /**
      * @param failures in a row; 0 after a success
      * @param ofRequest whether the server has closed upon a request. A trial sends none, so only a response disproves that
+     * @param isDoubt whether the server may have meant to close
      */
-    private record Last(Instant time, long failures, String reason, boolean ofRequest) {}
+    private record Last(Instant time, long failures, String reason, boolean ofRequest, boolean isDoubt) {}
 
     private final InstantSource clock;
     private final Map<String, Last> byService = new ConcurrentHashMap<>();
 
     private final Map<TransportAddress, Instant> reached = new ConcurrentHashMap<>();
+
+    /** When each service has last sent something. One that never has may be meant to close without a response. */
+    private final Map<String, Instant> responded = new ConcurrentHashMap<>();
 
     private final ServerCertificates certificates;
     private volatile List<String> identityKeys = List.of();
@@ -81,6 +87,7 @@ public final class LastDials {
 
                         @Override
                         public void onResponse() {
+                            responded.put(key, clock.instant());
                             byService.computeIfPresent(key, (_, last) -> last.ofRequest() ? success() : last);
                         }
 
@@ -97,7 +104,7 @@ public final class LastDials {
             Instant limit = clock.instant().plus(AT_ONCE);
             var _ = unanswered.thenAccept(closed -> {
                 if (closed.isBefore(limit)) {
-                    failed(key, RefusalCode.CLOSED_AT_ONCE.phrase(), requested);
+                    failed(key, RefusalCode.CLOSED_AT_ONCE.phrase(), requested, !responded.containsKey(key));
                 }
             });
         }
@@ -148,18 +155,18 @@ public final class LastDials {
     }
 
     private Last success() {
-        return new Last(clock.instant(), 0, "", false);
+        return new Last(clock.instant(), 0, "", false, false);
     }
 
     public void failed(String service, String reason) {
-        failed(service, reason, false);
+        failed(service, reason, false, false);
     }
 
-    private void failed(String service, String reason, boolean ofRequest) {
+    private void failed(String service, String reason, boolean ofRequest, boolean isDoubt) {
         byService.merge(
                 service,
-                new Last(clock.instant(), 1, Counts.shortened(reason), ofRequest),
-                (before, now) -> new Last(now.time(), before.failures() + 1, now.reason(), ofRequest));
+                new Last(clock.instant(), 1, Counts.shortened(reason), ofRequest, isDoubt),
+                (before, now) -> new Last(now.time(), before.failures() + 1, now.reason(), ofRequest, isDoubt));
     }
 
     /** Whether the last dial was recent and succeeded, and no certificate is in doubt. */
@@ -172,10 +179,17 @@ public final class LastDials {
     }
 
     public Optional<String> problem(String service) {
+        return recent(service).filter(Last::isDoubt).isPresent()
+                ? certificates.problem(service)
+                : problemOrDoubt(service);
+    }
+
+    public Optional<String> problemOrDoubt(String service) {
         return recent(service)
                 .filter(last -> last.failures() > 0)
                 .map(last -> (last.failures() == 1 ? "its last dial" : "its last " + last.failures() + " dials")
-                        + " failed: " + last.reason())
+                        + " failed: " + last.reason()
+                        + (last.isDoubt() ? "; " + RefusalCode.NEVER_RESPONDED.phrase() : ""))
                 .or(() -> certificates.problem(service));
     }
 
@@ -195,6 +209,7 @@ public final class LastDials {
         // A failure may be that of an identity which is gone.
         boolean replaced = !keys.containsAll(identityKeys);
         identityKeys = keys;
+        responded.values().removeIf(time -> time.plus(RESPONSE_REMEMBERED).isBefore(clock.instant()));
         reached.values().removeIf(time -> time.plus(RECENT).isBefore(clock.instant()));
         byService.values().removeIf(last -> !isRecent(last) || (replaced && last.failures() > 0));
     }

@@ -81,7 +81,7 @@ final class ServerCertificates {
     Optional<String> problem(String key) {
         return recent(key)
                 .map(use -> use.result)
-                .filter(result -> result.outcome() == Outcome.BAD_TLS)
+                .filter(result -> result.outcome() == Outcome.BAD_TLS || result.outcome() == Outcome.OTHER_NAME)
                 .map(ServerTrial.Result::text);
     }
 

@@ -34,6 +34,8 @@ public final class ServerTrial {
         /** The connection has lasted, or the server has sent something. No certificate was seen. */
         OPEN,
         CLOSED,
+        /** The certificate lacks the name. A program fails, unless it was told to expect another. */
+        OTHER_NAME,
         /** Programs will fail their TLS handshake. */
         BAD_TLS,
         /** The certificate has the name and is in date. Each program decides whom it trusts. */

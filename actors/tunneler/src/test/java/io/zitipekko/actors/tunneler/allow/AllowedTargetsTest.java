@@ -1,6 +1,7 @@
 package io.zitipekko.actors.tunneler.allow;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.typesafe.config.ConfigFactory;
 import io.zitipekko.bodies.destination.ExceptedTargets;
@@ -160,7 +161,7 @@ final class AllowedTargetsTest {
             --allow-target=a.test        | b.test       | b.test:80   | b.test:80
             --allow-target=*.test        | unknown.test | -           | -
             --allow-target=*.test        | *.test       | can cover   | can cover
-            --allow-target=192.0.2.0/24  | 192.0.2.0/25 | can cover   | can cover
+            --allow-target=192.0.2.0/24  | 192.0.2.0/25 | can cover   | no address
             --allow-target=192.0.2.0/24  | 192.0.2.9    | -           | -
             --allow-target=192.0.2.0/24  | 192.0.3.9    | 192.0.3.9:80 | 192.0.3.9:80
             --allow-target=192.0.2.0/24  | a.test       | -           | a.test:80
@@ -170,6 +171,10 @@ final class AllowedTargetsTest {
     void aServerNeedsARuleAndBehindAProxyOneWithItsName(String options, String host, String direct, String proxied) {
         AllowListTest.assertNeeds(
                 targets(options).blocked(host, 80).toCompletableFuture().join(), direct);
+        if (proxied.equals("no address")) {
+            assertThatIllegalArgumentException().isThrownBy(() -> new TransportAddress("tcp", host, 80));
+            return;
+        }
         AllowListTest.assertNeeds(
                 targets(options).blockedBehindProxy(anything(), new TransportAddress("tcp", host, 80)), proxied);
     }

@@ -176,19 +176,19 @@ final class ServerFaultsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aServerThatClosesAtOnceIsNamedAtBothEnds(boolean byReset) {
+    void aServerThatHasOnlyEverClosedAtOnceIsInDoubtButNoFault(boolean byReset) {
         serve(client -> {
             client.setSoLinger(byReset, 0);
             await().until(() -> engine.status().counters().dialed() == 1);
         });
 
         assertThat(trial(SILENCE, Optional.empty()).outcome()).isEqualTo(Outcome.CLOSED);
-        await().untilAsserted(() ->
-                assertThat(checked()).allMatch(state -> state.endsWith(RefusalCode.CLOSED_AT_ONCE.phrase())));
-        assertThat(engine.blocked("host", new LimitQuestion("host", true, "web", ""))
+        await().untilAsserted(() -> assertThat(engine.blocked("host", new LimitQuestion("host", true, "web", ""))
                         .toCompletableFuture()
                         .join())
-                .endsWith(RefusalCode.CLOSED_AT_ONCE.phrase());
+                .contains(RefusalCode.CLOSED_AT_ONCE.phrase(), RefusalCode.NEVER_RESPONDED.phrase()));
+        await().untilAsserted(() -> assertThat(checked())
+                .noneMatch(state -> state.equals("ok") || state.endsWith(RefusalCode.CLOSED_AT_ONCE.phrase())));
     }
 
     @Test
@@ -198,12 +198,14 @@ final class ServerFaultsTest {
                 client.getOutputStream().write('!');
             }
         });
+        send("?");
+        await().untilAsserted(() -> assertThat(checked()).containsOnly("ok"));
         send("x");
         await().untilAsserted(() ->
                 assertThat(checked()).allMatch(state -> state.endsWith(RefusalCode.CLOSED_AT_ONCE.phrase())));
 
         assertThat(silentTrial().outcome()).isEqualTo(Outcome.OPEN);
-        await().until(() -> engine.status().counters().dialed() == 2
+        await().until(() -> engine.status().counters().dialed() == 3
                 && engine.status().counters().open() == 0);
         assertThat(checked()).allMatch(state -> state.endsWith(RefusalCode.CLOSED_AT_ONCE.phrase()));
 
@@ -249,9 +251,9 @@ final class ServerFaultsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             TLSv1.3 | wiki.ziti        | 0 | GOOD_TLS | ok
-            TLSv1.2 | *.ziti           | 0 | BAD_TLS  | the server's certificate is not for wiki.ziti, but for *.ziti
-            TLSv1.3 | wiki.example.com | 0 | BAD_TLS  | the server's certificate is not for wiki.ziti, but for wiki.example.com
-            TLSv1.2 | wiki.example.com | 0 | BAD_TLS  | the server's certificate is not for wiki.ziti, but for wiki.example.com
+            TLSv1.2 | *.ziti           | 0 | OTHER_NAME | the server's certificate is not for wiki.ziti, but for *.ziti
+            TLSv1.3 | wiki.example.com | 0 | OTHER_NAME | the server's certificate is not for wiki.ziti, but for wiki.example.com
+            TLSv1.2 | wiki.example.com | 0 | OTHER_NAME | the server's certificate is not for wiki.ziti, but for wiki.example.com
             TLSv1.3 | wiki.ziti        | 9 | BAD_TLS  | the server's certificate is only valid from
             """)
     void afterAProgramHasBegunTlsOnlyTheCertificateConfirms(
@@ -268,7 +270,7 @@ final class ServerFaultsTest {
     @Test
     void aHostThatMayNotConnectTellsOnlyWhatItKnows() throws IOException, GeneralSecurityException {
         serve(tls("TLSv1.3", "wiki.example.com", Instant.now()));
-        assertThat(trial(Duration.ZERO, Optional.of("wiki.ziti")).outcome()).isEqualTo(Outcome.BAD_TLS);
+        assertThat(trial(Duration.ZERO, Optional.of("wiki.ziti")).outcome()).isEqualTo(Outcome.OTHER_NAME);
 
         assertThat(askHost(false)).isEmpty();
         assertThat(askHost(true)).contains("certificate is not for wiki.ziti");

@@ -139,7 +139,7 @@ final class SandboxIT {
         assertThat(inside("echo started")).isEqualTo("started");
 
         assertThatThrownBy(() -> PinnedFile.requireFree(folder.resolve("job.json")))
-                .hasMessageContaining("ziti-pekko exec");
+                .hasMessageContaining("'exec' hides it");
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
@@ -59,6 +60,7 @@ public final class EventOutput implements AutoCloseable {
      * Starts to receive and write events.
      *
      * @param nodeId id of this controller, the source of the events
+     * @param dataDir where a webhook keeps its undelivered events
      * @param leads whether this controller leads, or knows no leader
      * @param approvals the URL of the approvers' page, if anybody can log in there
      * @throws IOException when the file cannot be opened
@@ -66,6 +68,7 @@ public final class EventOutput implements AutoCloseable {
     public static EventOutput start(
             EventOutputSettings settings,
             String nodeId,
+            Path dataDir,
             EventBus events,
             InstantSource clock,
             BooleanSupplier leads,
@@ -76,8 +79,14 @@ public final class EventOutput implements AutoCloseable {
             case EventOutputSettings.Receiver receiver -> {
                 GuardedHttp http =
                         new GuardedHttp(receiver.guard(), NameResolver.SYSTEM, SystemRoots::trust, _ -> {}, 1);
-                Webhook webhook =
-                        new Webhook(settings.name(), receiver, http, WebhookQueue.Limits.DEFAULT, approvals, clock);
+                Webhook webhook = new Webhook(
+                        settings.name(),
+                        receiver,
+                        http,
+                        WebhookQueue.Limits.DEFAULT,
+                        dataDir.resolve(WebhookFiles.FOLDER),
+                        approvals,
+                        clock);
                 yield new EventOutput(
                         settings,
                         nodeId,

@@ -6,6 +6,7 @@ import io.zitipekko.actors.controller.outbound.GuardedHttp;
 import io.zitipekko.transport.retry.LogOnce;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -18,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Posts events to one receiver, on a thread of its own, so that a slow receiver delays nothing else. The queue is in
- * memory: a restart loses it. Thread-safe.
+ * Posts events to one receiver, on a thread of its own, so that a slow receiver delays nothing else. Its queue outlasts
+ * a restart in {@link WebhookFiles}. Thread-safe.
  */
 public final class Webhook implements EventLines {
     private static final Logger LOG = LoggerFactory.getLogger(Webhook.class);
@@ -47,6 +48,7 @@ public final class Webhook implements EventLines {
 
     // Guarded by this object.
     private final WebhookQueue queue;
+    private final WebhookFiles files;
     private long delivered;
     private long failures;
     private long dropped;
@@ -55,12 +57,14 @@ public final class Webhook implements EventLines {
     private boolean toldOfFailure;
     private boolean gone;
     private boolean closing;
+    private boolean closed;
 
     Webhook(
             String name,
             EventOutputSettings.Receiver receiver,
             GuardedHttp http,
             WebhookQueue.Limits limits,
+            Path folder,
             Supplier<Optional<String>> approvals,
             InstantSource clock) {
         this.name = name;
@@ -68,7 +72,16 @@ public final class Webhook implements EventLines {
         this.approvals = approvals;
         this.post = new WebhookPost(receiver, http, clock);
         this.trial = new WebhookPost(receiver, http, clock);
-        this.queue = new WebhookQueue(limits, now());
+        this.files = new WebhookFiles(folder, name, receiver, clock);
+        this.queue = new WebhookQueue(limits, now(), files::remove);
+        Duration start = now();
+        for (WebhookFiles.Stored stored : files.load(limits)) {
+            if (!queue.offer(
+                    stored.id(), stored.body(), stored.age().isPositive() ? start.minus(stored.age()) : start)) {
+                files.remove(stored.id());
+                dropped++;
+            }
+        }
         this.logged = LogOnce.every(REMEMBERED, clock);
         this.sender = new Thread(this::send, "webhook-" + name);
         sender.setDaemon(true);
@@ -104,8 +117,11 @@ public final class Webhook implements EventLines {
                 .put("timestamp", now.toString())
                 .put("name", name);
         byte[] body = format.body(event, Optional.empty()).toString().getBytes(StandardCharsets.UTF_8);
-        return trial.send("msg_" + UUID.randomUUID().toString().replace("-", ""), body)
-                .problem();
+        return trial.send(newId(), body).problem();
+    }
+
+    private static String newId() {
+        return "msg_" + UUID.randomUUID().toString().replace("-", "");
     }
 
     @Override
@@ -114,9 +130,11 @@ public final class Webhook implements EventLines {
     }
 
     private synchronized void offer(byte[] body) {
+        String id = newId();
         if (gone) {
             dropped++;
-        } else if (queue.offer(body, now())) {
+        } else if (queue.offer(id, body, now())) {
+            files.add(id, body);
             notifyAll();
         } else {
             drop(1, "its queue is full");
@@ -150,7 +168,7 @@ public final class Webhook implements EventLines {
     private synchronized Optional<WebhookQueue.Message> awaitDue() throws InterruptedException {
         while (true) {
             long nanos = queue.untilDue(now()).map(Duration::toNanos).orElse(Long.MAX_VALUE);
-            if (nanos <= 0) {
+            if (nanos <= 0 && !closed) {
                 return Optional.of(queue.first());
             }
             if (closing) {
@@ -219,13 +237,14 @@ public final class Webhook implements EventLines {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
-        int lost;
+        int left;
         synchronized (this) {
-            lost = queue.clear();
+            closed = true;
+            left = queue.size();
         }
         post.cancel();
-        if (lost > 0) {
-            LOG.warn("webhook '{}' stops with {} events undelivered", name, lost);
+        if (left > 0) {
+            LOG.info("webhook '{}' stops with {} events undelivered, and keeps them for its next start", name, left);
         }
     }
 }

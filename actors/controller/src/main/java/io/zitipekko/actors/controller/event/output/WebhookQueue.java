@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.UUID;
+import java.util.function.Consumer;
 
 /**
  * The messages of one webhook, and when each is due. If the receiver is unavailable, all of them wait and keep their
@@ -34,14 +34,15 @@ final class WebhookQueue {
 
     /** Keeps its id in all attempts. */
     static final class Message {
-        final String id = "msg_" + UUID.randomUUID().toString().replace("-", "");
+        final String id;
         final byte[] body;
         private final long number;
         private final Duration queuedAt;
         private final Backoff backoff;
         private Duration due;
 
-        private Message(byte[] body, long number, Duration queuedAt, Backoff backoff) {
+        private Message(String id, byte[] body, long number, Duration queuedAt, Backoff backoff) {
+            this.id = id;
             this.body = body;
             this.number = number;
             this.queuedAt = queuedAt;
@@ -51,6 +52,7 @@ final class WebhookQueue {
     }
 
     private final Limits limits;
+    private final Consumer<String> removed;
     private final Backoff pauses;
     private final NavigableSet<Message> messages =
             new TreeSet<>(Comparator.<Message, Duration>comparing(message -> message.due)
@@ -60,19 +62,21 @@ final class WebhookQueue {
     private long numbers;
     private Duration pausedUntil;
 
-    WebhookQueue(Limits limits, Duration now) {
+    /** @param removed gets the id of each message that leaves the queue */
+    WebhookQueue(Limits limits, Duration now, Consumer<String> removed) {
+        this.removed = removed;
         this.limits = limits;
         this.pauses = new Backoff(limits.unavailable());
         this.pausedUntil = now;
     }
 
     /** Returns false if there is no room. */
-    boolean offer(byte[] body, Duration now) {
+    boolean offer(String id, byte[] body, Duration queuedAt) {
         if (messages.size() >= limits.messages() || bytes + body.length > limits.bytes()) {
             return false;
         }
         bytes += body.length;
-        return messages.add(new Message(body, numbers++, now, new Backoff(limits.refused())));
+        return messages.add(new Message(id, body, numbers++, queuedAt, new Backoff(limits.refused())));
     }
 
     int size() {
@@ -95,7 +99,7 @@ final class WebhookQueue {
     void remove(Message message) {
         pauses.reset();
         messages.remove(message);
-        bytes -= message.body.length;
+        release(message);
     }
 
     void refused(Message message, Duration now) {
@@ -117,8 +121,8 @@ final class WebhookQueue {
         for (var each = messages.iterator(); each.hasNext(); ) {
             Message message = each.next();
             if (now.minus(message.queuedAt).compareTo(limits.lifetime()) >= 0) {
-                bytes -= message.body.length;
                 each.remove();
+                release(message);
             }
         }
         return before - messages.size();
@@ -127,9 +131,14 @@ final class WebhookQueue {
     /** Drops all messages, and returns their number. */
     int clear() {
         int count = messages.size();
+        messages.forEach(this::release);
         messages.clear();
-        bytes = 0;
         return count;
+    }
+
+    private void release(Message message) {
+        bytes -= message.body.length;
+        removed.accept(message.id);
     }
 
     private static Duration later(Duration one, Duration other) {

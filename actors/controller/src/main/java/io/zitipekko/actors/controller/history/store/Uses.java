@@ -27,6 +27,8 @@ final class Uses {
     /** Of one answer, so that it fits in a message. A user counts as two. */
     static final int MAX_PAIRS = 250_000;
 
+    private static final String END = "position + 1000 * coalesce(millis, span, 0)";
+
     private static final String TABLE = """
             CREATE TABLE uses(service INT NOT NULL, user INT NOT NULL, count INT NOT NULL, last INT NOT NULL,
                 PRIMARY KEY(service, user)) WITHOUT ROWID;
@@ -52,11 +54,15 @@ final class Uses {
 
     private record Pair(long service, long user) {}
 
+    /** The dials of {@code explain} and {@code ping}. The table counts them, but they are no use. */
+    private record Trials(long count, long last) {}
+
     private final Sql sql;
     private final Instant now;
     private final Map<Long, Integer> users = new LinkedHashMap<>();
     private final Map<Long, RecordedUse.OfService> services = new HashMap<>();
-    private int pairs;
+    private final Map<Pair, Trials> trials = new HashMap<>();
+    private int rows;
 
     private Uses(Sql sql, Instant now) {
         this.sql = sql;
@@ -111,6 +117,12 @@ final class Uses {
         Set<Pair> open = Set.copyOf(sql.rows(
                 "SELECT service, ifnull(person, device) FROM records INDEXED BY lasting WHERE " + Span.IS_OPEN,
                 row -> new Pair(row.getLong(1), row.getLong(2))));
+        sql.rows(
+                "SELECT service, ifnull(person, device), sum(count), max(" + END
+                        + ") FROM (SELECT position FROM facts INDEXED BY trials WHERE " + Destinations.IS_TRIAL
+                        + ") CROSS JOIN records USING (position) WHERE result = 0 GROUP BY 1, 2",
+                row -> trials.put(
+                        new Pair(row.getLong(1), row.getLong(2)), new Trials(row.getLong(3), row.getLong(4))));
         String wanted = ids.isEmpty()
                 ? ""
                 : " WHERE service IN (SELECT id FROM names WHERE ref IN ("
@@ -119,11 +131,17 @@ final class Uses {
                 "SELECT service, user, count, last FROM uses" + wanted + " LIMIT " + (MAX_PAIRS + 1),
                 row -> {
                     Pair pair = new Pair(row.getLong(1), row.getLong(2));
-                    add(pair, row.getLong(3), open.contains(pair) ? now.getEpochSecond() : row.getLong(4) / 1_000_000);
+                    Trials tried = trials.getOrDefault(pair, new Trials(0, Long.MIN_VALUE));
+                    long count = row.getLong(3) - tried.count();
+                    if (count > 0) {
+                        long last = tried.last() < row.getLong(4) ? row.getLong(4) : lastUse(pair);
+                        add(pair, count, open.contains(pair) ? now.getEpochSecond() : last / 1_000_000);
+                    }
+                    rows++;
                     return true;
                 },
                 ids.toArray());
-        if (pairs + 2 * users.size() > MAX_PAIRS) {
+        if (rows + 2 * users.size() > MAX_PAIRS) {
             throw new IOException(
                     "it has more than " + MAX_PAIRS + " pairs of user and service; ask for fewer services");
         }
@@ -139,7 +157,18 @@ final class Uses {
         service.users().add(users.computeIfAbsent(pair.user(), _ -> users.size()));
         service.counts().add(count);
         service.lastSeconds().add(lastSecond);
-        pairs++;
+    }
+
+    /** Reads the user's records, so it is only for a pair whose latest connection was a trial. */
+    private long lastUse(Pair pair) throws SQLException {
+        return sql.number(
+                        "SELECT ifnull(max(" + END
+                                + "), 0) FROM records WHERE (person = ?1 OR person IS NULL AND device = ?1) AND +service = ?2"
+                                + " AND kind = 0 AND result = 0 AND NOT EXISTS (SELECT 1 FROM facts WHERE facts.position = records.position AND "
+                                + Destinations.IS_TRIAL + ")",
+                        pair.user(),
+                        pair.service())
+                .orElseThrow();
     }
 
     static String id(Sql sql, long name) throws SQLException {

@@ -270,7 +270,7 @@ public final class SsoLogins {
                     " with a browser and ziti-pekko. If that fails, an administrator can end your sessions at the provider, and "
                             + (authTime.isPresent()
                                     ? "check its clock"
-                                    : "then run 'sso approve " + person.name() + "'")));
+                                    : "approve you with 'sso approve " + person.name() + "'")));
         }
         long recent = view.findAll(SpentTokens.TYPE, SpentTokens.BY_USE, person.id()).stream()
                 .filter(spent -> spent.expiresAt().isAfter(now))
@@ -302,7 +302,7 @@ public final class SsoLogins {
         Device device = view.get(Devices.TYPE, identity.id())
                 .filter(known -> known.personId().equals(person.id()))
                 .orElseThrow(() -> new SsoRefusal("this device does not belong to '" + person.name()
-                        + "': log in as its owner, or run 'down --forget' and join again"));
+                        + "': log in as its owner, or leave with 'down --forget' and join again"));
         if (Verdicts.ofNextLogin(view, identity.id(), now).isDisabled()) {
             throw new SsoRefusal(Reason.Code.DEVICE_REVOKED.with(identity.name()));
         }

@@ -68,6 +68,7 @@ class EventOutputTest {
                 new EventOutputSettings(
                         "test", List.of(wanted), new EventOutputSettings.LogFile(file, maxBytes, backups)),
                 "ctrl1",
+                folder,
                 bus,
                 InstantSource.fixed(NOW),
                 () -> true,

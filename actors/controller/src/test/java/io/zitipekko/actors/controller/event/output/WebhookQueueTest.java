@@ -12,22 +12,22 @@ final class WebhookQueueTest {
     private static final Backoff.Policy DOUBLING = Backoff.Policy.doubling(ofSeconds(1), ofSeconds(60));
 
     private final WebhookQueue queue =
-            new WebhookQueue(new WebhookQueue.Limits(3, 100, ofHours(24), DOUBLING, DOUBLING), ZERO);
+            new WebhookQueue(new WebhookQueue.Limits(3, 100, ofHours(24), DOUBLING, DOUBLING), ZERO, _ -> {});
 
     @Test
     void bytesAreBoundedAndFreedByADelivery() {
-        assertThat(queue.offer(new byte[60], ZERO)).isTrue();
-        assertThat(queue.offer(new byte[60], ZERO)).isFalse();
+        assertThat(queue.offer("id", new byte[60], ZERO)).isTrue();
+        assertThat(queue.offer("id", new byte[60], ZERO)).isFalse();
 
         queue.remove(queue.first());
 
-        assertThat(queue.offer(new byte[60], ZERO)).isTrue();
+        assertThat(queue.offer("id", new byte[60], ZERO)).isTrue();
     }
 
     @Test
     void aRefusedMessageHoldsUpNoOther() {
-        queue.offer(new byte[1], ZERO);
-        queue.offer(new byte[2], ZERO);
+        queue.offer("id", new byte[1], ZERO);
+        queue.offer("id", new byte[2], ZERO);
 
         queue.refused(queue.first(), ZERO);
 
@@ -40,8 +40,8 @@ final class WebhookQueueTest {
 
     @Test
     void whileTheReceiverIsUnavailableAllWaitLongerEachTimeAndKeepTheirOrder() {
-        queue.offer(new byte[1], ZERO);
-        queue.offer(new byte[2], ZERO);
+        queue.offer("id", new byte[1], ZERO);
+        queue.offer("id", new byte[2], ZERO);
 
         queue.unavailable(ZERO, ZERO);
         queue.unavailable(ZERO, ofSeconds(1));
@@ -52,7 +52,7 @@ final class WebhookQueueTest {
 
     @Test
     void aReceiverCanAskForAPauseOfAnHourAtMost() {
-        queue.offer(new byte[1], ZERO);
+        queue.offer("id", new byte[1], ZERO);
 
         queue.unavailable(ofSeconds(Long.MAX_VALUE), ZERO);
 
@@ -61,12 +61,12 @@ final class WebhookQueueTest {
 
     @Test
     void messagesPastTheirLifetimeAreDroppedAndFreeTheirBytes() {
-        queue.offer(new byte[90], ZERO);
-        queue.offer(new byte[1], ofHours(1));
+        queue.offer("id", new byte[90], ZERO);
+        queue.offer("id", new byte[1], ofHours(1));
 
         assertThat(queue.dropExpired(ofHours(24))).isEqualTo(1);
 
         assertThat(queue.first().body).hasSize(1);
-        assertThat(queue.offer(new byte[90], ofHours(24))).isTrue();
+        assertThat(queue.offer("id", new byte[90], ofHours(24))).isTrue();
     }
 }

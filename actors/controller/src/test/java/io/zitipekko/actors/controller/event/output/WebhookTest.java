@@ -32,6 +32,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -49,6 +50,7 @@ import okhttp3.HttpUrl;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -68,6 +70,10 @@ final class WebhookTest {
     private final List<Runnable> closers = new ArrayList<>();
     private final List<InetAddress> connected = new CopyOnWriteArrayList<>();
     private WebhookReceiver receiver;
+
+    @TempDir
+    Path data;
+
     private WebhookFormat format = WebhookFormat.JSON;
     private volatile Supplier<X509TrustManager> trust = SystemRoots::trust;
 
@@ -125,7 +131,7 @@ final class WebhookTest {
                     }
                 },
                 0);
-        Webhook webhook = new Webhook("audit", settings, http, SMALL, Optional::empty, InstantSource.system());
+        Webhook webhook = new Webhook("audit", settings, http, SMALL, data, Optional::empty, InstantSource.system());
         closers.add(webhook::close);
         return webhook;
     }
@@ -149,7 +155,8 @@ final class WebhookTest {
                         type, Set.of(), 2, Optional.empty(), Optional.empty(), false, Duration.ofMinutes(5)))
                 .toList();
         var settings = new EventOutputSettings("audit", wanted, settings("127.0.0.1", LOOPBACK, Duration.ofMinutes(1)));
-        EventOutput output = EventOutput.start(settings, id, bus, InstantSource.system(), () -> leads, Optional::empty);
+        EventOutput output = EventOutput.start(
+                settings, id, data.resolve(id), bus, InstantSource.system(), () -> leads, Optional::empty);
         closers.add(output::close);
         prepare.accept(output);
         return bus;
@@ -168,6 +175,45 @@ final class WebhookTest {
     }
 
     @Test
+    void undeliveredEventsOutlastARestartWithTheirIdsAndOrder() throws Exception {
+        Webhook first = webhook();
+        send(first, 1);
+        receiver.next();
+        receiver.responds(503, "Retry-After", "600");
+        send(first, 2);
+        send(first, 3);
+        Post refused = receiver.next();
+        first.close();
+
+        Webhook second = webhook();
+
+        Post repeated = receiver.next();
+        assertThat(repeated.body()).contains("n2");
+        assertThat(repeated.headers().get("webhook-id"))
+                .isEqualTo(refused.headers().get("webhook-id"))
+                .isNotNull();
+        assertThat(receiver.next().body()).contains("n3");
+        await().until(() -> second.status().queued() == 0);
+        assertThat(data).isEmptyDirectory();
+    }
+
+    @Test
+    void anotherReceiverGetsNoEventOfAFormerWebhookWithItsName() throws Exception {
+        receiver.responds(503, "Retry-After", "600");
+        Webhook first = webhook();
+        send(first, 1);
+        receiver.next();
+        first.close();
+
+        try (WebhookReceiver _ = receiver) {
+            receiver = new WebhookReceiver();
+            send(webhook(), 2);
+        }
+
+        assertThat(receiver.next().body()).contains("n2");
+    }
+
+    @Test
     void aStoredWebhookRunsFromItsCommitUntilItsRemoval() throws Exception {
         InMemoryModel model = InMemoryModel.create();
         EventBus bus = new EventBus();
@@ -175,8 +221,8 @@ final class WebhookTest {
         RunningWebhooks running = new RunningWebhooks(
                 List.of(),
                 model,
-                settings -> assertDoesNotThrow(() ->
-                        EventOutput.start(settings, "c1", bus, InstantSource.system(), () -> true, Optional::empty)),
+                settings -> assertDoesNotThrow(() -> EventOutput.start(
+                        settings, "c1", data, bus, InstantSource.system(), () -> true, Optional::empty)),
                 AddressGuard.publicAnd("test", LOOPBACK),
                 Runnable::run);
         closers.add(running::close);

@@ -1,6 +1,8 @@
 package io.zitipekko.actors.controller.fabric.receipt;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Deadline;
@@ -104,6 +106,19 @@ final class HostConfirmationsTest {
         assertThat(receipt(pia)).isEmpty();
         report("db1", "alice");
         assertThat(receipt(olga)).isEmpty();
+    }
+
+    @Test
+    void aHostWithCommandsMayBeDeletedOnlyAfterItIsRevoked() {
+        var host = model.view().get(Identities.TYPE, new IdentityId("db1")).orElseThrow();
+        report("db1", "bob");
+
+        assertThatThrownBy(() -> RunningCommands.checkDeletable(model.view(), host))
+                .hasMessageContaining("still run on 'db1'");
+        assertThatNoException()
+                .isThrownBy(() -> RunningCommands.checkDeletable(model.view(), host.withDisabledAt(Instant.EPOCH)));
+        report("db1");
+        assertThatNoException().isThrownBy(() -> RunningCommands.checkDeletable(model.view(), host));
     }
 
     @Test

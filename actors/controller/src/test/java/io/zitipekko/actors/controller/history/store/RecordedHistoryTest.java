@@ -69,6 +69,7 @@ import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.writer.InMemoryModel;
+import io.zitipekko.bodies.destination.DialedAddress;
 import io.zitipekko.bodies.destination.Target;
 import io.zitipekko.transport.text.Reason;
 import io.zitipekko.transport.xgress.CircuitId;
@@ -233,6 +234,20 @@ class RecordedHistoryTest {
         assertThat(uses("web")).containsExactly("server web 1 15");
         assertThat(use().since()).isEqualTo(START);
         assertThat(use().gaps()).isEmpty();
+    }
+
+    @Test
+    void aTrialIsNoUse() {
+        open("used", "laptop", "db");
+        close("used", "laptop", "db");
+        pass(Duration.ofMinutes(10));
+        for (String dialer : List.of("laptop", "bob")) {
+            events.publish(circuit("created", "trial of " + dialer, dialer, "db")
+                    .withAppData(("{\"" + DialedAddress.TRIAL + "\":\"true\"}").getBytes(StandardCharsets.UTF_8)));
+            close("trial of " + dialer, dialer, "db");
+        }
+
+        assertThat(uses()).containsExactly("alice db 1 0");
     }
 
     /** As "HOUR OPENED FAILED" for each hour that has any, and then what is missing. */

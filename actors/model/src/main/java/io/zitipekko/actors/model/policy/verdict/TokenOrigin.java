@@ -56,7 +56,10 @@ public record TokenOrigin(
 
     /** Tokens have their times in whole seconds, so only a login of a later second outlives a revocation. */
     Optional<Revocation> revocation(Entities entities) {
-        return latestRevocation(entities).filter(revocation -> revocation.ends(since));
+        return latestRevocation(entities)
+                .filter(revocation -> revocation.ends(since))
+                .or(() -> Revocations.find(entities, Revocation.Type.IDENTITY, identityId.value())
+                        .filter(revocation -> EarlierRevocations.missed(revocation, apiSessionId.value(), since)));
     }
 
     /** The time of the latest revocation of a part: {@link Instant#MIN} if there is none, and {@link Instant#MAX} if it is for good. */

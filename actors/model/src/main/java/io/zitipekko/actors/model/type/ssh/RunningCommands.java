@@ -3,8 +3,10 @@ package io.zitipekko.actors.model.type.ssh;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
+import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.Reference;
 import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.SshCommands;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
@@ -94,6 +96,26 @@ public final class RunningCommands {
                 ? Optional.empty()
                 : Optional.of(
                         new Change.Put<>(TYPE, new SshCommands(host, Entity.Meta.created(now, owners), kept), before));
+    }
+
+    /**
+     * Receipts would no longer wait for a deleted host's commands. Revoking it first is the way to give up one that is gone.
+     *
+     * @throws ModelException if this is an enabled host that reports commands
+     */
+    public static void checkDeletable(Entities entities, Identity host) {
+        if (!host.disabled(Instant.MAX)
+                && entities.get(TYPE, host.id())
+                        .filter(running -> !running.identities().isEmpty())
+                        .isPresent()) {
+            throw new ModelException(
+                    ModelException.Kind.REFERENCED,
+                    "SSH commands still run on '" + host.name()
+                            + "', and no revocation could wait for them afterwards: end"
+                            + " them, or revoke their people. If the machine is gone for good, revoke it, and then delete it",
+                    "id",
+                    host.id().value());
+        }
     }
 
     /** The changes that give one person's commands to the person into whom they are merged. */

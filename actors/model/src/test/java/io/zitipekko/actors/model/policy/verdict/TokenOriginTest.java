@@ -70,6 +70,18 @@ final class TokenOriginTest {
     }
 
     @Test
+    void aRevocationEndsAnEarlierLoginAtAClockThatWasAheadAndNoLaterOne() {
+        Instant ahead = LOGIN.plusSeconds(7200);
+        ApiSessionId earlier = EarlierRevocations.newSession(model.view(), Stream.of("alice"), ahead);
+        revoke(Revocation.Type.IDENTITY, "alice", LOGIN);
+        ApiSessionId later = EarlierRevocations.newSession(model.view(), Stream.of("alice"), ahead);
+
+        assertThat(List.of(earlier, later))
+                .map(session -> holds(new TokenOrigin(List.of(), session, ALICE, List.of(), ahead)))
+                .containsExactly(false, true);
+    }
+
+    @Test
     void aStricterPolicyEndsItBeforeTheIdentityHasItsOwnRevocation() {
 
         revoke(Revocation.Type.CREDENTIAL, AuthPolicies.DEFAULT.value(), LOGIN);

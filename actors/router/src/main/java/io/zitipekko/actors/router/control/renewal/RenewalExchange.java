@@ -72,7 +72,8 @@ final class RenewalExchange {
                 .thenCompose(_ -> issued())
                 .thenCompose(issued -> {
                     requireOurs(issued);
-                    return files.keep(issued.getClientCertPem(), issued.getServerCertPem());
+                    return files.trust(issued.getCaCertsPem())
+                            .thenCompose(_ -> files.keep(issued.getClientCertPem(), issued.getServerCertPem()));
                 })
                 .thenCompose(_ -> settle());
     }

@@ -68,6 +68,7 @@ public final class RenewalRequests implements ControlRequests.Subject {
                                 EnrollmentCertsResponse.newBuilder()
                                         .setClientCertPem(certificates.certPem())
                                         .setServerCertPem(certificates.serverCertPem())
+                                        .setCaCertsPem(certificates.caPem())
                                         .build());
                     }
                 });
