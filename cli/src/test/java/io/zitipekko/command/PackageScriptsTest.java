@@ -101,7 +101,7 @@ class PackageScriptsTest {
     void anUpgradeLeavesANodeRunningWhoseConfigFileTheNewVersionRefuses() throws Exception {
         program(
                 "systemd-run",
-                "#!/bin/sh\ncase $* in *--config-only\\ -c*) exit 1 ;; esac\necho \"$*\" >" + system.resolve("later")
+                "#!/bin/sh\ncase $* in *--config-only\\ -c*) exit 78 ;; esac\necho \"$*\" >" + system.resolve("later")
                         + "\n");
 
         run("postinst", "configure", "0.7.0");
