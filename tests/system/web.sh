@@ -157,7 +157,7 @@ has_new_key() { [ "$(keys | jq -r '.keys[0].kid // error')" != "$(jq -r '.keys[0
 certificates_of() { on laptop 'ziti-pekko edge list authenticators -j' | jq --arg id "$1" '[.data[] | select(.tags["ziti-pekko-gateway"] == $id)] | length'; }
 has_none() { [ "$(certificates_of "$removed")" = 0 ]; }
 [ "$(certificates_of "$removed")" -gt 0 ]
-on net1 "ziti-pekko ops cluster remove $removed"
+on net1 "ziti-pekko ops cluster remove $removed --yes"
 await "a new key" has_new_key
 await "the deletion of its certificates" has_none
 say "browsers reach web apps"

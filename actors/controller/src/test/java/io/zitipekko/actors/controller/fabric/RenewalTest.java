@@ -54,7 +54,9 @@ class RenewalTest {
     void newCertificateCountsOnlyAfterTheRouterShowedIt() {
         EnrollmentCertsResponse issued = renewed();
         assertThat(issued.getServerCertPem()).isNotBlank();
-        assertThat(issued.getCaCertsPem()).isEmpty();
+        assertThat(Pem.certificates(issued.getCaCertsPem()))
+                .as("so that the router learns of a new root")
+                .isNotEmpty();
         String old = Fingerprint.of(router.leaf).hex();
         String renewed = Fingerprint.of(
                         Pem.certificates(issued.getClientCertPem()).get(0))

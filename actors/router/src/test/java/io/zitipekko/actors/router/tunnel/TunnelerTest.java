@@ -175,7 +175,7 @@ final class TunnelerTest {
                         List.of(
                                 new Forward("web", new TransportAddress("tcp", "127.0.0.1", port)),
                                 new Forward("dns", new TransportAddress("udp", "127.0.0.1", port))),
-                        "127.0.0.1",
+                        "0.0.0.0",
                         XgressOptions.DEFAULTS,
                         Duration.ofMinutes(1),
                         Optional.empty()),
