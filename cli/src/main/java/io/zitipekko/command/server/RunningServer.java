@@ -32,6 +32,7 @@ import io.zitipekko.node.router.RouterNode;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.pki.CertificateAuthority;
+import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
@@ -364,7 +365,9 @@ final class RunningServer {
     /** Keeps the list of peers current and the router trusted, and renews the local administrator's certificate in time, until a node ends. */
     private void keepFiles() throws InterruptedException, ExecutionException {
         CertificateAuthority signer = latest().config().settings().trust().signer();
-        long kept = System.nanoTime();
+        long due = System.nanoTime() + TimeUnit.DAYS.toNanos(1);
+        // A rotation may coincide with an election, and the former CA cannot be retired until the renewal.
+        Backoff retries = new Backoff(Backoff.Policy.doubling(Duration.ofSeconds(5), Duration.ofDays(1)));
         CurrentPeers peers = new CurrentPeers(home, latest().config());
         while (!exit.isDone()) {
             try {
@@ -378,15 +381,17 @@ final class RunningServer {
                         port.set(now.node().context().model().storeFault().isEmpty()));
                 CertificateAuthority present = now.config().settings().trust().signer();
                 // Daily, and after a rotation of the CA.
-                if (present.equals(signer) && System.nanoTime() - kept < TimeUnit.DAYS.toNanos(1)) {
+                if (present.equals(signer) && System.nanoTime() - due < 0) {
                     continue;
                 }
                 signer = present;
-                kept = System.nanoTime();
                 try {
                     keepAdministrator(now);
+                    retries.reset();
+                    due = System.nanoTime() + TimeUnit.DAYS.toNanos(1);
                 } catch (RuntimeException e) {
-                    LOG.warn("cannot renew {}, retrying tomorrow: {}", home.administratorFile(), Explanation.of(e));
+                    due = System.nanoTime() + retries.next().toNanos();
+                    LOG.warn("cannot renew {}, retrying: {}", home.administratorFile(), Explanation.of(e));
                 }
             }
         }
