@@ -20,7 +20,7 @@ node_in() { # VOLUME PORT COMMAND
 }
 end_node() { kill "$(<"$volume/$1/pid")"; wait "${pid[$1]}" || true; unset "pid[$1]"; }
 controller() { # SCRIPT
-  node_in ctrl 31 "env ZITI_PEKKO_PASSWORD=$secret/password ZITI_PEKKO_ROUTER_TOKEN=$secret/token $1 controller"
+  variables="$variables ZITI_PEKKO_PASSWORD=$secret/password ZITI_PEKKO_ROUTER_TOKEN=$secret/token" node_in ctrl 31 "$1 controller"
   await "the controller" at ctrl 31 "ziti-pekko edge login $api --ca $secret/tls.crt -u admin <$secret/password"
 }
 ziti() { at ctrl 31 "ziti-pekko $*"; }
