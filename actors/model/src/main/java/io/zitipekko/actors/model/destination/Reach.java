@@ -74,7 +74,8 @@ record Reach(
     }
 
     private Optional<Doubt> doubt(Reach other) {
-        if (!addresses.covers(other.addresses)) {
+        // A host refuses its loopback to a wider range, but the server may listen at the host's other addresses too.
+        if (!addresses.covers(other.addresses) || (other.isLoopback() && !isLoopback() && !other.isShell())) {
             return mayBeAlias(other) ? Optional.of(Doubt.ADDRESS) : Optional.empty();
         }
         boolean same = addresses.equals(other.addresses);
