@@ -27,7 +27,7 @@ size=$(du -sm --apparent-size --exclude='*.jsa' "$work/root" | cut -f 1)
 inside() {
   # shellcheck disable=SC2016 # The inner shell expands them.
   env -i PATH=/usr/lib/ziti-pekko/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=/var/lib/ziti-pekko LC_ALL=C.UTF-8 ZITI_PEKKO_JAVA_OPTS=-XX:TieredStopAtLevel=1 \
-    unshare --mount sh -ec 'root=$1; shift; mount -t proc proc "$root/proc"; mount --bind /dev "$root/dev"
+    unshare --mount sh -ec 'root=$1; shift; mount --bind "$root" "$root"; mount -t proc proc "$root/proc"; mount --bind /dev "$root/dev"
     exec chroot --userspec=10001:0 "$root" /bin/sh -c "cd /var/lib/ziti-pekko && exec \"\$@\"" - "$@"' - "$work/root" "$@"
 }
 # Controller NUMBER of three, as a container starts it. The first one makes the authority of the others.
