@@ -172,6 +172,7 @@ final class ForwardRequests {
                     throw new CommandFailure(
                             refusal + ". 'list services' shows yours, and --wait keeps the port for later");
                 }
+                Foreground.await(engine.claimRequestable());
                 yield state;
             }
         };

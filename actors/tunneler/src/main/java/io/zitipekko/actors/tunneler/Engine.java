@@ -59,7 +59,7 @@ public final class Engine implements AutoCloseable {
             Function<Behavior<EngineActor.Command>, ActorRef<EngineActor.Command>> spawn) {
         this.system = system;
         this.state = new EngineState(settings);
-        this.limits = new LimitAnswers(system, state, settings.targets(system));
+        this.limits = new LimitAnswers(system, state, state.targets(system));
         this.actor = spawn.apply(EngineActor.create(state));
         state.networks.whenOutdated(() -> actor.tell(EngineActor.Signal.CHANGED));
     }
@@ -119,9 +119,18 @@ public final class Engine implements AutoCloseable {
     /** Gives names to a network, and completes when new connections go there. Open ones stay. */
     public CompletionStage<Done> move(Collection<Name> names, String network) {
         state.networks.move(names, network);
+        return inForce();
+    }
+
+    private CompletionStage<Done> inForce() {
         CompletableFuture<Done> inForce = new CompletableFuture<>();
         actor.tell(new EngineActor.NamesMoved(inForce));
         return inForce.orTimeout(SETTLING_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /** Completes when the services that may be requested now have their names. */
+    public CompletionStage<Done> claimRequestable() {
+        return RequestableNames.refresh(state, state.identities()).thenCompose(_ -> inForce());
     }
 
     public Dials dials() {

@@ -5,6 +5,7 @@ import io.zitipekko.actors.tunneler.health.ServerProbes;
 import io.zitipekko.actors.tunneler.host.HostSettings;
 import io.zitipekko.actors.tunneler.host.ServerDialer;
 import io.zitipekko.actors.tunneler.host.TunnelHosting;
+import io.zitipekko.actors.tunneler.overlay.Catalog;
 import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
 import io.zitipekko.actors.tunneler.port.ServicePorts;
 import io.zitipekko.actors.tunneler.ssh.SshLogins;
@@ -42,6 +43,9 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
         COMPARE
     }
 
+    /** The networks have told what may be requested, or their time is over. */
+    private record Asked() implements Command {}
+
     record NamesMoved(CompletableFuture<Done> inForce) implements Command {}
 
     record ForwardsChanged(CompletableFuture<Done> settled) implements Command {}
@@ -62,6 +66,7 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
     private final Optional<ActorRef<ServicePorts.Command>> ports;
     private Map<EngineState.Entry, ServedIdentity> known = Map.of();
     private long changesOfNetworks;
+    private boolean asking;
 
     /** The end of the pause after the last comparison, by {@link System#nanoTime}. */
     private long restsUntil = System.nanoTime();
@@ -98,7 +103,7 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
             ActorContext<?> context, EngineState state, HostSettings settings) {
         ActorSystem<?> system = context.getSystem();
         Optional<SshLogins> ssh = settings.ssh().map(server -> SshLogins.start(context, server, state::identities));
-        AllowedTargets targets = state.settings.targets(system);
+        AllowedTargets targets = state.targets(system);
         ServerProbes probes = new ServerProbes(
                 targets, system.dispatchers().lookup(DispatcherSelector.blocking()), SystemRoots::trust);
         return TunnelHosting.create(new TunnelHosting.Parts(
@@ -117,6 +122,7 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
         return newReceiveBuilder()
                 .onMessageEquals(Signal.CHANGED, this::onChanged)
                 .onMessageEquals(Signal.COMPARE, this::onCompare)
+                .onMessage(Asked.class, _ -> onAsked())
                 .onMessage(NamesMoved.class, this::onNamesMoved)
                 .onMessage(ForwardsChanged.class, this::onForwardsChanged)
                 .build();
@@ -143,7 +149,38 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
         return this;
     }
 
+    /** It does not ask again at once, or a network that changes all the time would keep the others from their new names. */
+    private Behavior<Command> onAsked() {
+        asking = false;
+        return compare(false);
+    }
+
     private Behavior<Command> onCompare() {
+        return compare(!asking);
+    }
+
+    /** No network announces what may be requested. So it is asked after a login, and with several also when one has new services. */
+    private boolean hasNews(Map<EngineState.Entry, ServedIdentity> now) {
+        return now.entrySet().stream().anyMatch(each -> {
+            ServedIdentity before = known.get(each.getKey());
+            Catalog catalog = each.getValue().catalog();
+            return catalog.problem().isEmpty()
+                    && (before == null
+                            || before.catalog().problem().isPresent()
+                            || (state.networks.areSeveral()
+                                    && !before.catalog().services().equals(catalog.services())));
+        });
+    }
+
+    private void ask(List<ServedIdentity> identities) {
+        CompletableFuture<Void> answers = RequestableNames.refresh(state, identities);
+        asking = !answers.isDone();
+        if (asking) {
+            getContext().pipeToSelf(answers, (_, _) -> new Asked());
+        }
+    }
+
+    private Behavior<Command> compare(boolean mayAsk) {
         long start = System.nanoTime();
         Map<EngineState.Entry, ServedIdentity> now = new LinkedHashMap<>();
         state.entries.forEach((key, entry) -> {
@@ -155,8 +192,12 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
                             ? new ServedIdentity(key, entry.overlay, entry.overlay.catalog())
                             : before);
         });
-        known = now;
         List<ServedIdentity> identities = List.copyOf(now.values());
+        if (mayAsk && (state.settings.intercepts() || state.settings.ports().isPresent()) && hasNews(now)) {
+            ask(identities);
+        }
+        state.networks.setAsking(asking);
+        known = now;
         // First, so that no dial of a new service finds its right missing.
         state.circuits.follow(identities);
         long changes = state.networks.changes();
@@ -172,10 +213,12 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
         if (state.dials.table().owners().isProvisional()) {
             timers.startSingleTimer("names", Signal.COMPARE, WHILE_NAMES_WAIT);
         }
-        now.keySet()
-                .forEach(entry -> hosting.ifPresentOrElse(
-                        actor -> actor.tell(new TunnelHosting.Confirm(entry.served)),
-                        () -> entry.served.complete(Done.done())));
+        if (!asking || !state.networks.areSeveral()) {
+            now.keySet()
+                    .forEach(entry -> hosting.ifPresentOrElse(
+                            actor -> actor.tell(new TunnelHosting.Confirm(entry.served)),
+                            () -> entry.served.complete(Done.done())));
+        }
         // An engine with very many services must not compare all the time. But a lost right must count soon.
         long end = System.nanoTime();
         restsUntil = end + Math.min(LONGEST_SETTLING.toNanos(), SHARE_OF_PAUSES * (end - start));

@@ -1,22 +1,18 @@
 package io.zitipekko.actors.tunneler;
 
 import io.zitipekko.actors.tunneler.allow.AllowList;
-import io.zitipekko.actors.tunneler.allow.AllowedTargets;
 import io.zitipekko.actors.tunneler.circuit.Limits;
 import io.zitipekko.actors.tunneler.config.HostConfigs;
 import io.zitipekko.actors.tunneler.config.Intercept;
 import io.zitipekko.actors.tunneler.host.HostSettings;
-import io.zitipekko.actors.tunneler.host.OwnName;
 import io.zitipekko.actors.tunneler.port.PortSettings;
 import io.zitipekko.bodies.destination.ExceptedTargets;
-import io.zitipekko.transport.dial.TcpDialer;
 import io.zitipekko.transport.ssh.SshNames;
 import io.zitipekko.transport.tls.GatewayTunnel;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
  * What an engine does. Front ends can always dial services by name.
@@ -71,12 +67,5 @@ public record EngineSettings(
 
     public EngineSettings allowing(AllowList other) {
         return new EngineSettings(hosting, ports, intercepts, limits, clock, other);
-    }
-
-    AllowedTargets targets(ActorSystem<?> system) {
-        TcpDialer dialer = TcpDialer.get(system);
-        return hosting.map(
-                        host -> new AllowedTargets(allowed, dialer, new OwnName(system, host.nameServer())::addresses))
-                .orElseGet(() -> new AllowedTargets(allowed, dialer));
     }
 }

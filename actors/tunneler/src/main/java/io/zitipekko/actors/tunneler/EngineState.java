@@ -1,9 +1,11 @@
 package io.zitipekko.actors.tunneler;
 
+import io.zitipekko.actors.tunneler.allow.AllowedTargets;
 import io.zitipekko.actors.tunneler.circuit.OpenCircuits;
 import io.zitipekko.actors.tunneler.dial.DialTable;
 import io.zitipekko.actors.tunneler.dial.Dials;
 import io.zitipekko.actors.tunneler.host.HostedTerminators;
+import io.zitipekko.actors.tunneler.host.OwnName;
 import io.zitipekko.actors.tunneler.host.SpecialPorts;
 import io.zitipekko.actors.tunneler.network.Networks;
 import io.zitipekko.actors.tunneler.overlay.Overlay;
@@ -11,12 +13,14 @@ import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
 import io.zitipekko.actors.tunneler.port.PortSettings;
 import io.zitipekko.actors.tunneler.port.PortStates;
 import io.zitipekko.actors.tunneler.status.Counts;
+import io.zitipekko.transport.dial.TcpDialer;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorSystem;
 
 /** What an {@link Engine} shares with its actors. It outlives their restarts. */
 final class EngineState {
@@ -54,6 +58,17 @@ final class EngineState {
         this.circuits = new OpenCircuits(settings.limits(), counts);
         this.dials = new Dials(circuits, counts, settings.limits());
         dials.follow(DialTable.of(networks));
+    }
+
+    AllowedTargets targets(ActorSystem<?> system) {
+        TcpDialer dialer = TcpDialer.get(system);
+        return settings.hosting()
+                .map(host -> new AllowedTargets(
+                        settings.allowed(),
+                        dialer,
+                        new OwnName(system, host.nameServer())::addresses,
+                        dials.ownPorts()))
+                .orElseGet(() -> new AllowedTargets(settings.allowed(), dialer));
     }
 
     /** The identities in force. */

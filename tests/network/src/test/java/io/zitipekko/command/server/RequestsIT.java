@@ -166,9 +166,11 @@ class RequestsIT {
                 .pollInSameThread()
                 .untilAsserted(() -> assertThat(run("api GET /dashboard/data/services?search=payroll"))
                         .contains("payroll"));
-        assertThat(run("api GET /dashboard/data/preview?action=revoke&who=person:bob"))
+        assertThat(run("api POST /dashboard/data/preview -f method=POST -f path=people/revoke -f body[who]=person:bob"))
                 .contains("payroll");
-        assertThat(run("api GET /dashboard/data/preview?action=revoke&who=name:eve"))
+        assertThat(
+                        run(
+                                "api POST /dashboard/data/preview -f method=POST -f path=people/revoke -f body[who]=person:alice"))
                 .doesNotContain("payroll");
         assertThat(explain(bob)).doesNotContain("revoked");
     }

@@ -1,6 +1,7 @@
 package io.zitipekko.actors.tunneler.allow;
 
 import io.zitipekko.actors.tunneler.allow.AllowList.Kind;
+import io.zitipekko.actors.tunneler.overlay.Protocol;
 import io.zitipekko.bodies.destination.HostTarget;
 import io.zitipekko.bodies.destination.PortRange;
 import io.zitipekko.transport.address.AddressRange;
@@ -10,6 +11,7 @@ import io.zitipekko.transport.control.OwnerLimit;
 import io.zitipekko.transport.dial.TcpDialer;
 import io.zitipekko.transport.text.Cause;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -24,16 +26,21 @@ import java.util.function.Function;
 public final class AllowedTargets {
     private final AllowList limits;
     private final TcpDialer unlimited;
+    private final OwnPorts own;
     private final Optional<List<AllowRule>> rules;
     private final Function<String, CompletionStage<List<InetAddress>>> ownName;
 
     public AllowedTargets(AllowList limits, TcpDialer unlimited) {
-        this(limits, unlimited, _ -> CompletableFuture.completedStage(List.of()));
+        this(limits, unlimited, _ -> CompletableFuture.completedStage(List.of()), new OwnPorts());
     }
 
     /** @param ownName those addresses of this machine that DNS has for a name, whatever {@code /etc/hosts} says */
     public AllowedTargets(
-            AllowList limits, TcpDialer unlimited, Function<String, CompletionStage<List<InetAddress>>> ownName) {
+            AllowList limits,
+            TcpDialer unlimited,
+            Function<String, CompletionStage<List<InetAddress>>> ownName,
+            OwnPorts own) {
+        this.own = own;
         this.ownName = ownName;
         this.limits = limits;
         this.unlimited = unlimited;
@@ -46,12 +53,37 @@ public final class AllowedTargets {
 
     /** A dialer for this port that finds only allowed addresses, and otherwise fails with the missing option. */
     public TcpDialer dialer(int port) {
+        return withoutOwnPorts(limited(port), Protocol.TCP, port);
+    }
+
+    /** Whether a TCP connection to this address would enter the tunneler itself. */
+    public boolean isOwnPort(InetSocketAddress server) {
+        return own.includes(Protocol.TCP, server.getAddress(), server.getPort());
+    }
+
+    private TcpDialer withoutOwnPorts(TcpDialer dialer, Protocol protocol, int port) {
+        return dialer.withLookup(host -> dialer.addresses(host).thenApply(all -> {
+            List<InetAddress> others = all.stream()
+                    .filter(address -> !own.includes(protocol, address, port))
+                    .toList();
+            if (others.isEmpty() && !all.isEmpty()) {
+                throw new CompletionException(new TcpDialer.Forbidden(OwnPorts.REFUSAL));
+            }
+            return others;
+        }));
+    }
+
+    private TcpDialer limited(int port) {
         return isOpen() ? unlimited : unlimited.withLookup(host -> addresses(host, port));
     }
 
     /** Like {@link #dialer(int)}, for a server that a client may have chosen from this target. See {@link LocalTargets}. */
     public TcpDialer dialer(HostTarget target, TransportAddress server) {
-        TcpDialer limited = dialer(server.port());
+        return withoutOwnPorts(limited(target, server), Protocol.of(server.type()), server.port());
+    }
+
+    private TcpDialer limited(HostTarget target, TransportAddress server) {
+        TcpDialer limited = limited(server.port());
         LocalTargets local = new LocalTargets(limits, target, server);
         return local.isChosen()
                 ? limited.withLookup(host -> limited.addresses(host).thenCompose(all -> {
@@ -69,9 +101,10 @@ public final class AllowedTargets {
         return new AllowedTargets(limits, unlimited.withLookup(ownName))
                 .dialer(local.server().port())
                 .addresses(local.server().host())
-                .handle((own, refused) -> {
-                    List<InetAddress> allowed =
-                            refused == null ? own.stream().filter(local::allows).toList() : List.of();
+                .handle((found, refused) -> {
+                    List<InetAddress> allowed = refused == null
+                            ? found.stream().filter(local::allows).toList()
+                            : List.of();
                     if (allowed.isEmpty()) {
                         throw new CompletionException(new TcpDialer.Forbidden(local.refusal()));
                     }

@@ -40,7 +40,7 @@ public record DialedService(
         this(identity, service, options, intercept, problem, Share.whole(service.name()));
     }
 
-    static DialedService of(ServedIdentity identity, Service service, boolean intercepts, AllowList allowed) {
+    public static DialedService of(ServedIdentity identity, Service service, boolean intercepts, AllowList allowed) {
         DialOptions options = DialOptions.NONE;
         try {
             options = DialOptions.read(service.configs());

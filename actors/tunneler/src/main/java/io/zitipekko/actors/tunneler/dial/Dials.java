@@ -1,5 +1,6 @@
 package io.zitipekko.actors.tunneler.dial;
 
+import io.zitipekko.actors.tunneler.allow.OwnPorts;
 import io.zitipekko.actors.tunneler.circuit.Limits;
 import io.zitipekko.actors.tunneler.circuit.OpenCircuits;
 import io.zitipekko.actors.tunneler.config.AppData;
@@ -53,6 +54,7 @@ public final class Dials {
     private final Limits limits;
     private final AtomicLong queued = new AtomicLong();
     private final List<Consumer<DialTable>> subscribers = new CopyOnWriteArrayList<>();
+    private final OwnPorts ownPorts = new OwnPorts();
     private final LogOnce unusable = new LogOnce();
     /** A program may try again at once, for as long as its service has no host. */
     private final RefusalLimiter told = RefusalLimiter.everyMinute();
@@ -64,6 +66,11 @@ public final class Dials {
         this.circuits = circuits;
         this.counts = counts;
         this.limits = limits;
+    }
+
+    /** Each front end adds the ports at which it listens. */
+    public OwnPorts ownPorts() {
+        return ownPorts;
     }
 
     /** The services as they are now. */

@@ -1,6 +1,7 @@
 package io.zitipekko.actors.tunneler.health;
 
 import io.zitipekko.actors.tunneler.allow.AllowedTargets;
+import io.zitipekko.actors.tunneler.allow.OwnPorts;
 import io.zitipekko.actors.tunneler.config.HealthCheck;
 import io.zitipekko.actors.tunneler.config.HostTerminator;
 import io.zitipekko.transport.address.TransportAddress;
@@ -12,10 +13,12 @@ import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.SystemRoots;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -27,6 +30,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.X509TrustManager;
 import okhttp3.Call;
 import okhttp3.ConnectionPool;
+import okhttp3.Interceptor;
 import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
 import okhttp3.Request;
@@ -89,6 +93,7 @@ public final class ServerProbes {
                     .followRedirects(targets.isOpen())
                     // A check must reach the server itself, even if this process intercepts its name or address.
                     .socketFactory(new ExemptSockets())
+                    .addNetworkInterceptor(this::unlessOwnPort)
                     .connectionPool(new ConnectionPool(0, 1, TimeUnit.SECONDS))
                     .sslSocketFactory(SystemRoots.tls(trusted).getSocketFactory(), trusted)
                     // The time-out of the check limits the whole call.
@@ -99,6 +104,16 @@ public final class ServerProbes {
             http = known;
         }
         return known;
+    }
+
+    /** A redirect, or an IP address in the URL, passes no lookup. */
+    private Response unlessOwnPort(Interceptor.Chain chain) throws IOException {
+        InetSocketAddress server =
+                Objects.requireNonNull(chain.connection()).route().socketAddress();
+        if (targets.isOwnPort(server)) {
+            throw new IOException(OwnPorts.REFUSAL);
+        }
+        return chain.proceed(chain.request());
     }
 
     private List<InetAddress> addresses(String host, int port) throws UnknownHostException {

@@ -15,6 +15,7 @@ import io.zitipekko.actors.tunneler.dns.ServiceRecords;
 import io.zitipekko.actors.tunneler.dns.Upstreams;
 import io.zitipekko.actors.tunneler.dns.WantedNames;
 import io.zitipekko.actors.tunneler.overlay.Client;
+import io.zitipekko.actors.tunneler.overlay.Protocol;
 import io.zitipekko.actors.tunneler.resolver.MachineNameServers;
 import io.zitipekko.actors.tunneler.resolver.SystemResolver;
 import io.zitipekko.actors.tunneler.status.MachineProblems;
@@ -130,6 +131,10 @@ public final class Interception {
                     Cause.text(e) + ". Port 53 needs CAP_NET_BIND_SERVICE. If it is taken, leave out the option"
                             + " 'resolver', or choose another port",
                     e);
+        }
+        // The name server knows the names of all networks. It ends only with the engine.
+        for (Protocol protocol : Protocol.values()) {
+            bound().forEach(address -> engine.dials().ownPorts().add(protocol, address));
         }
         settings.addressFile().ifPresent(Interception::createFolderOf);
         TcpDialer dialer = TcpDialer.get(system);

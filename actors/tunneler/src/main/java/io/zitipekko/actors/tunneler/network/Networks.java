@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The networks of an engine's identities, and the names of each. Thread-safe, and no method blocks.
  *
- * <p>A name belongs to the first network that offers it, unless a wildcard or range of another network includes it already. It stays there
+ * <p>A name belongs to the first network that offers it, if only on request, unless a wildcard or range of another network includes it already. It stays there
  * while that network is away, has withdrawn it or refuses the identity. Only {@link #move} and leaving the network change that.
  */
 public final class Networks {
@@ -75,6 +75,10 @@ public final class Networks {
     /** The SSO providers of the identities whose login has expired, by their keys. */
     private final Map<String, List<HostPort>> providers = new HashMap<>();
 
+    /** The names of the services that each identity may ask for, by its key. */
+    private final Map<String, List<Name>> onRequest = new HashMap<>();
+
+    private boolean asking;
     private Runnable store = () -> {};
     private Runnable onOutdated = () -> {};
     private long changes;
@@ -208,7 +212,9 @@ public final class Networks {
                     .ifPresent(own ->
                             members.computeIfAbsent(own, _ -> new ArrayList<>()).add(identity));
         }
-        demoted.retainAll(identities.stream().map(Membership::key).toList());
+        List<String> keys = identities.stream().map(Membership::key).toList();
+        demoted.retainAll(keys);
+        onRequest.keySet().retainAll(keys);
         members.forEach((own, all) -> own.network = withMembers(own.network, all));
         List.copyOf(joined).stream()
                 .filter(own -> !members.containsKey(own))
@@ -324,6 +330,27 @@ public final class Networks {
                 .distinct();
     }
 
+    /** Replaces the names of the services that this identity may ask for. They count as offered. */
+    public synchronized void offerOnRequest(String identity, List<Name> names) {
+        if (!names.equals(onRequest.getOrDefault(identity, List.of()))) {
+            onRequest.put(identity, names);
+            changes++;
+            onOutdated.run();
+        }
+    }
+
+    /** While the networks are asked what they offer on request, none of several gets a new name. */
+    public synchronized void setAsking(boolean now) {
+        if (asking && !now && areSeveral()) {
+            changes++;
+        }
+        asking = now;
+    }
+
+    public synchronized boolean areSeveral() {
+        return joined.size() > 1;
+    }
+
     /**
      * Gives each name that has no owner to the network that offers it.
      *
@@ -334,8 +361,9 @@ public final class Networks {
         for (Joined each : joined) {
             each.network.identities().stream()
                     .filter(offers::containsKey)
-                    .forEach(key -> offered.computeIfAbsent(each, _ -> new LinkedHashSet<>())
-                            .addAll(offers.get(key)));
+                    .flatMap(key -> Stream.of(offers.get(key), onRequest.getOrDefault(key, List.of())))
+                    .forEach(names -> offered.computeIfAbsent(each, _ -> new LinkedHashSet<>())
+                            .addAll(names));
         }
         boolean news = offered.keySet().stream().anyMatch(each -> !each.listed);
         offered.keySet().forEach(each -> each.listed = true);
@@ -441,7 +469,10 @@ public final class Networks {
         return unknown.stream()
                 .filter(other ->
                         isInGrace(other) || (other.network.older() && joined.indexOf(other) < joined.indexOf(waiting)))
-                .findFirst();
+                .findFirst()
+                .or(() -> joined.stream()
+                        .filter(other -> asking && !other.equals(waiting))
+                        .findFirst());
     }
 
     private boolean isInGrace(Joined other) {

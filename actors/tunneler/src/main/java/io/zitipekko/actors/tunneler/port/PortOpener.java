@@ -57,10 +57,15 @@ public final class PortOpener {
         PortGuard guard = PortGuard.of(system, users, port.service(), dials);
         Function<Client, Flow<ByteString, ByteString, ?>> circuits =
                 client -> dials.named(port.service(), port.dialing(client));
-        return Protocol.of(port.bind().type()) == Protocol.UDP
+        Protocol protocol = Protocol.of(port.bind().type());
+        CompletionStage<OpenPort> opened = protocol == Protocol.UDP
                 ? new DatagramPort(system, dials, port.service(), circuits, udpIdle, DatagramPort.MOST_SENDERS)
                         .open(at, guard)
                 : connections(system, circuits, at, guard);
+        return opened.thenApply(open -> {
+            var _ = open.ended().thenRun(dials.ownPorts().add(protocol, open.address()));
+            return open;
+        });
     }
 
     /** The addresses that the clients of a port with this binding dial. */

@@ -77,6 +77,7 @@ public final class LocalProxy {
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }
+        var _ = socket.closed().thenRun(dials.ownPorts().add(Protocol.TCP, socket.address()));
         socket.connections()
                 .mapAsyncUnordered(
                         MAX_HANDSHAKES,

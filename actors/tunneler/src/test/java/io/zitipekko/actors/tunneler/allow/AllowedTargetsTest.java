@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.typesafe.config.ConfigFactory;
+import io.zitipekko.actors.tunneler.overlay.Protocol;
 import io.zitipekko.bodies.destination.ExceptedTargets;
 import io.zitipekko.bodies.destination.HostTarget;
 import io.zitipekko.bodies.destination.Target;
@@ -12,6 +13,7 @@ import io.zitipekko.transport.address.IpLiteral;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.dial.TcpDialer;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,6 +61,28 @@ final class AllowedTargetsTest {
 
     private AllowedTargets targets(String options) {
         return new AllowedTargets(AllowListTest.limits(options), unlimited);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "127.0.0.1, 127.0.0.1, true",
+        "127.0.0.1, ::ffff:127.0.0.1, true",
+        "127.0.0.1, 0.0.0.0, true",
+        "127.0.0.1, 127.0.0.2, false",
+        "0.0.0.0, 127.0.0.2, true",
+        "0.0.0.0, 192.0.2.5, false"
+    })
+    void aTargetThatIsOneOfTheTunnelersOwnPortsIsRefusedWhileThatIsOpen(String bound, String target, boolean refused) {
+        OwnPorts own = new OwnPorts();
+        AllowedTargets targets = new AllowedTargets(AllowList.OPEN, unlimited, unlimited::addresses, own);
+        Runnable close = own.add(Protocol.TCP, new InetSocketAddress(bound, 1080));
+        own.add(Protocol.UDP, new InetSocketAddress(bound, 1081));
+
+        assertThat(targets.dialer(1080).addresses(target).toCompletableFuture().isCompletedExceptionally())
+                .isEqualTo(refused);
+        assertThat(targets.dialer(1081).addresses(target)).isCompleted();
+        close.run();
+        assertThat(targets.dialer(1080).addresses(target)).isCompleted();
     }
 
     /** The service's addresses that begin with a minus sign are cut out. */
@@ -199,8 +223,8 @@ final class AllowedTargetsTest {
         HostTarget zone = HostTarget.read(Target.parse("*.test:80").hostConfig(), ExceptedTargets.NONE);
         TransportAddress server = new TransportAddress("tcp", "gateway.test", 80);
         TcpDialer hostsFile = unlimited.withLookup(_ -> unlimited.addresses("127.0.1.1"));
-        Function<String, AllowedTargets> with = options ->
-                new AllowedTargets(AllowListTest.limits(options), hostsFile, _ -> unlimited.addresses("192.0.2.1"));
+        Function<String, AllowedTargets> with = options -> new AllowedTargets(
+                AllowListTest.limits(options), hostsFile, _ -> unlimited.addresses("192.0.2.1"), new OwnPorts());
 
         assertThat(with.apply("")
                         .dialer(zone, server)
