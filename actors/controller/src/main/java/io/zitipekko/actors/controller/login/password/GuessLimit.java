@@ -9,12 +9,16 @@ import io.zitipekko.transport.thread.Timers;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
@@ -23,7 +27,8 @@ import java.util.function.Supplier;
 /**
  * Slows down an address that has sent many wrong passwords for one user, or very many for all. It disables no user, so a stranger can
  * lock nobody out. It holds back the answer, so guesses that run side by side gain nothing. The right password waits too, or the delay
- * would tell that a guess is wrong. Thread-safe.
+ * would tell that a guess is wrong. An address has only a few checks running at once, so it cannot fill the queue for hashes that all
+ * addresses share. Thread-safe.
  */
 public final class GuessLimit {
     static final int FREE_FOR_ONE_USER = 20;
@@ -32,10 +37,20 @@ public final class GuessLimit {
     /** Leaves the time for the answer within a client's timeout. */
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(6);
 
+    static final int MAX_RUNNING = 4;
+    static final int MAX_WAITING = 64;
+
+    /** The attempts of one address, from their arrival to the end of their check. */
+    private static final class Attempts {
+        int running;
+        final Queue<CompletableFuture<Void>> waiting = new ArrayDeque<>();
+    }
+
     private record Target(Object address, String username) {}
 
     private final InstantSource clock;
     private final Timers timers;
+    private final Map<Object, Attempts> attempts = new HashMap<>();
     private final Allowance targets = new Allowance(FREE_FOR_ONE_USER, Duration.ofSeconds(2));
     private final Allowance addresses = new Allowance(FREE_FOR_ALL_USERS, Duration.ofMillis(500));
 
@@ -53,16 +68,45 @@ public final class GuessLimit {
     public <T> CompletionStage<T> run(
             String from, String username, Supplier<CompletionStage<T>> check, Predicate<T> isWrong) {
         Target target = new Target(key(from), username);
-        // An attempt that would be refused anyway costs no hash.
-        return CompletableFuture.completedStage(target)
-                .thenApply(asking -> turn(asking, false))
-                .thenCompose(_ -> check.get())
-                .thenCompose(result -> {
-                    Duration wait = turn(target, isWrong.test(result));
-                    return wait.isZero()
-                            ? CompletableFuture.completedStage(result)
-                            : CompletableFuture.supplyAsync(() -> result, timers.after(wait));
-                });
+        return enter(target.address())
+                .thenCompose(_ -> CompletableFuture.completedStage(target)
+                        // An attempt that would be refused anyway costs no hash.
+                        .thenApply(asking -> turn(asking, false))
+                        .thenCompose(_ -> check.get())
+                        .thenApply(result -> held(result, turn(target, isWrong.test(result))))
+                        .whenComplete((_, _) -> leave(target.address()).ifPresent(next -> next.complete(null))))
+                .thenCompose(answer -> answer);
+    }
+
+    private <T> CompletionStage<T> held(T answer, Duration wait) {
+        return wait.isZero()
+                ? CompletableFuture.completedStage(answer)
+                : CompletableFuture.supplyAsync(() -> answer, timers.after(wait));
+    }
+
+    /** Completes when the attempt may be checked. */
+    private synchronized CompletionStage<Void> enter(Object address) {
+        Attempts own = attempts.computeIfAbsent(address, _ -> new Attempts());
+        if (own.running < MAX_RUNNING) {
+            own.running++;
+            return CompletableFuture.completedStage(null);
+        }
+        if (own.waiting.size() >= MAX_WAITING) {
+            return CompletableFuture.failedStage(BoundedWork.Overloaded.because(
+                    "this address has too many logins in progress: try again in a few seconds"));
+        }
+        CompletableFuture<Void> turn = new CompletableFuture<>();
+        own.waiting.add(turn);
+        return turn;
+    }
+
+    /** Returns the attempt that takes the place. */
+    private synchronized Optional<CompletableFuture<Void>> leave(Object address) {
+        Attempts own = Objects.requireNonNull(attempts.get(address));
+        if (own.waiting.isEmpty() && --own.running == 0) {
+            attempts.remove(address);
+        }
+        return Optional.ofNullable(own.waiting.poll());
     }
 
     /** How long an answer must wait. */

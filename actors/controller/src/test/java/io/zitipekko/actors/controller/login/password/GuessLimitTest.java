@@ -8,6 +8,7 @@ import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.transport.thread.Timers;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -67,6 +68,29 @@ final class GuessLimitTest {
                 .hasSize(60 - GuessLimit.FREE_FOR_ONE_USER - 3);
         now = now.plusSeconds(8);
         assertThat(attempt("192.0.2.1:1000", RIGHT)).isCompletedWithValue(RIGHT);
+    }
+
+    @Test
+    void oneAddressHasFewChecksRunningAndCannotHoldUpAnother() {
+        CompletableFuture<LoginCheck> hashed = new CompletableFuture<>();
+        List<String> begun = new ArrayList<>();
+        List<CompletableFuture<LoginCheck>> answers = IntStream.range(0, 150)
+                .mapToObj(user -> limit.run("192.0.2.1:1000", "user" + user, () -> {
+                            begun.add("user" + user);
+                            return hashed;
+                        })
+                        .toCompletableFuture())
+                .toList();
+
+        assertThat(begun).hasSize(GuessLimit.MAX_RUNNING);
+        assertThat(attempt("192.0.2.2:1000", RIGHT)).isCompletedWithValue(RIGHT);
+
+        hashed.complete(RIGHT);
+
+        assertThat(answers)
+                .filteredOn(answer -> !answer.isCompletedExceptionally())
+                .hasSize(GuessLimit.MAX_RUNNING + GuessLimit.MAX_WAITING)
+                .allMatch(CompletableFuture::isDone);
     }
 
     @Test
