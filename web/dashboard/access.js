@@ -74,8 +74,8 @@ export function grants(parameters, empty) {
     ['Reason', (row) => named(row.reason)],
     ['Granted by', (row) => named(row.grantedBy)],
     ['Expires', (row) => time(row.expiresAt)],
-    ...actionColumn((/** @type {Grant} */ { who, service }) => {
-      const grant = { who: who.who, service };
+    ...actionColumn((/** @type {Grant} */ { id, who, service }) => {
+      const grant = { who: who.who, service, id };
       return actions(['Extend', 'extend', grant, `Extend: ${who.name}, ${service}`], ['End', 'end', grant, `End: ${who.name}, ${service}`]);
     }),
   ];

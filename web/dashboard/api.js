@@ -2,7 +2,10 @@
 import { MANAGEMENT, call, management } from '../shared/http.js';
 import { drop, offer, offered } from '../shared/locks.js';
 
-/** @typedef {{token: string, name: string, timeoutSeconds: number, admin?: boolean, password?: boolean}} Session */
+/** @typedef {{token: string, name: string, timeoutSeconds: number, admin?: boolean, password?: boolean, visitor?: string | null}} Session */
+
+/** Who has last used the account pages in this browser, as submit.js writes it. */
+export const VISITOR = 'ziti-pekko-visitor';
 
 const KEY = 'ziti-pekko-session';
 
@@ -39,6 +42,12 @@ export const manage = (method, path, body) => management(method, path, body, ses
 
 /** @type {<N extends string>(name: N, parameters: Record<string, string | string[]>) => Promise<ResponseOf<DashboardRoutes, N>>} */
 export const data = (name, parameters) => query(`/dashboard/data/${name}`, parameters);
+
+/**
+ * What a request to the management API would do. It changes nothing.
+ * @type {(request: {method: string, path: string, body?: unknown}) => Promise<Api.Preview>}
+ */
+export const dryRun = (request) => call('POST', '/dashboard/data/preview', session()?.token, request);
 
 /** @type {(token: string) => Promise<void>} */
 export const end = (token) => call('DELETE', `${MANAGEMENT}/current-api-session`, token);

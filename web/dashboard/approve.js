@@ -1,6 +1,5 @@
 // The form of `sso approve`.
 import { link } from '../shared/dom.js';
-import { manage } from './api.js';
 import { change, command, p } from './form.js';
 
 /** @type {(who: string, name: string) => import('./form.js').Page} */
@@ -16,8 +15,9 @@ export const approvePerson = (who, name) => ({
       ],
       command: command('sso approve', [who]),
       verb: 'Approve',
-      make: () =>
-        manage('POST', 'people/approve', { who }).then(({ people }) => [
+      setting: true,
+      make: (send) =>
+        send('POST', 'people/approve', { who }).then(({ people }) => [
           p(people.length > 0 ? 'They can log in again. ' : 'They need no approval. ', link('People', 'people')),
         ]),
     })),

@@ -90,6 +90,7 @@ export function historyPeriod() {
   const present = async () => (await manage('GET', 'history/period')).seconds;
   const load = async () => void (control.value = `${Math.round((await present()) / DAY)}`);
 
+  /** @returns {Promise<import('./form.js').Prepared>} */
   async function prepare() {
     const [days, before] = [Number(control.value), await present()];
     if (days * DAY === before) throw new Error('You have changed nothing.');
@@ -105,8 +106,9 @@ export function historyPeriod() {
       ],
       command: command('api', ['PUT', 'history/period'], { field: `days=${days}` }),
       verb: shorter ? 'Delete older records' : 'Save',
-      make: () =>
-        manage('PUT', 'history/period', { days }).then(() => [p('It is saved. ', link('Settings', 'settings'))]),
+      setting: true,
+      make: (send) =>
+        send('PUT', 'history/period', { days }).then(() => [p('It is saved. ', link('Settings', 'settings'))]),
     };
   }
 

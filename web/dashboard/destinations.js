@@ -2,7 +2,7 @@
 import { lines, named } from '../shared/cells.js';
 import { count, el, link, muted, state, time, update } from '../shared/dom.js';
 import { body, head } from '../shared/table.js';
-import { data, get, manage } from './api.js';
+import { data, get } from './api.js';
 import { card, inside } from './cards.js';
 import { tags, to, whom } from './cells.js';
 import { plan } from './expose.js';
@@ -96,6 +96,7 @@ export function busiest(service) {
 
 /** @type {(service: string, target: string) => Page} */
 export function cutOut(service, target) {
+  /** @returns {Promise<import('./form.js').Prepared>} */
   async function prepare() {
     const { version } = await get('network/exposed', { service });
     // A merge may leave out the options that the type of a whole entry requires.
@@ -111,8 +112,8 @@ export function cutOut(service, target) {
       about: [p('Nobody can then reach ', own(target), ' through ', own(service), '.')],
       command: command('expose', [service], { add: true, except: target }),
       verb: 'Apply',
-      make: () =>
-        manage('POST', 'network/apply', request).then(() => [p('It is cut out. Open ', to('service', service))]),
+      make: (send) =>
+        send('POST', 'network/apply', request).then(() => [p('It is cut out. Open ', to('service', service))]),
     };
   }
   return { title: service, kind: 'Cut out a target', tab: 'services', parts: [change([], prepare)] };
@@ -122,6 +123,7 @@ export function cutOut(service, target) {
 export function narrow(service) {
   const days = input('seconds', { type: 'number', min: '1', max: '3650', value: '30' });
 
+  /** @returns {Promise<import('./form.js').Prepared>} */
   async function prepare() {
     const period = Number(days.value) || 30;
     const { version } = await get('network/exposed', { service });
@@ -146,8 +148,8 @@ export function narrow(service) {
       ],
       command: `${command('unused', [], { service, for: `${period}d`, 'output-file': 'proposal.yml' })}\n${command('apply', ['proposal.yml'])}`,
       verb: 'Apply',
-      make: () =>
-        manage('POST', 'network/apply', request).then(() => [p('It is narrowed. ', link('All services', 'services'))]),
+      make: (send) =>
+        send('POST', 'network/apply', request).then(() => [p('It is narrowed. ', link('All services', 'services'))]),
     };
   }
 

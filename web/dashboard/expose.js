@@ -169,6 +169,7 @@ export function expose(existing) {
     throw new Mistake([['title', existing ? 'Somebody else has changed this service meanwhile, so nothing was changed. Try again.' : 'A service has this name already.']]);
   }
 
+  /** @returns {Promise<import('./form.js').Prepared>} */
   async function prepare() {
     const service = existing || name.value.trim();
     const changed = Object.entries(await values()).filter(([key, value]) => differ(value, before[key]));
@@ -189,8 +190,8 @@ export function expose(existing) {
       ],
       command: command('expose', [service], Object.fromEntries(options)),
       verb: existing ? 'Apply' : 'Expose',
-      make: async () => {
-        const applied = await manage('POST', 'network/apply', { ...request, trial: true }).catch(explained);
+      make: async (send) => {
+        const applied = await send('POST', 'network/apply', { ...request, trial: true }).catch(explained);
         return [...(applied.exposed ? reached(applied.exposed) : []), p('Open ', to('service', service))];
       },
     };
@@ -209,7 +210,7 @@ export const unexpose = (service) => ({
       report: await plan(request),
       command: command('unexpose', [service]),
       verb: 'Remove',
-      make: () => manage('POST', 'network/apply', request).then(() => [p('It is deleted.'), p(link('All services', 'services'))]),
+      make: (send) => send('POST', 'network/apply', request).then(() => [p('It is deleted.'), p(link('All services', 'services'))]),
     };
   })],
 });

@@ -3,7 +3,8 @@ import { address, button, el, update } from '../shared/dom.js';
 import { Refused, describe, hasStatus } from '../shared/http.js';
 import { refreshNow } from '../shared/table.js';
 import { sentence } from './advice.js';
-import { get, session } from './api.js';
+import { dryRun, get, manage, session } from './api.js';
+import { check } from './cards.js';
 import { effects, item, own, section, sentences } from './preview.js';
 
 /** @typedef {import('../shared/dom.js').Child} Child */
@@ -13,12 +14,14 @@ import { effects, item, own, section, sentences } from './preview.js';
 /**
  * A change that is ready to be made.
  * @typedef {object} Prepared
- * @property {import('./preview.js').Report} [report] none for a setting that changes no access
+ * @property {import('./preview.js').Report} [report] only for a plan, which is the dry run of its apply. The others get theirs here
+ * @property {boolean} [setting] whether it changes nobody's access
  * @property {Child[]} [about] paragraphs that say what it is
  * @property {string} command does the same
  * @property {string} verb on its button
  * @property {boolean} [urgent] whether it is made even if its preview is outdated
- * @property {() => Promise<Child[]>} make returns the paragraphs of its result
+ * @property {string} [progress] shown while it is made
+ * @property {(send: Caller<ManagementRoutes>) => Promise<Child[]>} make returns the paragraphs of its result. Its first request is the one that is previewed
  */
 
 /** What is wrong with fields. Each message is shown at the control that has the name. */
@@ -90,6 +93,19 @@ export function field(text, control, hint) {
     control, el('p', { class: 'error', id: `${id}-error`, role: 'alert' }));
 }
 
+/**
+ * A box that appears only once the server asks for it, by refusing the field of this name.
+ * @type {(text: string, control: HTMLInputElement) => HTMLElement}
+ */
+export const confirmation = (text, control) => onDemand(el('div', { class: 'field' }, el('p', { class: 'error', role: 'alert' }), check(text, control)));
+
+/** @type {(part: HTMLElement) => HTMLElement} */
+export function onDemand(part) {
+  part.classList.add('on-demand');
+  part.hidden = true;
+  return part;
+}
+
 /** @param {ParentNode} part */
 export function clearErrors(part) {
   part.querySelectorAll('.field > .error').forEach((error) => error.replaceChildren());
@@ -104,6 +120,7 @@ export function showErrors(form, error) {
   const refused = error instanceof Refused && error.status < 500;
   const found = error instanceof Mistake ? error.found : [[refused ? error.field ?? '' : '', refused ? sentence(error.reason) : describe(error)]];
   const others = found.flatMap(([name, message]) => {
+    form.querySelector(`.on-demand:has([name="${CSS.escape(name)}"])`)?.removeAttribute('hidden');
     const control = [...form.elements].find((each) => each.getAttribute('name') === name && !each.closest('[hidden]'));
     const place = control?.closest('.field')?.querySelector('.error');
     if (!control || !place) return [message];
@@ -118,6 +135,21 @@ export function showErrors(form, error) {
 
 /** @type {(...children: Child[]) => HTMLElement} */
 export const p = (...children) => el('p', {}, ...children);
+
+/**
+ * Adds what the server's dry run of the change's own request finds. So no form can promise something else than it does.
+ * @type {(prepared: Prepared) => Promise<Prepared>}
+ */
+async function tried(prepared) {
+  /** @type {{method: string, path: string, body?: unknown}} */
+  const request = await new Promise((resolve, reject) => {
+    // No answer comes, so `make` goes no further.
+    prepared.make((method, path, body) => new Promise(() => resolve({ method, path, body }))).then(reject, reject);
+  });
+  if (request.path === 'network/apply' && prepared.report) return prepared;
+  const report = await dryRun(request);
+  return { ...prepared, about: [...prepared.about ?? [], ...report.notes.map((note) => p(note))], report: prepared.setting ? undefined : report };
+}
 
 /**
  * What an administrator has read, each as a text and as the key to compare. A time is shown only to the minute.
@@ -153,6 +185,7 @@ export function change(fields, prepare, load, waits = false) {
   const problem = el('p', { class: 'error', role: 'alert' });
   const form = el('form', { class: 'card form', hidden: '' }, ...fields, el('div', {}, el('button', { type: 'submit' }, 'Preview')));
   const outcome = el('section', { class: 'card form', hidden: '' });
+  const progress = el('p', { role: 'status' });
   // A disabled button would drop the keyboard's focus.
   let busy = false;
   let edits = 0;
@@ -170,6 +203,7 @@ export function change(fields, prepare, load, waits = false) {
       if (!form.querySelector('[aria-invalid]')) problem.scrollIntoView({ block: 'nearest' });
       if (hasStatus(error, 401)) refreshNow();
     }
+    update(progress);
     busy = false;
   }
 
@@ -196,19 +230,22 @@ export function change(fields, prepare, load, waits = false) {
   async function ask() {
     const asked = edits;
     outcome.hidden = true;
-    const prepared = await prepare();
+    const prepared = await tried(await prepare());
     if (asked === edits) preview(prepared);
   }
 
   /** @param {Prepared} seen */
   async function make(seen) {
-    const now = seen.urgent ? seen : await prepare();
+    update(progress, seen.progress ?? 'Working…');
+    const now = seen.urgent ? seen : await tried(await prepare());
     const changed = differences(seen, now);
     if (changed.length > 0) {
       preview(now, changed);
       throw new Error('The preview was outdated, so nothing was changed. Check the new preview.');
     }
-    const result = await now.make();
+    const page = location.href;
+    const result = await now.make(manage);
+    if (location.href === page) history.replaceState({ done: true }, '');
     form.hidden = true;
     show('Done', result);
   }
@@ -223,11 +260,22 @@ export function change(fields, prepare, load, waits = false) {
     event.preventDefault();
     void run(ask);
   });
-  void run(async () => {
+  // The second half of a double click would hit what the first has brought under the pointer.
+  outcome.addEventListener('click', (event) => {
+    if (event.detail < 2 || !(event.target instanceof Element && event.target.closest('a, button'))) return;
+    event.preventDefault();
+    event.stopPropagation();
+  }, { capture: true });
+  const start = () => void run(async () => {
+    history.replaceState(null, '');
+    outcome.hidden = true;
     await load?.();
     form.hidden = fields.length === 0;
     if (!waits && !form.querySelector('[required]')) await ask();
   });
+  // After Back or a reload, a second preview would be refused, because the change is made.
+  if (history.state?.done) show('Done', [p('You have made this change already.'), el('div', { class: 'actions' }, button('Make another change', start))]);
+  else start();
   // The poll notices an ended session.
-  return { element: el('div', { class: 'change' }, form, outcome, problem), refresh: () => get('current-api-session', {}) };
+  return { element: el('div', { class: 'change' }, form, outcome, progress, problem), refresh: () => get('current-api-session', {}) };
 }

@@ -1,10 +1,9 @@
 // The forms of `grant`, `approve` and `deny`.
 import { link, time } from '../shared/dom.js';
-import { hasStatus } from '../shared/http.js';
-import { manage } from './api.js';
+import { data } from './api.js';
 import { Mistake, change, command, field, input, p } from './form.js';
 import { picker } from './picker.js';
-import { own, previewOf } from './preview.js';
+import { own } from './preview.js';
 
 /** @typedef {import('./form.js').Page} Page */
 
@@ -36,17 +35,16 @@ export function grant(who, service) {
   const length = duration();
   const why = input('reason', { required: '', maxlength: '500' });
 
+  /** @returns {Promise<import('./form.js').Prepared>} */
   async function prepare() {
     const [name, text, reason] = [what.input.value, length.value.trim(), why.value];
     const durationSeconds = seconds(text);
-    const report = await previewOf('grant', { who: holder.input.value.trim(), service: name });
-    const { personId, identityId, serviceId } = report;
+    const { who: found, personId, identityId, serviceId = '', held } = await data('lookup', { who: holder.input.value.trim(), service: name });
     return {
-      report,
-      about: report.held.slice(0, 1).map(({ expiresAt }) => p('They have a grant for it already, until ', time(expiresAt), '.')),
-      command: command('grant', [report.who, name], { for: text, reason }),
+      about: held.slice(0, 1).map(({ expiresAt }) => p('They have a grant for it already, until ', time(expiresAt), '.')),
+      command: command('grant', [found, name], { for: text, reason }),
       verb: 'Grant',
-      make: () => manage('POST', 'grants', { personId, identityId, serviceId, durationSeconds, reason }).then(granted),
+      make: (send) => send('POST', 'grants', { personId, identityId, serviceId, durationSeconds, reason }).then(granted),
     };
   }
 
@@ -54,46 +52,47 @@ export function grant(who, service) {
   return { title: 'Grant access', tab: 'grants', parts: [change(fields, prepare)] };
 }
 
-/** @type {(who: string, service: string) => Page} */
-export function extend(who, service) {
+/**
+ * The grant of a row. The command `grant` cannot choose among several.
+ * @type {(who: string, service: string, id: string) => Promise<{path: `grants/${string}`, expiresAt: string, name: string, holder?: string}>}
+ */
+async function heldGrant(who, service, id) {
+  const { who: holder, held } = await data('lookup', { who, service });
+  const found = held.find((each) => each.id === id);
+  if (!found) throw new Error('There is no such grant any more: it has expired, or somebody has ended it.');
+  return { path: `grants/${encodeURIComponent(id)}`, expiresAt: found.expiresAt, name: nameOf(holder), ...(held.length === 1 && { holder }) };
+}
+
+/** @type {(who: string, service: string, id: string) => Page} */
+export function extend(who, service, id) {
   const length = duration();
 
+  /** @returns {Promise<import('./form.js').Prepared>} */
   async function prepare() {
     const text = length.value.trim();
     const durationSeconds = seconds(text);
-    const report = await previewOf('extend', { who, service });
-    const [{ id, expiresAt }] = report.held;
+    const { path, expiresAt, name, holder } = await heldGrant(who, service, id);
     const later = new Date(Date.parse(expiresAt) + durationSeconds * 1000).toISOString();
     return {
-      report,
-      about: [p('The grant of ', own(nameOf(report.who)), ' will expire at ', time(later), ' instead of ', time(expiresAt), '.')],
-      command: command('grant', [report.who, service], { extend: text }),
+      about: [p('The grant of ', own(name), ' will expire at ', time(later), ' instead of ', time(expiresAt), '.')],
+      command: holder ? command('grant', [holder, service], { extend: text }) : command('api', ['POST', `${path}/extend`], { field: `durationSeconds=${durationSeconds}` }),
       verb: 'Extend',
-      make: () => manage('POST', `grants/${encodeURIComponent(id)}/extend`, { durationSeconds }).then(granted),
+      make: (send) => send('POST', `${path}/extend`, { durationSeconds }).then(granted),
     };
   }
 
   return { title: `${service} for ${nameOf(who)}`, kind: 'Extend a grant', tab: 'grants', parts: [change([field('By', length, 'Such as 30m, 2h or 7d.')], prepare)] };
 }
 
-/** @type {(who: string, service: string) => Page} */
-export const end = (who, service) => ({
+/** @type {(who: string, service: string, id: string) => Page} */
+export const end = (who, service, id) => ({
   title: `${service} for ${nameOf(who)}`, kind: 'End a grant', tab: 'grants', parts: [change([], async () => {
-    const report = await previewOf('end', { who, service });
+    const { path, expiresAt, name, holder } = await heldGrant(who, service, id);
     return {
-      report,
-      about: [p('This ends ', report.held.length > 1 ? `all ${report.held.length} grants` : 'the grant', ' of ', own(nameOf(report.who)), ', which would last until ', time(report.held[0].expiresAt), '.')],
-      command: command('grant', [report.who, service], { end: true }),
+      about: [p('This ends the grant of ', own(name), ', which would last until ', time(expiresAt), '.', holder ? '' : ' They have another one for this service, which stays.')],
+      command: holder ? command('grant', [holder, service], { end: true }) : command('api', ['DELETE', path]),
       verb: 'End',
-      async make() {
-        for (const { id } of report.held) {
-          await manage('DELETE', `grants/${encodeURIComponent(id)}`).catch((error) => {
-            // It may expire meanwhile.
-            if (!hasStatus(error, 404)) throw error;
-          });
-        }
-        return [p('The grant has ended.'), back()];
-      },
+      make: (send) => send('DELETE', path).then(() => [p('The grant has ended.'), back()]),
     };
   })],
 });
@@ -103,16 +102,15 @@ export function decide(action, id) {
   const verb = action === 'approve' ? 'Approve' : 'Deny';
   const remark = input('comment', { maxlength: '500' });
 
+  /** @returns {Promise<import('./form.js').Prepared>} */
   async function prepare() {
     const comment = remark.value.trim() || undefined;
-    const report = await previewOf(action, { request: id });
-    const { who, service, duration: length, reason } = report.request;
+    const { who, service, duration: length, reason } = await data(`requests/${encodeURIComponent(id)}`, {});
     return {
-      report,
       about: [p(own(who.name), ' asks for ', own(service), ` for ${length}: `, own(reason))],
       command: command(action, [id], { comment }),
       verb,
-      make: () => manage('POST', `access-requests/${encodeURIComponent(id)}/${action}`, { comment })
+      make: (send) => send('POST', `access-requests/${encodeURIComponent(id)}/${action}`, { comment })
         .then(({ status, warning }) => [p(`The request is ${status}. `, warning ?? ''), back()]),
     };
   }

@@ -4,19 +4,19 @@ import { describe } from '../shared/http.js';
 import { copyable, installLines } from '../shared/install.js';
 import { get, manage } from './api.js';
 import { check } from './cards.js';
-import { plan } from './expose.js';
-import { Mistake, change, command, field, input, p } from './form.js';
+import { Mistake, change, command, confirmation, field, input, p } from './form.js';
 import { picker } from './picker.js';
-import { previewOf } from './preview.js';
 
 /** @typedef {import('./form.js').Page} Page */
 
 const LIFETIME_MILLIS = 86_400_000;
 
+const SAME_NAME = 'Give them the name of the former person.';
+
 const expiry = () => new Date(Date.now() + LIFETIME_MILLIS).toISOString();
 
 /** @type {<C extends string>(collection: C, key: string, value: string) => Promise<ResponseOf<ManagementRoutes, `GET ${C}`>>} */
-const find = (collection, key, value) => get(collection, { filter: `${key}="${value.replace(/["\\]/g, '\\$&')}"` });
+export const find = (collection, key, value) => get(collection, { filter: `${key}="${value.replace(/["\\]/g, '\\$&')}"` });
 
 /** @type {(token: string, expiresAt: string, sshUsers?: string) => Promise<HTMLElement[]>} */
 async function handOver(token, expiresAt, sshUsers) {
@@ -39,20 +39,21 @@ async function handOver(token, expiresAt, sshUsers) {
   ];
 }
 
-/** @type {(identityId: string, expiresAt: string) => Promise<string>} */
-async function newToken(identityId, expiresAt) {
+/** @type {(send: Caller<ManagementRoutes>, identityId: string, expiresAt: string) => Promise<string>} */
+async function newToken(send, identityId, expiresAt) {
   const pending = (await find('enrollments', 'identity', identityId)).find(({ method }) => method === 'ott');
-  if (pending) await manage('POST', `enrollments/${encodeURIComponent(pending.id)}/refresh`, { expiresAt });
-  const { id } = pending ?? await manage('POST', 'enrollments', { method: 'ott', identityId, expiresAt });
+  if (pending) await send('POST', `enrollments/${encodeURIComponent(pending.id)}/refresh`, { expiresAt });
+  const { id } = pending ?? await send('POST', 'enrollments', { method: 'ott', identityId, expiresAt });
   return (await manage('GET', `enrollments/${encodeURIComponent(id)}`)).jwt ?? '';
 }
 
 /** @type {(wanted: string) => Page} */
 export function inviteMachine(wanted) {
-  const name = input('title', { required: '', value: wanted });
+  const name = input('name', { required: '', value: wanted });
   const roles = picker('roleAttributes', ['role'], { many: true, fresh: true, bare: true, placeholder: 'Add a role' });
   const ssh = input('ssh');
 
+  /** @returns {Promise<import('./form.js').Prepared>} */
   async function prepare() {
     const machine = name.value.trim();
     const roleAttributes = await roles.values();
@@ -62,19 +63,18 @@ export function inviteMachine(wanted) {
     const [known] = await find('identities', 'name', machine);
     const path = /** @type {const} */ (`identities/${encodeURIComponent(known?.id)}`);
     if (known && (known.typeId === 'Router' || known.isAdmin || (await manage('GET', `${path}/authenticators`)).length > 0)) {
-      throw new Mistake([['title', 'A machine that has joined, a router or an administrator has this name. Choose another one.']]);
+      throw new Mistake([['name', 'A machine that has joined, a router or an administrator has this name. Choose another one.']]);
     }
+    if (known?.disabled) throw new Mistake([['name', 'This machine is revoked, so a token would not let it in. Undo that on its page, or choose another name.']]);
     if (known && roleAttributes.length > 0) throw new Mistake([['roleAttributes', 'This machine is invited already. Leave the roles empty to give it a new token.']]);
-    const report = await plan(known ? {} : { file: { identities: { [machine]: { roleAttributes } } } });
     return {
-      report: { ...report, grants: undefined, lifted: undefined, liftedByGrants: undefined, warning: known && `This machine is invited already, with ${known.roleAttributes?.length ? `the roles ${known.roleAttributes.join(', ')}` : 'no roles'}. Its earlier tokens will stop working.` },
       about: users.length > 0 ? [p(`The command for the machine will allow SSH as ${users.join(', ')}. Nobody can log in until you expose an SSH service there.`)] : [],
       command: command('invite', [machine], { role: roleAttributes.join(',') || undefined }),
       verb: 'Invite',
-      async make() {
-        const { id } = known ?? await manage('POST', 'identities', { name: machine, type: 'Default', isAdmin: false, roleAttributes });
+      async make(send) {
+        const { id } = known ?? await send('POST', 'identities', { name: machine, type: 'Default', isAdmin: false, roleAttributes });
         const expiresAt = expiry();
-        return handOver(await newToken(id, expiresAt), expiresAt, users.join(','));
+        return handOver(await newToken(send, id, expiresAt), expiresAt, users.join(','));
       },
     };
   }
@@ -92,17 +92,17 @@ export function invitePerson(wanted) {
   const name = input('name', { required: '', value: wanted });
   const groups = picker('group', ['group'], { many: true, fresh: true, bare: true, placeholder: 'Add a group' });
   const device = input('device');
+  const force = input('force', { type: 'checkbox' });
 
+  /** @returns {Promise<import('./form.js').Prepared>} */
   async function prepare() {
     const [person, group, host] = [name.value.trim(), await groups.values(), device.value.trim()];
-    const report = await previewOf('invite', { name: person, group });
     return {
-      report,
-      command: command('invite', host ? [host] : [], { person, group: group.join(',') || undefined }),
+      command: command('invite', host ? [host] : [], { person, group: group.join(',') || undefined, force: force.checked }),
       verb: 'Invite',
-      async make() {
+      async make(send) {
         const expiresAt = expiry();
-        return handOver((await manage('POST', 'people/invite', { name: person, host, expiresAt, ...(group.length > 0 && { localGroups: group }) })).jwt, expiresAt);
+        return handOver((await send('POST', 'people/invite', { name: person, host, expiresAt, force: force.checked, ...(group.length > 0 && { localGroups: group }) })).jwt, expiresAt);
       },
     };
   }
@@ -111,6 +111,7 @@ export function invitePerson(wanted) {
     field('Name', name, 'People who log in by SSO need no invitation: send them the network’s URL.'),
     field('Groups', groups.element, 'Optional. They reach what these groups may reach.'),
     field('Device', device, 'Optional: what to call their device, such as laptop.'),
+    confirmation(SAME_NAME, force),
   ];
   return { title: 'Invite a person', tab: 'people', parts: [change(fields, prepare)] };
 }
@@ -121,16 +122,16 @@ export function giveAccount(wanted, lost) {
   const groups = picker('group', ['group'], { many: true, fresh: true, bare: true, placeholder: 'Add a group' });
   const reset = input('reset', { type: 'checkbox' });
   reset.checked = lost;
+  const [admin, force] = ['administrator', 'force'].map((key) => input(key, { type: 'checkbox' }));
 
+  /** @returns {Promise<import('./form.js').Prepared>} */
   async function prepare() {
     const [person, group] = [name.value.trim(), await groups.values()];
     return {
-      about: [p(reset.checked ? 'Their password and their authenticator app stop working, and they are logged out everywhere.'
-        : 'They get a link, with which they set a password and an authenticator app.')],
-      command: command('sso account', [person], { group: group.join(',') || undefined, reset: reset.checked }),
-      verb: reset.checked ? 'Reset' : 'Create the link',
-      async make() {
-        const { link: url, expiresAt } = await manage('POST', 'people/account', { name: person, reset: reset.checked, ...(group.length > 0 && { localGroups: group }) });
+      command: command('sso account', [person], { group: group.join(',') || undefined, admin: admin.checked, reset: reset.checked, force: force.checked }),
+      verb: reset.checked ? 'Reset' : 'Save',
+      async make(send) {
+        const { link: url, expiresAt } = await send('POST', 'people/account', { name: person, reset: reset.checked, force: force.checked, ...(admin.checked && { administrator: true }), ...(group.length > 0 && { localGroups: group }) });
         return url && expiresAt ? [p('Give them this link. It works once, for whoever has it, and expires at ', time(expiresAt), '.'), ...copyable(url, 'Copy the link')]
           : [p('Their groups are changed. Their account or its link stays as it is.')];
       },
@@ -141,6 +142,8 @@ export function giveAccount(wanted, lost) {
     field('Name', name, 'They log in with it. Somebody whom you have invited keeps their devices.'),
     field('Groups', groups.element, 'Optional. They replace the groups that the person has.'),
     check('They have lost their password or their authenticator app.', reset),
+    confirmation('Make them an administrator of this network.', admin),
+    confirmation(SAME_NAME, force),
   ];
   return { title: lost ? 'Reset an account' : 'Give a person an account', tab: 'people', parts: [change(fields, prepare)] };
 }

@@ -1,8 +1,8 @@
 // Shows the page that the address names, polls for it, and ends the session.
 import { count, el, update } from '../shared/dom.js';
-import { describe, hasStatus } from '../shared/http.js';
-import { logOut as endAccountSession, passOn } from '../shared/sso.js';
-import { data, end, forget, session, share } from './api.js';
+import { describe, hasStatus, shown } from '../shared/http.js';
+import { logOut as endAccountSession, isAnswered } from '../shared/sso.js';
+import { VISITOR, data, end, forget, session, share } from './api.js';
 import { logIn } from './login.js';
 import { page } from './pages.js';
 import { finishTrial } from './providers.js';
@@ -11,6 +11,7 @@ import { showCompany } from './settings.js';
 import { lowerTabs, retitle, tabOf } from './tabs.js';
 
 const POLL_MILLIS = 3000;
+const OLD_SECONDS = 15;
 /** The time of the last input in any tab. */
 const INPUT = 'ziti-pekko-input';
 
@@ -70,6 +71,12 @@ function logOutIfIdle() {
   if (current && idle > current.timeoutSeconds * 1000) logOut('You were logged out for inactivity.');
 }
 
+/** A browser is one person's. An identity's password belongs to no person. */
+function logOutIfReplaced() {
+  const [current, visitor] = [session(), localStorage.getItem(VISITOR)];
+  if (current && !current.password && visitor !== current.visitor && visitor?.toLowerCase() !== current.name.toLowerCase()) logOut('Somebody else has used this browser. Log in again.');
+}
+
 function noteInput() {
   lastInput = Date.now();
   if (session() && Math.abs(lastInput - Number(localStorage.getItem(INPUT))) > POLL_MILLIS) localStorage.setItem(INPUT, String(lastInput));
@@ -88,12 +95,13 @@ async function countRequests() {
 
 async function poll() {
   logOutIfIdle();
+  logOutIfReplaced();
   if (!session()) return;
   const mine = ++polls;
   clearTimeout(timer);
   try {
     if (!document.hidden) await Promise.all([countRequests(), ...parts.map((part) => part.refresh?.())]);
-    if (mine === polls) report('');
+    if (mine === polls) report(shown.ageSeconds < OLD_SECONDS ? '' : `The server is busy, so this page shows the network as it was ${count(shown.ageSeconds)} seconds ago.`);
   } catch (error) {
     if (mine !== polls) return;
     if (hasStatus(error, 401)) {
@@ -107,6 +115,7 @@ async function poll() {
 }
 
 function show() {
+  logOutIfReplaced();
   const current = session();
   if (!current) return;
   clear();
@@ -132,17 +141,16 @@ for (const type of ['pointerdown', 'pointermove', 'keydown', 'input', 'wheel']) 
 }
 addEventListener('hashchange', show);
 addEventListener('refresh', poll);
+addEventListener('storage', logOutIfReplaced);
 document.addEventListener('visibilitychange', poll);
 logout.addEventListener('click', () => {
   endAccountSession().then(() => logOut('You are logged out.'), () => logOut('You are logged out of the dashboard, but perhaps not of your account. Close the browser.'));
 });
 
-if (!passOn()) {
-  // A controller that does not answer is reported by the page.
-  showCompany().catch(() => {});
-  if (session()) finishTrial();
-  const message = 'Use an administrator’s account.';
-  // A provider's answer is a login of its own, which may be somebody else's.
-  if (!session() && new URLSearchParams(location.search).has('state')) askAgain(message);
-  else void showOrAsk(message);
-}
+// A controller that does not answer is reported by the page.
+showCompany().catch(() => {});
+if (session()) finishTrial();
+const message = 'Use an administrator’s account.';
+// A provider's answer is a login of its own, which may be somebody else's.
+if (!session() && isAnswered()) askAgain(message);
+else void showOrAsk(message);

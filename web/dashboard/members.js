@@ -3,18 +3,13 @@ import { data, manage } from './api.js';
 import { to } from './cells.js';
 import { change, command, field, p } from './form.js';
 import { picker } from './picker.js';
-import { own, previewOf } from './preview.js';
+import { own } from './preview.js';
 
 /** @typedef {import('./form.js').Page} Page */
 
-/**
- * The server names the present values, so a preview is outdated once somebody else has changed them.
- * @type {(label: string, before: string[], after: string[]) => HTMLElement}
- */
-function difference(label, before, after) {
-  const [was, is] = [before, after].map((names) => [...names].sort().join(', ') || 'none');
-  if (was === is) throw new Error('You have changed nothing.');
-  return p(`${label}: `, own(was), ' → ', own(is));
+/** @type {(before: string[], after: string[]) => void} */
+function checkChanged(before, after) {
+  if (before.length === after.length && before.every((name) => after.includes(name))) throw new Error('You have changed nothing.');
 }
 
 /**
@@ -47,16 +42,16 @@ export function editGroups(name) {
     others.hidden = provided.length === 0;
   }
 
+  /** @returns {Promise<import('./form.js').Prepared>} */
   async function prepare() {
     const person = await read();
     const localGroups = merged(loaded, await groups.values(), person.localGroups);
-    const report = await previewOf('groups', { who: `person:${id}`, group: localGroups });
+    checkChanged(person.localGroups, localGroups);
+    const { who } = await data('lookup', { who: `person:${id}` });
     return {
-      report,
-      about: [difference(person.providerId ? 'Local groups' : 'Groups', report.before, localGroups), ...(person.providerId ? [p('This also ends their session in the portal.')] : [])],
-      command: command('update person', [report.who.replace(/^person:/, '')], { group: localGroups.join(',') }),
+      command: command('update person', [who.replace(/^person:/, '')], { group: localGroups.join(',') }),
       verb: 'Apply',
-      make: () => manage('PATCH', `people/${encodeURIComponent(id)}`, { localGroups }).then(() => [p('It is saved. Open ', to('person', name))]),
+      make: (send) => send('PATCH', `people/${encodeURIComponent(id)}`, { localGroups }).then(() => [p('It is saved. Open ', to('person', name))]),
     };
   }
 
@@ -79,15 +74,15 @@ export function editRoles(name) {
     roles.set(loaded = await read());
   }
 
+  /** @returns {Promise<import('./form.js').Prepared>} */
   async function prepare() {
-    const roleAttributes = merged(loaded, await roles.values(), await read());
-    const report = await previewOf('roles', { who: `name:${name}`, role: roleAttributes });
+    const present = await read();
+    const roleAttributes = merged(loaded, await roles.values(), present);
+    checkChanged(present, roleAttributes);
     return {
-      report,
-      about: [difference('Roles', report.before, roleAttributes)],
       command: command('update identity', [name], { 'role-attributes': roleAttributes.join(',') }),
       verb: 'Apply',
-      make: () => manage('PATCH', `identities/${id}`, { roleAttributes }).then(() => [p('It is saved. Open ', to('machine', name))]),
+      make: (send) => send('PATCH', `identities/${id}`, { roleAttributes }).then(() => [p('It is saved. Open ', to('machine', name))]),
     };
   }
 

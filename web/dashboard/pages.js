@@ -80,8 +80,8 @@ export function page(name, parameters) {
     case 'edit-groups': return editGroups(title);
     case 'edit-roles': return editRoles(title);
     case 'grant': return grant(who, service);
-    case 'extend': return extend(who, service);
-    case 'end': return end(who, service);
+    case 'extend': return extend(who, service, id);
+    case 'end': return end(who, service, id);
     case 'approve': case 'deny': return decide(name, id);
     case 'approve-person': return approvePerson(who, title);
     case 'revoke': case 'restore': return revoke(who, name === 'restore', title);

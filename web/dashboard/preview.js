@@ -1,13 +1,11 @@
 // What a change does.
 import { count, el, state, time } from '../shared/dom.js';
-import { data } from './api.js';
-
 /** @typedef {import('../shared/dom.js').Child} Child */
 /** @typedef {Pick<Api.Affected, 'first' | 'count'>} Who */
 /** @typedef {Partial<Pick<Api.RecentUse, 'text'>> & {who: Who}} Use */
 /** @typedef {Api.AccessChange} Effect */
 /** @typedef {Api.Finding} Finding */
-/** @typedef {Partial<Pick<Api.Plan, 'access' | 'connections' | 'lifted' | 'liftedByGrants' | 'recordedUse'> & Pick<Api.Preview, 'warning' | 'warnings'>> & {grants?: {items: (Api.PreviewGrant & Partial<Api.PlanGrant>)[], count?: number}}} Report */
+/** @typedef {Partial<Pick<Api.Plan, 'access' | 'connections' | 'lifted' | 'liftedByGrants' | 'recordedUse'> & Pick<Api.Preview, 'warnings'>> & {grants?: {items: (Api.PreviewGrant & Partial<Api.PlanGrant>)[], count?: number}}} Report */
 
 /** @type {[effect: keyof Api.PlanAccess | 'lifted' | 'liftedByGrants', tone: 'good' | 'warn' | 'bad', before: string, after: string][]} */
 const EFFECTS = [
@@ -81,7 +79,7 @@ export function sentences(report) {
 
 /** @param {Report} report */
 export function effects(report) {
-  const warnings = [...new Set([...(report.warnings ?? []).map(({ message }) => message), report.warning ?? ''])].filter(Boolean);
+  const warnings = [...new Set((report.warnings ?? []).map(({ message }) => message))];
   const { groups, count: closing } = report.connections ?? { groups: [], count: 0 };
   const unlisted = groups.reduce((left, group) => left - group.count, closing);
   // A grant that stays matters only beside a loss, which it may undo.
@@ -103,8 +101,4 @@ export function effects(report) {
   ];
 }
 
-/**
- * The preview of a change that is no plan, from Previews.java. Which of the optional fields it has depends on the action.
- * @type {(action: string, parameters: Record<string, string | string[]>) => Promise<Api.Preview & Required<Pick<Api.Preview, 'who' | 'serviceId' | 'before' | 'held' | 'request'>>>}
- */
-export const previewOf = (action, parameters) => /** @type {ReturnType<typeof previewOf>} */ (data('preview', { action, ...parameters }));
+

@@ -7,7 +7,7 @@ import { begin, finish, providers } from '../shared/sso.js';
 import { terms } from '../shared/table.js';
 import { data, manage, session } from './api.js';
 import { card, check, inside } from './cards.js';
-import { Mistake, actions, change, command, entries, field, input, list, p } from './form.js';
+import { Mistake, actions, change, command, entries, field, input, list, onDemand, p } from './form.js';
 import { item, own } from './preview.js';
 import { findProvider, scim } from './scim.js';
 
@@ -111,29 +111,6 @@ export function oneProvider(name) {
   return { title: name, kind: 'Provider', tab: 'settings', parts: [{ element: top, refresh }, ...ofCompany] };
 }
 
-/** @type {(names: string[]) => HTMLElement} */
-const some = (names) => own(names.slice(0, 5).join(', ') + (names.length > 5 ? ` and ${count(names.length - 5)} more` : ''));
-
-/**
- * What a change does to access, and to the administrators.
- * @param {Record<string, string | string[]>} parameters
- */
-async function previewed(parameters) {
-  const { demoted, promoted, remaining, localRights, endsOwnLogin, ...report } = await data('provider-preview', parameters);
-  const warnings = [
-    ...localRights,
-    ...(endsOwnLogin ? ['This ends your own login as an administrator, at the latest when it expires.'] : []),
-    ...(demoted.length > 0 && remaining.length === 0 ? ['No administrator is left who is known to be able to log in to the dashboard. You will need the command line at the server.'] : []),
-  ];
-  return {
-    report: { ...report, warnings: warnings.map((message) => ({ message })) },
-    about: [
-      ...(promoted.length > 0 ? [p('New administrators: ', some(promoted))] : []),
-      ...(demoted.length > 0 ? [p('No longer administrators: ', some(demoted)), ...(remaining.length > 0 ? [p('Administrators afterwards: ', some(remaining))] : [])] : []),
-    ],
-  };
-}
-
 /** @type {(existing: string) => Page} */
 export function editProvider(existing) {
   const preset = el('select', { name: 'preset' }, ...Object.entries(PRESETS).map(([value, [product]]) => el('option', { value }, product)));
@@ -142,6 +119,8 @@ export function editProvider(existing) {
   const hours = input('loginPeriodSeconds', { type: 'number', min: '0', step: 'any', value: '168', required: '' });
   const [domains, joinGroups] = [list('domains'), list('joinGroups')];
   const [anyone, apps, boundOnly, trustClaims] = ['anyone', 'allowsApps', 'boundOnly', 'trustClaims'].map((key) => input(key, { type: 'checkbox' }));
+  const sameGroups = el('select', { name: 'sameGroups' }, el('option', { value: '' }), el('option', { value: 'true' }, 'Are the same groups: it is our company’s provider'),
+    el('option', { value: 'false' }, 'Are kept apart: it is a partner’s provider'));
   const [setup, uris] = [el('p', { class: 'note' }), el('div')];
   const values = () => ({
     clientId: clientId.value.trim(), clientSecret: secret.value.trim(), domains: entries(domains), joinGroups: joinGroups.value.split('\n').map((line) => line.trim()).filter(Boolean), anyone: anyone.checked,
@@ -179,6 +158,7 @@ export function editProvider(existing) {
     before = values();
   }
 
+  /** @returns {Promise<import('./form.js').Prepared>} */
   async function prepare() {
     const all = values();
     const edited = Object.entries(all).filter(([key, value]) => JSON.stringify(value) !== JSON.stringify(before[key]));
@@ -187,32 +167,27 @@ export function editProvider(existing) {
     /** @type {Partial<typeof all>} */
     const given = Object.fromEntries(edited);
     const ruled = Boolean(given.domains ?? given.joinGroups) || 'anyone' in given;
-    const fresh = { name: name.value.trim(), issuer: issuer.value.trim(), ...(preset.value !== 'generic' && { preset: /** @type {Api.SsoProviderPreset} */ (preset.value) }) };
+    const fresh = { name: name.value.trim(), issuer: issuer.value.trim(), ...(sameGroups.value && { sameGroups: sameGroups.value === 'true' }), ...(preset.value !== 'generic' && { preset: /** @type {Api.SsoProviderPreset} */ (preset.value) }) };
     const body = { ...(!existing && fresh), ...given, ...(ruled && { domains: all.domains, joinGroups: all.joinGroups, anyone: all.anyone }) };
-    const effects = existing
-      ? await previewed({
-        provider: existing, withDomains: '', domains: all.domains, joinGroups: all.joinGroups, adminGroup: all.adminGroup, allowsApps: `${all.allowsApps}`,
-        ...('trustClaims' in given && { trustClaims: `${all.trustClaims}` }),
-      })
-      : await manage('POST', 'sso-providers/trial', body).then(({ caution }) => ({ about: [p('The provider answers. You can try a login once it is added.'), ...(caution ? [p(caution)] : []), ...(all.adminGroup ? [p('The members of ', own(all.adminGroup), ' will be administrators.')] : [])] }));
+    const about = existing ? [] : await manage('POST', 'sso-providers/trial', body).then(({ caution }) => [p('The provider answers. You can try a login once it is added.'), ...(caution ? [p(caution)] : []), ...(all.adminGroup ? [p('The members of ', own(all.adminGroup), ' will be administrators.')] : [])]);
     const options = {
-      ...(!existing && { 'issuer': fresh.issuer, 'preset': fresh.preset, 'no-trial': true }),
+      ...(!existing && { 'issuer': fresh.issuer, 'preset': fresh.preset, 'same-groups': fresh.sameGroups, 'no-same-groups': fresh.sameGroups === false, 'no-trial': true }),
       'client-id': given.clientId, 'client-secret-file': given.clientSecret && 'FILE', 'domain': (ruled && all.domains.join(',')) || undefined, 'group': ruled && all.joinGroups, 'anyone': ruled && all.anyone,
       'admin-group': given.adminGroup, 'login-period': given.loginPeriodSeconds === undefined ? undefined : `${given.loginPeriodSeconds}s`,
       'apps': given.allowsApps, 'no-apps': given.allowsApps === false, 'bound-only': given.boundOnly, 'no-bound-only': given.boundOnly === false,
       'trust-claims': given.trustClaims, 'no-trust-claims': given.trustClaims === false,
     };
     return {
-      ...effects,
+      setting: !existing,
       about: [
         ...(ruled ? [p(`Who may join: ${rule(all)}.`, existing ? ' Everybody else is logged out.' : '')] : []),
         ...(existing && given.loginPeriodSeconds ? [p(`A login will last ${hours.value} hours from its start. Devices with an older one lose their connections.`)] : []),
         ...(existing && (given.clientId ?? given.clientSecret) ? [p('Logins will use the new client ID or secret. Try one afterwards, while you are still logged in.')] : []),
-        ...effects.about,
+        ...about,
       ],
       command: command('sso', [existing ? 'update' : 'add', existing || fresh.name], options),
       verb: existing ? 'Apply' : 'Add',
-      make: () => (existing ? manage('PATCH', `sso-providers/${id}`, body) : manage('POST', 'sso-providers', body)).then(async () => {
+      make: (send) => (existing ? send('PATCH', `sso-providers/${id}`, body) : send('POST', 'sso-providers', body)).then(async () => {
         const { caution } = existing && (ruled || given.adminGroup || 'trustClaims' in given) ? await manage('GET', `sso-providers/${id}`) : {};
         return [p('It is saved. ', link('Open the provider, and try a login', 'provider', { name: existing || fresh.name })), ...(caution ? [p(caution)] : [])];
       }),
@@ -226,6 +201,7 @@ export function editProvider(existing) {
     field('Domains that may join', domains, 'Such as example.com, one on each line.'),
     field('Groups that may join', joinGroups, 'As the provider names them, one on each line. With domains, both must hold.'),
     check('Instead, anyone who can log in at the provider may join.', anyone),
+    ...(existing ? [] : [onDemand(field('Its groups and ours of the same name', sameGroups))]),
     field('Admin group', adminGroup, 'Optional. Its members administer this network.'),
     check('Believe all addresses and groups of Gitea, Forgejo, GitLab or Zitadel. Sign-up is closed there, and users can neither change their address nor create groups.', trustClaims),
     field('Hours that a login lasts', hours),
@@ -238,13 +214,12 @@ export function editProvider(existing) {
 /** @type {(name: string) => Page} */
 export const removeProvider = (name) => ({
   title: name, kind: 'Remove a provider', tab: 'settings', parts: [change([], async () => {
-    const [{ id, people }, { report, about }] = await Promise.all([findProvider(name), previewed({ provider: name, remove: '' })]);
+    const { id, people } = await findProvider(name);
     return {
-      report,
-      about: [p(people === 0 ? 'Nobody has joined through it.' : `${count(people)} ${people === 1 ? 'person is' : 'people are'} deleted, with their devices. Whoever returns is a new person, but a revoked account stays revoked.`), ...about],
+      about: [p(people === 0 ? 'Nobody has joined through it.' : `${count(people)} ${people === 1 ? 'person is' : 'people are'} deleted, with their devices. Whoever returns is a new person, but a revoked account stays revoked.`)],
       command: command('sso', ['remove', name], { 'with-people': people > 0 }),
       verb: 'Remove',
-      make: () => manage('DELETE', `sso-providers/${encodeURIComponent(id)}?withPeople=${people > 0}`).then(() => [p('It is removed. ', link('Settings', 'settings'))]),
+      make: (send) => send('DELETE', `sso-providers/${encodeURIComponent(id)}?withPeople=${people > 0}`).then(() => [p('It is removed. ', link('Settings', 'settings'))]),
     };
   })],
 });

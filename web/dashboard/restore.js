@@ -29,6 +29,7 @@ export function unconfirmedRestores() {
 
 /** @returns {import('./form.js').Page} */
 export function confirmRestore() {
+  /** @returns {Promise<import('./form.js').Prepared>} */
   async function prepare() {
     const restores = await unconfirmed();
     if (restores.length === 0) throw new Error('No restore awaits a confirmation.');
@@ -49,8 +50,9 @@ export function confirmRestore() {
       ],
       command: command('ops', ['confirm-restore']),
       verb: 'Confirm the restore',
-      async make() {
-        for (const { id } of restores) await manage('POST', `unconfirmed-restores/${id}/confirm`, {});
+      setting: true,
+      async make(send) {
+        for (const { id } of restores) await send('POST', `unconfirmed-restores/${id}/confirm`, {});
         return [p('The network serves everybody again.'), p(link('Overview', ''))];
       },
     };

@@ -1,29 +1,37 @@
 // The forms that rename and retire a machine.
 import { link } from '../shared/dom.js';
-import { manage } from './api.js';
+import { data } from './api.js';
 import { to } from './cells.js';
-import { change, command, field, input, p } from './form.js';
-import { own, previewOf } from './preview.js';
+import { Mistake, change, command, field, input, p } from './form.js';
+import { find } from './invite.js';
+import { own } from './preview.js';
 
 /** @typedef {import('./form.js').Page} Page */
+
+/** @type {(machine: string) => Promise<`identities/${string}`>} */
+async function pathOf(machine) {
+  const { identityId } = await data('lookup', { who: `name:${machine}` });
+  if ((await data('identity', { identity: machine })).kind !== 'machine')
+    throw new Error(`'${machine}' is no machine.`);
+  return `identities/${encodeURIComponent(identityId ?? '')}`;
+}
 
 /** @type {(machine: string) => Page} */
 export function renameMachine(machine) {
   const control = input('name', { required: '', value: machine });
 
+  /** @returns {Promise<import('./form.js').Prepared>} */
   async function prepare() {
     const name = control.value.trim();
     if (name === machine) throw new Error('You have changed nothing.');
-    const report = await previewOf('rename', { who: `name:${machine}`, name });
+    if ((await find('identities', 'name', name)).length > 0)
+      throw new Mistake([['name', `An identity has the name '${name}' already.`]]);
+    const path = await pathOf(machine);
     return {
-      report,
       about: [p('Name: ', own(machine), ' → ', own(name)), p('It keeps its key, its services and its history.')],
       command: command('update identity', [machine], { name }),
       verb: 'Rename',
-      make: () =>
-        manage('PATCH', `identities/${encodeURIComponent(report.identityId ?? '')}`, { name }).then(() => [
-          p('It is renamed. Open ', to('machine', name)),
-        ]),
+      make: (send) => send('PATCH', path, { name }).then(() => [p('It is renamed. Open ', to('machine', name))]),
     };
   }
 
@@ -37,10 +45,10 @@ export function renameMachine(machine) {
 
 /** @type {(machine: string) => Page} */
 export function retireMachine(machine) {
+  /** @returns {Promise<import('./form.js').Prepared>} */
   async function prepare() {
-    const report = await previewOf('retire', { who: `name:${machine}` });
+    const path = await pathOf(machine);
     return {
-      report,
       about: [
         p(
           'This deletes the identity of ',
@@ -50,10 +58,7 @@ export function retireMachine(machine) {
       ],
       command: command('delete identity', [machine]),
       verb: 'Retire',
-      make: () =>
-        manage('DELETE', `identities/${encodeURIComponent(report.identityId ?? '')}`).then(() => [
-          p('It is deleted. ', link('All machines', 'machines')),
-        ]),
+      make: (send) => send('DELETE', path).then(() => [p('It is deleted. ', link('All machines', 'machines'))]),
     };
   }
   return { title: machine, kind: 'Retire a machine', tab: 'machines', parts: [change([], prepare)] };

@@ -1,8 +1,8 @@
 // The forms of `revoke`.
-import { el, link } from '../shared/dom.js';
-import { manage } from './api.js';
+import { el, label, link, time } from '../shared/dom.js';
+import { data, manage } from './api.js';
 import { change, command, p } from './form.js';
-import { item, own, previewOf, section } from './preview.js';
+import { item, own, section } from './preview.js';
 
 /** @typedef {Api.RevocationReceiptNode} Confirmation */
 /** @typedef {Api.RevocationReceipt & Partial<Pick<Api.IdentitySummary, 'person' | 'freshLogin' | 'needsApproval'>> & {provider?: string | null, twins?: Api.LikelyTwin[]}} Receipt */
@@ -50,31 +50,39 @@ const shown = ({ complete, connections, routers, controllers, sshHosts = [], pro
     : []),
 ];
 
-/** @type {(credentials: Api.RestoredCredential[]) => string} */
-const returning = (credentials) => (credentials.length === 0 ? '' : `These work again: ${credentials.slice(0, MOST_CREDENTIALS)
-  .map(({ kind, name, obstacle }) => `${kind} ${name}${obstacle ? ` (not yet: ${obstacle})` : ''}`).join('; ')}${
-  credentials.length > MOST_CREDENTIALS ? '; and more' : ''}. To leave out a thief’s, run the command with --dry-run, and then with --without ID.`);
+/** @type {Record<string, string>} Their names are a hash and the word of a protocol. */
+const UNNAMED = { 'certificate': 'A certificate', 'enrollment token': 'An unused invitation' };
+
+/** @type {(credentials: Api.RestoredCredential[]) => HTMLElement[]} */
+const returning = (credentials) => (credentials.length === 0 ? [] : [
+  ...section('These work again', [
+    ...credentials.slice(0, MOST_CREDENTIALS).map(({ kind, name, since, obstacle }) =>
+      item('warn', ...(UNNAMED[kind] ? [UNNAMED[kind]] : [`${label(kind)}: `, own(name)]), ', from ', time(since), obstacle ? ` (not yet: ${obstacle})` : '')),
+    ...(credentials.length > MOST_CREDENTIALS ? [item('warn', 'And more')] : []),
+  ]),
+  p('If one of them may be a thief’s, use the command below instead. Its help tells how to leave that one out.'),
+]);
 
 /** @type {(who: string, undo: boolean, name: string) => import('./form.js').Page} */
 export const revoke = (who, undo, name) => ({
   title: name || who.replace(/^(person|name):/, ''), kind: undo ? 'Undo a revocation' : 'Revoke', tab: who.startsWith('person:') ? 'people' : 'identities',
   parts: [change([], async () => {
-    const report = await previewOf(undo ? 'restore' : 'revoke', { who });
-    const identity = report.identityId && /** @type {const} */ (`identities/${encodeURIComponent(report.identityId)}`);
-    const restore = (/** @type {Api.Restoration} */ options) =>
-      identity ? manage('POST', `${identity}/undo-revocation`, options) : manage('POST', 'people/undo-revocation', { ...options, who: report.who });
-    const disable = () => (identity ? manage('POST', `${identity}/revoke`, {}) : manage('POST', 'people/revoke', { who: report.who }));
-    const warning = undo ? returning((await restore({ dryRun: true })).credentials.filter(({ leftOut }) => !leftOut)) : '';
+    const { who: found, identityId } = await data('lookup', { who });
+    const identity = identityId && /** @type {const} */ (`identities/${encodeURIComponent(identityId)}`);
+    const restore = (/** @type {Caller<ManagementRoutes>} */ send, /** @type {Api.Restoration} */ options) =>
+      identity ? send('POST', `${identity}/undo-revocation`, options) : send('POST', 'people/undo-revocation', { ...options, who: found });
+    const disable = (/** @type {Caller<ManagementRoutes>} */ send) => (identity ? send('POST', `${identity}/revoke`, {}) : send('POST', 'people/revoke', { who: found }));
     return {
-      report: warning ? { ...report, warning: `${report.warning ?? ''} ${warning}`.trim() } : report,
-      command: command('revoke', [report.who], { undo }),
+      about: undo ? returning((await restore(manage, { dryRun: true })).credentials.filter(({ leftOut }) => !leftOut)) : [],
+      command: command('revoke', [found], { undo }),
+      progress: undo ? undefined : 'Waiting for the routers and controllers to confirm. A silent one takes longest…',
       urgent: !undo,
       verb: undo ? 'Undo the revocation' : 'Revoke',
-      make: () => (undo ? restore({}).then(({ twins = [], ...rest }) => [
+      make: (send) => (undo ? restore(send, {}).then(({ twins = [], ...rest }) => [
         p('It is undone. Devices that were revoked by themselves stay so, and grants that the revocation has ended do not come back.'),
-        ...('waitingPeople' in rest && rest.waitingPeople > 0 ? [p(...approval(report.who, name || report.who))] : []),
+        ...('waitingPeople' in rest && rest.waitingPeople > 0 ? [p(...approval(found, name || found))] : []),
         ...twinSection('Still revoked', twins.filter(({ state }) => state === 'revoked'), true),
-      ]) : disable().then(shown))
+      ]) : disable(send).then(shown))
         .then((result) => [...result, p(link('Overview', ''))]),
     };
   })],

@@ -58,7 +58,8 @@ export const changeScim = (name, off) => ({
       about: [p(off ? 'The token stops working. Each person’s next login sets their groups, and deactivated people stay so.' : effect)],
       command: command('sso', ['scim', name], { off, 'new-token': !off }),
       verb: off ? 'Remove the token' : on ? 'Replace the token' : 'Turn on',
-      make: () => (off ? manage('DELETE', path).then(() => [p('SCIM is off.'), back]) : manage('PUT', path, {}).then(shown)),
+      setting: true,
+      make: (send) => (off ? send('DELETE', path).then(() => [p('SCIM is off.'), back]) : send('PUT', path, {}).then(shown)),
     };
   })],
 });

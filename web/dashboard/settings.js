@@ -2,7 +2,7 @@
 import { lines, named } from '../shared/cells.js';
 import { address, count, el, link, update } from '../shared/dom.js';
 import { management } from '../shared/http.js';
-import { data, manage, session } from './api.js';
+import { data, session } from './api.js';
 import { audit, historyPeriod } from './audit.js';
 import { card, inside } from './cards.js';
 import { to } from './cells.js';
@@ -32,11 +32,13 @@ export async function showCompany() {
 function rename() {
   const name = input('name', { maxlength: '60', autocapitalize: 'words' });
   const load = async () => void (name.value = await company());
+  /** @type {() => Promise<import('./form.js').Prepared>} */
   const prepare = () => Promise.resolve({
     about: [name.value.trim() ? p('The portal and the dashboard will show ', own(name.value.trim()), ', also before a login.') : p('The portal and the dashboard will show no name.')],
     command: command('api', ['PUT', 'company'], { 'raw-field': `name=${name.value.trim()}` }),
     verb: 'Save',
-    make: () => manage('PUT', 'company', { name: name.value }).then(showCompany).then(() => [p('It is saved. ', link('Settings', 'settings'))]),
+    setting: true,
+    make: (send) => send('PUT', 'company', { name: name.value }).then(showCompany).then(() => [p('It is saved. ', link('Settings', 'settings'))]),
   });
   return { title: 'The company’s name', tab: 'settings', parts: [change([field('Name', name, 'Such as Example Ltd.')], prepare, load, true)] };
 }

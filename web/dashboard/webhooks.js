@@ -58,16 +58,17 @@ export function addWebhook() {
   const format = el('select', { name: 'format' }, ...Object.entries(FORMATS).map(([value, text]) => el('option', { value }, text)));
   const boxes = Object.keys(EVENTS).map((value, i) => input('events', { type: 'checkbox', value, ...(i === 0 && { checked: '' }) }));
 
+  /** @returns {Promise<import('./form.js').Prepared>} */
   async function prepare() {
     const body = { name: name.value.trim(), format: /** @type {Webhook['format']} */ (format.value), url: url.value, events: boxes.filter((box) => box.checked).map((box) => box.value) };
     if (body.events.length === 0) throw new Error('Choose at least one kind of event.');
     const fields = [`name=${body.name}`, `format=${body.format}`, 'url=URL', ...body.events.map((event) => `events[]=${event}`)];
-    await manage('POST', 'webhooks', { ...body, dryRun: true });
     return {
+      setting: true,
       about: [p(`The controllers will send these events to that URL: ${worded(body.events)}. They name people, devices and services.`)],
       command: command('api', ['POST', 'webhooks'], { 'raw-field': fields }),
       verb: 'Add',
-      make: () => manage('POST', 'webhooks', body).then(({ secret }) => [
+      make: (send) => send('POST', 'webhooks', body).then(({ secret }) => [
         ...(secret ? [p('Give the receiver this secret, which signs each request. It is not shown again.'), ...copyable(secret, 'Copy the secret')] : []),
         p('It is added. You can send it a test in ', link('Settings', 'settings'), '.'),
       ]),
@@ -89,6 +90,7 @@ export const removeWebhook = (name) => ({
     about: [p('Its receiver gets no further events. Its URL and secret are deleted.')],
     command: command('api', ['DELETE', pathOf(name)]),
     verb: 'Remove',
-    make: () => manage('DELETE', pathOf(name)).then(() => [p('It is removed. ', link('Settings', 'settings'))]),
+    setting: true,
+    make: (send) => send('DELETE', pathOf(name)).then(() => [p('It is removed. ', link('Settings', 'settings'))]),
   }))],
 });

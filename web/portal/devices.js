@@ -3,7 +3,7 @@ import { lines, named } from '../shared/cells.js';
 import { address, button, el, label, muted, state, time, update } from '../shared/dom.js';
 import { table, terms } from '../shared/table.js';
 import { action, changes, danger, primary, whole } from './parts.js';
-import { load, send } from './session.js';
+import { NEWS, load, send } from './session.js';
 import { sshKeys } from './ssh.js';
 
 /** @typedef {Api.OwnDevicesRow} Device */
@@ -52,9 +52,7 @@ export function devices(me) {
       outcome,
       table({ title: 'Devices', source: 'devices', load, empty: 'No device has joined yet.', columns: columns(outcome) }),
       ...(me.ssh ? sshKeys() : []),
-      ...(me.account ? [{ element: el('div', { class: 'card bar' }, el('p', {}, 'Your account'),
-        action('Change the password', '/accounts/password'), action('Replace the authenticator app', '/accounts/totp')) }] : []),
-    ],
+      ],
   };
 }
 
@@ -67,24 +65,33 @@ const ABOUT = [
   ['Login ends', (row) => (row.endsAt ? time(row.endsAt) : '')],
 ];
 
-/** @type {(id: string) => Page} */
-export function device(id) {
+/** @type {(id: string, me: import('./session.js').Me) => Page} */
+export function device(id, me) {
   const outcome = changes();
   const about = el('dl', { class: 'card facts' });
   const renew = el('div', { class: 'card bar', hidden: '' });
-  const question = el('p', { tabindex: '-1' }, 'Its connections close at once. If it is lost, end your sessions at your company’s login too. You must then log in again, which may need an administrator’s approval. '
-    + 'If it has joined with OpenZiti’s tunneler, delete the identity there too.');
+  const question = el('p', { tabindex: '-1' }, 'Its connections close at once. If it is lost or stolen, all your browsers are logged out too, because one may be open on it. '
+    + (me.account ? 'Then change your password. ' : 'Then end your sessions at your company’s login. Your next login may need an administrator’s approval. ')
+    + 'If you still have it, and it has joined with OpenZiti’s tunneler, delete the identity there too.');
+  let removed = false;
   /** @type {(text: string, unused: boolean) => HTMLElement} */
   const removal = (text, unused) => danger(outcome.button(text, async () => {
     await send('DELETE', `devices/${id}?unused=${unused}`);
-    location.hash = address('devices');
+    removed = true;
+    sessionStorage.setItem(NEWS, unused ? 'The device is removed.' : `The device is removed, and your browsers are logged out.${me.account ? ' Log in, and change your password.' : ''}`);
+    // Back must not lead to the page of a device that is gone.
+    location.replace(address('devices'));
     return '';
   }));
-  const confirm = el('div', { class: 'card bar', hidden: '' }, question, removal('Remove for good', true), removal('Remove as lost or stolen', false));
-  const remove = el('div', { class: 'card bar' }, el('p', {}, 'Lost, or no longer in use?'), danger(button('Remove', () => {
-    [remove.hidden, confirm.hidden] = [true, false];
-    question.focus();
-  })));
+  /** @type {(asks: boolean) => void} */
+  const ask = (asks) => {
+    [remove.hidden, confirm.hidden] = [asks, !asks];
+    (asks ? question : remove.querySelector('button'))?.focus();
+  };
+  const confirm = el('div', { class: 'card bar', hidden: '' }, question, removal('Remove as lost or stolen', false), removal('Remove: I still have it', true), button('Cancel', () => ask(false)));
+  // The second half of a double click would answer the question.
+  confirm.addEventListener('click', (event) => event.detail > 1 && event.stopPropagation(), { capture: true });
+  const remove = el('div', { class: 'card bar' }, el('p', {}, 'Lost, or no longer in use?'), danger(button('Remove', () => ask(true))));
   const naming = changes();
   naming.element.id = 'name-outcome';
   const name = el('input', { 'name': 'name', 'maxlength': '40', 'autocomplete': 'off', 'autocapitalize': 'none', 'aria-describedby': naming.element.id });
@@ -100,6 +107,7 @@ export function device(id) {
   });
 
   async function refresh() {
+    if (removed) return;
     /** @type {Device} */
     const row = await send('GET', `devices/${id}`);
     update(about, ...terms(ABOUT, row));

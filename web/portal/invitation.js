@@ -1,19 +1,24 @@
 // The invitation with which OpenZiti's tunneler joins.
 import { el, muted, time } from '../shared/dom.js';
 import { action, changes, primary, qrCode } from './parts.js';
-import { send } from './session.js';
+import { PERSON, send } from './session.js';
 
 /** @typedef {Api.OwnDevicesRow} Device */
 
+const KEY = 'ziti-pekko-invitation';
+
 /**
- * The invitation that waits for its device. It outlives its page, so that coming back does not create another one.
- * @type {Api.OwnDevicesInvitation & {file: string, system: string} | undefined}
+ * The invitation that waits for its device. It outlives its page and a reload, so that coming back does not create another one.
+ * @type {Api.OwnDevicesInvitation & {system: string, person: string | null} | undefined}
  */
-let open;
+let open = JSON.parse(sessionStorage.getItem(KEY) ?? 'null') ?? undefined;
+let file = '';
 
 export function forgetInvitation() {
-  if (open) URL.revokeObjectURL(open.file);
+  URL.revokeObjectURL(file);
+  file = '';
   open = undefined;
+  sessionStorage.removeItem(KEY);
 }
 
 /** @type {(usual: string, devices: Device[]) => string} */
@@ -45,7 +50,8 @@ export function invitation(system, usual, phone, use) {
     void outcome.run(async () => {
       const created = await send('POST', 'devices', { name: name.value.trim() || name.defaultValue });
       forgetInvitation();
-      open = { ...created, system, file: URL.createObjectURL(new Blob([created.jwt], { type: 'application/octet-stream' })) };
+      open = { ...created, system, person: sessionStorage.getItem(PERSON) };
+      sessionStorage.setItem(KEY, JSON.stringify(open));
       lapsed.hidden = true;
       show();
       shown.querySelector('a')?.focus();
@@ -54,10 +60,12 @@ export function invitation(system, usual, phone, use) {
   });
 
   function show() {
+    if (open?.person !== sessionStorage.getItem(PERSON)) forgetInvitation();
     form.hidden = open?.system === system;
     shown.hidden = !form.hidden;
     if (!open || shown.hidden) return shown.replaceChildren();
-    const save = primary(action('Save the file', open.file));
+    file ||= URL.createObjectURL(new Blob([open.jwt], { type: 'application/octet-stream' }));
+    const save = primary(action('Save the file', file));
     // The app for Windows names the identity after the file, and refuses a name that it has.
     // Android offers the app only for a name whose first dot is that of .jwt.
     save.download = `${location.hostname.replaceAll('.', '-')}-${open.id.slice(-6)}.jwt`;

@@ -2,19 +2,21 @@
 import { address, button, count, el, update } from '../shared/dom.js';
 import { describe, hasStatus, management } from '../shared/http.js';
 import * as sso from '../shared/sso.js';
+import { account as accountPage } from './account.js';
 import { add } from './add.js';
 import { adoptQuery, app } from './app.js';
 import { device, devices } from './devices.js';
 import { forgetInvitation } from './invitation.js';
 import { approvals, request } from './requests.js';
 import { ask, services } from './services.js';
-import { PERSON, forget, hasSession, load, open, send, share } from './session.js';
+import { NEWS, PERSON, forget, hasSession, load, open, send, share } from './session.js';
 import { machines } from './ssh.js';
+import { forgetNewcomer } from './steps.js';
 import { totp } from './totp.js';
 
 const POLL_MILLIS = 5000;
 
-const [main, nav, approver, account, user, logout, notice, brand, waiting] = ['main', 'nav', '#approvals', '#account', '#user', '#logout', '#notice', '#company', '#waiting']
+const [main, nav, approver, owner, account, user, logout, notice, brand, waiting] = ['main', 'nav', '#approvals', '#own-account', '#account', '#user', '#logout', '#notice', '#company', '#waiting']
   .map((selector) => /** @type {HTMLElement} */ (document.querySelector(selector)));
 
 /** @type {import('../shared/table.js').Part[]} */
@@ -30,6 +32,13 @@ const problem = (error) => el('p', { class: 'error', role: 'alert' }, describe(e
 
 /** @type {(...children: import('../shared/dom.js').Child[]) => HTMLElement} */
 const note = (...children) => el('p', { class: 'muted' }, ...children);
+
+/** Tells it once. */
+function news() {
+  const text = sessionStorage.getItem(NEWS);
+  sessionStorage.removeItem(NEWS);
+  return text ? [el('p', { role: 'status' }, text)] : [];
+}
 
 /** @param {import('../shared/table.js').Part[]} next */
 function replace(next) {
@@ -50,7 +59,7 @@ function logIn(why, unasked = false) {
   nav.hidden = account.hidden = true;
   entitle('Portal');
   const offers = el('div', { class: 'reasons' });
-  main.replaceChildren(el('div', { class: 'card login' }, el('h1', {}, 'Portal'), why, offers,
+  main.replaceChildren(el('div', { class: 'card login' }, el('h1', {}, 'Portal'), ...news(), why, offers,
     note('Administrators: ', el('a', { href: '/dashboard/' }, 'open the dashboard'))));
   /** @type {(error: unknown) => void} */
   const report = (error) => offers.append(problem(error));
@@ -92,9 +101,10 @@ function page(me) {
   const id = /^[\w-]+$/.exec(parameters.get('id') ?? name)?.[0];
   if (name === '/devices') return devices(me);
   if (name === '/add') return add(me, parameters.get('system') ?? '');
+  if (name === '/account' && me.account) return accountPage();
   if (name === '/approvals') return approvals();
   if (name === '/app' && /^[a-z0-9-]+$/.test(parameters.get('name') ?? '')) return app(`${parameters.get('name')}`, parameters.get('path') ?? '/');
-  if (id && name === '/device') return device(id);
+  if (id && name === '/device') return device(id, me);
   if (id && name === '/ask') return ask(id);
   if (id && name === '/machines') return machines(id);
   return id === name ? request(id) : services(me);
@@ -148,9 +158,10 @@ function show() {
     update(user, me.name);
     nav.hidden = account.hidden = false;
     approver.hidden = !me.approver;
+    owner.hidden = !me.account;
     nav.querySelectorAll('a').forEach((tab) => (tab.ariaCurrent = tab.hash === address(next.tab) ? 'page' : null));
     const heading = el('h1', { tabindex: '-1' }, next.title);
-    main.replaceChildren(heading, ...(me.readOnly ? [el('p', { class: 'warning' }, me.readOnly)] : []), ...parts.map((part) => part.element));
+    main.replaceChildren(heading, ...news(), ...(me.readOnly ? [el('p', { class: 'warning' }, me.readOnly)] : []), ...parts.map((part) => part.element));
     heading.focus();
     poll();
   });
@@ -171,7 +182,10 @@ try {
   logIn(problem(error));
 }
 
-addEventListener('hashchange', show);
+addEventListener('hashchange', () => {
+  forgetNewcomer();
+  show();
+});
 addEventListener('refresh', poll);
 document.addEventListener('visibilitychange', async () => (!hasSession() && await share() ? show() : poll()));
 setInterval(poll, POLL_MILLIS);

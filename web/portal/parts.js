@@ -1,6 +1,7 @@
 // What several pages of the portal are made of.
 import { button, el, update } from '../shared/dom.js';
-import { describe } from '../shared/http.js';
+import { Refused, describe } from '../shared/http.js';
+import { begin, providers } from '../shared/sso.js';
 import { refreshNow } from '../shared/table.js';
 
 /** @typedef {import('../shared/dom.js').Child} Child */
@@ -50,6 +51,12 @@ export function qrCode(rows, spoken) {
   return svg;
 }
 
+/** Only the built-in provider's people are asked to. The browser comes back to this page. */
+async function logInAgain() {
+  const own = (await providers()).find(({ sso }) => sso.authorizationEndpoint.startsWith('/'));
+  if (own) await begin(own, 'portal', true);
+}
+
 /** Runs a page's changes one at a time, and tells how each ended. */
 export function changes() {
   const done = el('p', { role: 'status', tabindex: '-1' });
@@ -67,7 +74,8 @@ export function changes() {
       update(done, await change());
       if (done.textContent) done.focus();
     } catch (error) {
-      update(failed, describe(error));
+      const again = button('Log in again', () => void logInAgain().catch((cause) => update(failed, describe(cause))));
+      update(failed, describe(error), ...(error instanceof Refused && error.code === 'LOGIN_TOO_OLD' ? [' ', again] : []));
     }
     busy = false;
     refreshNow();

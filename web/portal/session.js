@@ -9,6 +9,9 @@ const KEY = 'ziti-pekko-portal';
 /** Who has logged in last in any tab; empty after a logout. A tab that shows a web app meanwhile must not bring its session back. */
 export const PERSON = 'ziti-pekko-person';
 
+/** What the next page says about the last change. */
+export const NEWS = 'ziti-pekko-news';
+
 export const hasSession = () => sessionStorage.getItem(KEY) !== null && sessionStorage.getItem(PERSON) === localStorage.getItem(PERSON);
 
 export const forget = () => drop(KEY);

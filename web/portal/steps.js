@@ -20,6 +20,9 @@ import { PERSON, load, send } from './session.js';
 /** The devices that had joined before. A phone may reload the page while its owner is in the tunneler. */
 const KNOWN = 'ziti-pekko-devices';
 
+/** Whoever leaves the page comes back for another device. */
+export const forgetNewcomer = () => sessionStorage.removeItem(KNOWN);
+
 /** @type {(key: string, joined: Device[]) => Device | undefined} */
 function newcomer(key, joined) {
   const owner = `${sessionStorage.getItem(PERSON)} ${key}`;
@@ -51,7 +54,7 @@ async function suggestion(apps) {
 export function steps({ key, join, start, watch }, apps) {
   const [first, second, third] = [step(1, ...join), step(2, ...start), step(3, 'Connect to a service')];
   const another = button('Add another device', () => {
-    sessionStorage.removeItem(KNOWN);
+    forgetNewcomer();
     refreshNow();
   });
   const after = el('div', { class: 'actions', hidden: '' }, primary(action('See your services', address('services'))), another);

@@ -5,18 +5,23 @@ export const MANAGEMENT = '/edge/management/v1';
 /** A plan may take 50 s. */
 const TIMEOUT_MILLIS = 60_000;
 
+/** How old the state was that the controller has last answered from. */
+export const shown = { ageSeconds: 0 };
+
 /** An answer with an error status. */
 export class Refused extends Error {
   /**
    * @param {number} status
    * @param {string} reason
    * @param {string} [field] of the request, if the reason is about one
+   * @param {string} [code] one of Reason.java
    */
-  constructor(status, reason, field) {
+  constructor(status, reason, field, code) {
     super(`${reason.charAt(0).toUpperCase()}${reason.slice(1)}`);
     this.status = status;
     this.reason = reason;
     this.field = field;
+    this.code = code;
   }
 }
 
@@ -46,7 +51,7 @@ export async function call(method, path, token, body, headers) {
     cache: 'no-store',
     signal: AbortSignal.timeout(TIMEOUT_MILLIS),
   }).catch((cause) => {
-    throw new Error('The controller does not answer.', { cause });
+    throw new Error('The server does not answer.', { cause });
   });
   if (!response.ok) {
     // A proxy's error page is not JSON.
@@ -55,9 +60,10 @@ export async function call(method, path, token, body, headers) {
       error?.cause?.reason ??
       error?.cause?.message ??
       error?.message ??
-      `the controller answered with status ${response.status}`;
-    throw new Refused(response.status, inWords(reason, error?.reason), error?.cause?.field);
+      `the server answered with status ${response.status}`;
+    throw new Refused(response.status, inWords(reason, error?.reason), error?.cause?.field, error?.reason?.code);
   }
+  if (response.headers.has('age')) shown.ageSeconds = Number(response.headers.get('age'));
   return (await response.json()).data;
 }
 

@@ -13,6 +13,18 @@ const WORDS = {
   APPROVAL_NEEDED: () =>
     'this browser needs an administrator’s approval, because a device of yours was removed or you were logged out. ' +
     'Ask an administrator to end your sessions at the login provider and to approve you, and then log in again.',
+  LOGIN_TOO_OLD: () => 'log in again first, with your password and a code.',
+  NO_ACCOUNT_WHILE_REVOKED: ({ name }) => `'${name}' is revoked. Undo that first, on their page`,
+  ACCOUNT_SET_UP: ({ name }) =>
+    `'${name}' has set up their account. If they have lost their password or their app, check that box below`,
+  NOBODY_TO_RESET: ({ name }) => `no person is named '${name}', so there is no account to reset`,
+  BECOMES_ADMINISTRATOR: ({ group, name }) =>
+    `the group '${group}' would make '${name}' an administrator. Confirm that below, or take the group away`,
+  FORMER_NAME: ({ name }) =>
+    `'${name}' once meant another person, whose accounts in web apps would pass to this one. ` +
+    'Choose another name, or confirm below',
+  SHARED_GROUPS: ({ uses }) =>
+    `this network has groups of its own. If the provider shares their names, its members get ${uses}. Choose one`,
   UNKNOWN_IDENTITY: ({ name, similar }) => `no machine, person or group is named '${name}'${similar}`,
   UNKNOWN_NAME: ({ name, similar }) => `no machine, person or group is named '${name}'${similar}`,
   UNKNOWN_PERSON: ({ name, similar }) =>

@@ -8,6 +8,8 @@ const KEY = 'ziti-pekko-sso';
 const OPEN = 'ziti-pekko-logins';
 const OPEN_MILLIS = 3_600_000;
 const MOST_OPEN = 10;
+/** The states of the logins that have worked. Back from the next page leads to the provider, which answers one of them again. */
+const FINISHED = 'ziti-pekko-finished';
 /** The accounts that the network has accepted last, by purpose and provider. It is empty once the person must choose. */
 const ACCOUNTS = 'ziti-pekko-accounts';
 const REDIRECT = `${location.origin}/dashboard/`;
@@ -30,6 +32,9 @@ const stillOpen = () => JSON.parse(localStorage.getItem(OPEN) ?? '[]').filter((/
 /** The login that the provider's answer belongs to, if this browser has begun it. */
 const answered = () => [begun(), ...stillOpen()].find((login) => login?.state === new URLSearchParams(location.search).get('state'));
 
+/** @type {() => string[]} */
+const finished = () => JSON.parse(localStorage.getItem(FINISHED) ?? '[]');
+
 /** @param {string} token */
 function claimsOf(token) {
   const bytes = atob(token.split('.')[1].replaceAll('-', '+').replaceAll('_', '/'));
@@ -38,6 +43,9 @@ function claimsOf(token) {
 
 /** @type {() => Record<string, string | undefined>} */
 const accounts = () => JSON.parse(localStorage.getItem(ACCOUNTS) || '{}');
+
+/** Whether the provider has just sent the browser back with a new login. */
+export const isAnswered = () => [new URLSearchParams(location.search).get('state')].some((state) => state && !finished().includes(state));
 
 /** Lets the person choose an account at the next login. The provider would answer at once, with the one that the browser has. */
 const chooseNext = () => localStorage.setItem(ACCOUNTS, '');
@@ -67,7 +75,10 @@ function accountParameters(provider, account) {
 export async function begin(provider, purpose, afresh = false) {
   // The form of LoginNonce.java, without a key. The token then counts only here, and only for this purpose.
   const nonce = `ziti1.${purpose}.${provider.network}..${random()}`;
-  const login = { at: Date.now(), provider: provider.id, purpose, afresh, account: `${purpose} ${provider.id}`, state: random(), nonce, verifier: random(), path: location.pathname, page: location.hash };
+  // By the state, the controller sends the answer on to the portal, and the built-in provider names the web app.
+  const app = /^#\/app\?(?:.*&)?name=([a-z0-9-]+)/.exec(location.hash)?.[1] ?? '';
+  const state = `${purpose === 'portal' ? `portal.${app}.` : ''}${random()}`;
+  const login = { at: Date.now(), provider: provider.id, purpose, afresh, account: `${purpose} ${provider.id}`, state, nonce, verifier: random(), page: location.hash };
   const challenge = await crypto.subtle.digest('SHA-256', new TextEncoder().encode(login.verifier));
   const url = new URL(provider.sso.authorizationEndpoint, location.origin);
   Object.entries({
@@ -87,17 +98,6 @@ export async function begin(provider, purpose, afresh = false) {
   sessionStorage.setItem(KEY, JSON.stringify(login));
   localStorage.setItem(OPEN, JSON.stringify([login, ...stillOpen()].slice(0, MOST_OPEN)));
   location.assign(url);
-}
-
-/**
- * The provider knows one redirect URI. This passes its answer on, if the login began on another page. An unknown one ends in the portal.
- * @returns {boolean} whether the browser leaves this page
- */
-export function passOn() {
-  const path = answered()?.path ?? '/portal/';
-  const elsewhere = new URLSearchParams(location.search).has('state') && path !== location.pathname;
-  if (elsewhere) location.replace(path + location.search);
-  return elsewhere;
 }
 
 /**
@@ -125,6 +125,7 @@ export async function finish(present) {
   sessionStorage.removeItem(KEY);
   localStorage.setItem(OPEN, JSON.stringify(stillOpen().filter((other) => other.state !== login?.state)));
   history.replaceState(null, '', location.pathname + (login?.page ?? ''));
+  if (finished().includes(`${answer.get('state')}`)) return false;
   try {
     const { token, again } = await idToken(login, answer);
     // Only once, because a provider may ignore it. The network's refusal then says what to do.
@@ -135,6 +136,7 @@ export async function finish(present) {
       return await new Promise(() => {});
     }
     await present(token);
+    localStorage.setItem(FINISHED, JSON.stringify([login.state, ...finished()].slice(0, MOST_OPEN)));
     const claims = claimsOf(token);
     localStorage.setItem(ACCOUNTS, JSON.stringify({ ...accounts(), [login.account]: claims.preferred_username ?? claims.email }));
     return true;

@@ -35,16 +35,16 @@ interface DashboardRoutes {
   gaps: [Api.Gaps];
   identity: [Api.PeopleTablesIdentityRow];
   login: [Api.SettingsLoginPage];
+  lookup: [Api.Lookup];
   map: [Api.Overview];
   person: [Api.PeopleTablesPersonRow];
-  preview: [Api.Preview];
-  'provider-preview': [Api.SettingsProviderPreview];
   providers: [Api.SettingsProvider[]];
   requests: [Found<Api.RequestRow>];
   service: [Api.TablesServiceRow];
   steps: [Api.FirstSteps];
   timeline: [Api.Timeline];
   warnings: [Api.Warning[]];
+  [route: `requests/${string}`]: [Api.RequestRow];
 }
 
 /** Below /portal/data. */

@@ -3,14 +3,18 @@ package io.zitipekko.api;
 import io.zitipekko.actors.controller.history.use.UseHistory;
 import io.zitipekko.api.client.ClientApi;
 import io.zitipekko.api.client.ClientContext;
+import io.zitipekko.api.dashboard.DashboardRoutes;
+import io.zitipekko.api.dashboard.PreviewRoutes;
 import io.zitipekko.api.fabric.ClusterMembership;
 import io.zitipekko.api.fabric.DataIntegrityRoutes;
 import io.zitipekko.api.fabric.FabricApi;
 import io.zitipekko.api.health.HealthRoutes;
 import io.zitipekko.api.http.ApiRoutes;
+import io.zitipekko.api.http.RouteTable;
 import io.zitipekko.api.http.server.ApiServer;
 import io.zitipekko.api.management.ManagementApi;
 import io.zitipekko.api.management.entity.ManagementContext;
+import io.zitipekko.api.management.network.AccessPreview;
 import io.zitipekko.api.oidc.OidcApi;
 import io.zitipekko.api.oidc.OidcContext;
 import io.zitipekko.api.request.AccessRequestRoutes;
@@ -51,6 +55,11 @@ public final class ControllerApi {
             List<ApiRoutes> others) {
         List<ApiRoutes> routes = routes(context, use, controllerId, bindings, membership);
         routes.addAll(others);
+        if (others.stream().anyMatch(page -> page.basePath().equals("/" + DashboardRoutes.PATH))) {
+            AccessPreview access =
+                    new AccessPreview(context.fabric(), use, context.api().handlers());
+            routes.add(new PreviewRoutes(context.api(), access, RouteTable.of(routes)).route());
+        }
         routes.addAll(SpecificationRoutes.describing(routes, context.api()));
         if (bindings.contains("edge-management") && !bindings.contains("edge-client")) {
             routes.add(ClientApi.firstContact(context));

@@ -46,7 +46,7 @@ public final class OptionGroups {
             sso (add|update)
               Common options: issuer client-id domain group anyone admin-group
               Accounts on this server: built-in admin
-              Provider: preset client-secret-file groups-claim trust-claims scopes replaces force
+              Provider: preset client-secret-file groups-claim trust-claims scopes same-groups replaces force
               Logins: login-period bound-only device-codes auth-policy
               OpenZiti's tunnelers: apps
               Trial login: device no-trial

@@ -16,6 +16,8 @@ import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.SsoProvider;
+import io.zitipekko.actors.model.id.PersonId;
+import io.zitipekko.actors.model.type.Companies;
 import io.zitipekko.actors.model.type.FieldRules;
 import io.zitipekko.actors.model.type.people.Accounts;
 import io.zitipekko.actors.model.type.people.People;
@@ -31,9 +33,13 @@ import io.zitipekko.api.oidc.page.AccountPages;
 import io.zitipekko.api.oidc.page.LoginPage;
 import io.zitipekko.transport.text.Cause;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -49,6 +55,8 @@ public final class AccountRoutes {
     static final String PATH = ApiSettings.ACCOUNTS;
 
     private static final Pattern HOST = Pattern.compile("[A-Za-z0-9.:\\[\\]-]{1,260}");
+    private static final DateTimeFormatter LABEL_TIME =
+            DateTimeFormatter.ofPattern("(uuuu-MM-dd HH.mm)", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final List<String> PARAMETERS = List.of(
             "response_type",
             "response_mode",
@@ -91,6 +99,12 @@ public final class AccountRoutes {
                 .open("POST", "password", own.sent(own::changePassword))
                 .open("GET", "totp", own.shown(own::showApp))
                 .open("POST", "totp", own.sent(own::changeApp))
+                .open(
+                        "GET",
+                        "done",
+                        own.shown(_ -> own.pages()
+                                .done("It is saved", "There is nothing more to do on this page.")
+                                .answer(200)))
                 .open("POST", "logout", own::logOut)
                 .build();
     }
@@ -112,7 +126,7 @@ public final class AccountRoutes {
                 provider();
                 return handler.handle(request);
             } catch (Unusable link) {
-                return CompletableFuture.completedStage(AccountPages.done("This link does not work", Cause.text(link))
+                return CompletableFuture.completedStage(pages().done("This link does not work", Cause.text(link))
                         .answer(400));
             }
         };
@@ -127,6 +141,10 @@ public final class AccountRoutes {
         }
     }
 
+    private AccountPages pages() {
+        return new AccountPages(Companies.name(context.api().model().view()).orElse(""));
+    }
+
     private SsoProvider provider() {
         return Accounts.provider(context.api().model().view())
                 .orElseThrow(() -> new Unusable("This network keeps no accounts. Log in at the portal."));
@@ -134,7 +152,18 @@ public final class AccountRoutes {
 
     private static String origin(RequestContext request) {
         return "https://"
-                + request.header("host").filter(HOST.asMatchPredicate()).orElseThrow(() -> ApiErrors.required("Host"));
+                + request.header("host")
+                        .filter(HOST.asMatchPredicate())
+                        .filter(AccountRoutes::isAuthority)
+                        .orElseThrow(() -> ApiErrors.required("Host"));
+    }
+
+    private static boolean isAuthority(String host) {
+        try {
+            return new URI("https://" + host).getAuthority() != null;
+        } catch (URISyntaxException malformed) {
+            return false;
+        }
     }
 
     private ApiResponse discovery(RequestContext request) {
@@ -173,17 +202,32 @@ public final class AccountRoutes {
                 .orElseGet(() -> logInPage(asked, asked.loginHint()).answer(200));
     }
 
-    private static LoginPage logInPage(Authorization asked, String name) {
-        return AccountPages.logIn(PATH + "/authorize", name).of(asked.query(), asked.redirectUri());
+    private LoginPage logInPage(Authorization asked, String name) {
+        return pages().logIn(PATH + "/authorize", name, asked.goal()).of(asked.query(), asked.redirectUri());
     }
 
     private CompletionStage<ApiResponse> logIn(RequestContext request) {
         Authorization asked = authorization(field(request, "id"), request);
         return orAgain(
                 logins.logIn(credentials(request))
+                        .thenCompose(login -> alone(login, request))
                         .thenApply(login -> AccountCookie.SESSION.set(
                                 redirect(asked.answer(tokens, login).toString()), tokens.cookie(login))),
                 logInPage(asked, field(request, "username")));
+    }
+
+    /** A browser is one person's. The sessions of anybody else end there, and the person's own goes on, so that one logout ends it all. */
+    private CompletionStage<AccountTokens.Login> alone(AccountTokens.Login login, RequestContext request) {
+        PersonId person = login.account().id();
+        AccountTokens.Login before = session(request).orElse(null);
+        CompletionStage<?> apps =
+                context.sessions().browsers().endOfOther(request.headers("cookie"), person, request.source());
+        if (before == null) {
+            return apps.thenApply(_ -> login);
+        }
+        return before.account().id().equals(person)
+                ? apps.thenApply(_ -> login.continuing(before))
+                : apps.thenCompose(_ -> tokens.logOut(before)).thenApply(_ -> login);
     }
 
     private ApiResponse showSetUp(RequestContext request) {
@@ -196,7 +240,7 @@ public final class AccountRoutes {
                 .orElseThrow(
                         () -> new Unusable(
                                 "It was used, has expired, or was replaced. If you have set up your account, log in. Otherwise ask an administrator for a new link."));
-        return AccountPages.setUp(PATH + "/setup", person.name(), secret, appUrl(request, person.name(), secret))
+        return pages().setUp(PATH + "/setup", person.name(), secret, appUrl(request, person.name(), secret))
                 .of(link, "");
     }
 
@@ -207,8 +251,9 @@ public final class AccountRoutes {
                 request,
                 page,
                 password -> logins.setUp(link, password, newApp(request), request.source())
+                        .thenCompose(login -> alone(login, request))
                         .thenApply(login -> AccountCookie.SESSION.set(
-                                AccountPages.done(
+                                pages().done(
                                                 "Your account is ready",
                                                 "From now on, log in with your name, your password and a code.")
                                         .answer(200),
@@ -216,7 +261,7 @@ public final class AccountRoutes {
     }
 
     private LoginPage passwordPage(String name) {
-        return AccountPages.password(PATH + "/password", name);
+        return pages().password(PATH + "/password", name);
     }
 
     private CompletionStage<ApiResponse> changePassword(RequestContext request) {
@@ -235,12 +280,10 @@ public final class AccountRoutes {
         return withNewSecret(request, purpose, secret -> appPage(request, name, secret));
     }
 
+    /** The label has the time, or an app would overwrite the entry whose code the form still needs. */
     private LoginPage appPage(RequestContext request, String name, String secret) {
-        return AccountPages.app(
-                PATH + "/totp",
-                name,
-                secret,
-                appUrl(request, FieldRules.shortened(name, People.MAX_NAME_LENGTH), secret));
+        String label = FieldRules.shortened(name, People.MAX_NAME_LENGTH) + " " + LABEL_TIME.format(request.now());
+        return pages().app(PATH + "/totp", name, secret, appUrl(request, label.strip(), secret));
     }
 
     private CompletionStage<ApiResponse> changeApp(RequestContext request) {
@@ -250,9 +293,9 @@ public final class AccountRoutes {
                 appPage(request, field(request, "username"), sentSecret(request)));
     }
 
-    private static ApiResponse changed(String title) {
+    private ApiResponse changed(String title) {
         return AccountCookie.SESSION.set(
-                AccountPages.done(title, "You are logged out everywhere. Log in again, also on your devices.")
+                pages().done(title, "You are logged out everywhere. Log in again, also on your devices.")
                         .answer(200),
                 "");
     }
@@ -260,7 +303,9 @@ public final class AccountRoutes {
     /** The pages call it at each logout, whatever their provider. */
     private CompletionStage<ApiResponse> logOut(RequestContext request) {
         LoginBrowser.checkOwnSite(request);
-        return tokens.logOut(AccountCookie.SESSION.of(request).orElse(""))
+        return session(request)
+                .<CompletionStage<?>>map(tokens::logOut)
+                .orElseGet(() -> CompletableFuture.completedStage(null))
                 .thenApply(_ -> AccountCookie.SESSION.set(ApiResponse.empty(), ""));
     }
 

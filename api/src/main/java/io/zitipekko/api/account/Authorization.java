@@ -12,11 +12,13 @@ import com.nimbusds.openid.connect.sdk.AuthenticationSuccessResponse;
 import com.nimbusds.openid.connect.sdk.Prompt;
 import io.zitipekko.actors.controller.login.account.AccountTokens;
 import io.zitipekko.actors.model.type.people.Accounts;
+import io.zitipekko.transport.identity.LoginNonce;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.text.Cause;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -32,14 +34,20 @@ record Authorization(AuthenticationRequest request, String query, String origin)
     private static final Pattern LOOPBACK =
             Pattern.compile("http://(localhost|127\\.0\\.0\\.1):\\d{1,5}/auth/callback");
 
+    /** The state of a login for a web app, as {@code sso.js} writes it. */
+    private static final Pattern APP = Pattern.compile("portal\\.([a-z0-9-]{1,63})\\..*");
+
     /** @throws IllegalArgumentException with the reason. The browser must then stay here */
     static Authorization parse(String query, String origin) {
         AuthenticationRequest request;
+        require(query.length() <= LONGEST, "it is longer than " + LONGEST + " characters");
         try {
-            require(query.length() <= LONGEST, "it is longer than " + LONGEST + " characters");
             request = AuthenticationRequest.parse(URLUtils.parseParameters(query));
         } catch (ParseException e) {
             throw new IllegalArgumentException("it is no OIDC request: " + PlainText.of(Cause.text(e)), e);
+        } catch (RuntimeException e) {
+            // Some of the library's parsers fail on their own, as that of ui_locales does.
+            throw new IllegalArgumentException("one of its parameters is malformed", e);
         }
         Authorization parsed = new Authorization(request, query, origin);
         require(
@@ -77,10 +85,29 @@ record Authorization(AuthenticationRequest request, String query, String origin)
         return Objects.requireNonNullElse(request.getLoginHint(), "");
     }
 
-    /** A command never gets a code for a cookie alone, because any program on the machine could listen at its port. */
+    /** What the login is for, as the end of a sentence. */
+    String goal() {
+        Matcher app = APP.matcher(request.getState().getValue());
+        if (isFor(LoginNonce.Purpose.ADMINISTER)) {
+            return "administer the network";
+        }
+        return !isOfPage() ? "connect this computer" : app.matches() ? "open " + app.group(1) : "open the portal";
+    }
+
+    private boolean isFor(LoginNonce.Purpose purpose) {
+        return LoginNonce.parse(request.getNonce().getValue())
+                .filter(nonce -> nonce.purpose().equals(purpose.toString()))
+                .isPresent();
+    }
+
+    /**
+     * A cookie alone opens only the portal, which asks again before it adds a credential. A command never gets a code for it, because any
+     * program on the machine could listen at its port.
+     */
     boolean isContentWith(AccountTokens.Login login, Instant now) {
         Prompt prompt = request.getPrompt();
         return isOfPage()
+                && isFor(LoginNonce.Purpose.PORTAL)
                 && (prompt == null || prompt.contains(Prompt.Type.NONE))
                 && (request.getMaxAge() < 0
                         || login.at().plusSeconds(request.getMaxAge()).isAfter(now));

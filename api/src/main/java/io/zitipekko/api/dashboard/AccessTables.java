@@ -58,7 +58,13 @@ record AccessTables(Snapshot network, Instant now) {
 
     /** @param shown names a device by its owner and host */
     public record GrantRow(
-            Owner.Ref who, String shown, String service, Instant expiresAt, String reason, String grantedBy) {}
+            String id,
+            Owner.Ref who,
+            String shown,
+            String service,
+            Instant expiresAt,
+            String reason,
+            String grantedBy) {}
 
     /**
      * @param allowed how many of the {@code devices} have the access
@@ -157,6 +163,7 @@ record AccessTables(Snapshot network, Instant now) {
 
     private GrantRow row(Grant grant) {
         return new GrantRow(
+                grant.id().value(),
                 grant.personId() == null
                         ? Owner.Ref.ofIdentity(Grants.holderName(network.view, grant))
                         : Owner.Ref.ofPerson(network.view, Grants.holderName(network.view, grant)),

@@ -1,5 +1,6 @@
 package io.zitipekko.api.dashboard;
 
+import com.nimbusds.oauth2.sdk.util.URLUtils;
 import io.zitipekko.actors.controller.diagnosis.Diagnosis;
 import io.zitipekko.actors.controller.diagnosis.RecentRefusals;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
@@ -19,7 +20,6 @@ import io.zitipekko.api.http.RequestContext;
 import io.zitipekko.api.http.answer.ApiErrors;
 import io.zitipekko.api.http.answer.ApiResponse;
 import io.zitipekko.api.http.caller.Access;
-import io.zitipekko.api.management.network.AccessPreview;
 import io.zitipekko.bodies.json.Bodies;
 import java.time.Duration;
 import java.time.Instant;
@@ -81,11 +81,10 @@ public final class DashboardRoutes {
             ClusterUse use,
             ClusterHistory history,
             Duration unmeasured) {
-        AccessPreview access = new AccessPreview(fabric, use, api.handlers());
         DashboardRoutes routes = new DashboardRoutes(api, fabric, diagnosis, unmeasured);
         SharedResult<Settings.LoginPage> login = SharedResult.of(
                 () -> new Settings(api.model().view(), api.clock().instant()).loginPage());
-        return PageFiles.under(PATH)
+        return PageFiles.under(PATH, DashboardRoutes::toPortal)
                 .get("data/login", Access.ANONYMOUS, _ -> login.get().thenApply(DashboardRoutes::fresh))
                 .get(
                         "data/backups",
@@ -98,17 +97,14 @@ public final class DashboardRoutes {
                         "approvals",
                         ApiHandler.direct(_ -> new ApiResponse(302, "", new byte[0], Map.of("Location", "/portal/"))))
                 .get(
-                        "data/preview",
+                        "data/lookup",
                         Access.ADMIN,
-                        request -> new Previews(api.model().view(), request)
-                                .of(access)
-                                .thenApply(DashboardRoutes::fresh))
+                        ApiHandler.direct(request -> fresh(Lookup.of(api.model().view(), request))))
                 .get(
-                        "data/provider-preview",
+                        "data/requests/{id}",
                         Access.ADMIN,
-                        request -> new Settings(api.model().view(), request.now())
-                                .preview(request, access)
-                                .thenApply(DashboardRoutes::fresh))
+                        ApiHandler.direct(
+                                request -> fresh(Lookup.request(api.model().view(), request))))
                 // A form reads this right after its change, so the snapshot would be too old.
                 .get(
                         "data/providers",
@@ -146,13 +142,29 @@ public final class DashboardRoutes {
                 .build();
     }
 
-    private static ApiResponse fresh(Object data) {
+    static ApiResponse fresh(Object data) {
         return ApiResponse.ok(Bodies.tree(data)).withHeader("Cache-Control", "no-store");
+    }
+
+    /** Providers know one redirect URI, the dashboard's. The state of a login that began in the portal says so. */
+    private static Optional<ApiResponse> toPortal(RequestContext request) {
+        return request.parameter("state")
+                .filter(state -> state.startsWith("portal."))
+                .map(_ -> new ApiResponse(
+                        302,
+                        "",
+                        new byte[0],
+                        Map.of(
+                                "Location", "/portal/?" + URLUtils.serializeParameters(request.query()),
+                                "Cache-Control", "no-store",
+                                "Referrer-Policy", "no-referrer")));
     }
 
     private CompletionStage<ApiResponse> data(RequestContext request) {
         contacts.note(request.requireCaller().identityId(), request.now());
-        return snapshot.get().thenApply(network -> fresh(data(request, network)));
+        return snapshot.get()
+                .thenApply(network -> fresh(data(request, network))
+                        .withHeader("Age", Long.toString(network.age().toSeconds())));
     }
 
     private Object data(RequestContext request, Snapshot network) {

@@ -9,8 +9,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /**
  * A page's files, from the project's folder {@code web}. Everybody may read them, because they say nothing about the network.
@@ -46,9 +48,15 @@ public final class PageFiles {
 
     /** @param page the first segment of the page's paths, and its folder in {@code web} */
     public static ApiRoutes.Builder under(String page) {
+        return under(page, _ -> Optional.empty());
+    }
+
+    /** @param instead may answer a request for the page itself */
+    static ApiRoutes.Builder under(String page, Function<RequestContext, Optional<ApiResponse>> instead) {
         PageFiles own = new PageFiles(page);
         PageFiles shared = new PageFiles("shared");
-        ApiHandler index = ApiHandler.direct(request -> own.answer(request, INDEX));
+        ApiHandler index =
+                ApiHandler.direct(request -> instead.apply(request).orElseGet(() -> own.answer(request, INDEX)));
         return ApiRoutes.under("/" + page)
                 .open("GET", "", index)
                 .open("GET", INDEX, index)

@@ -4,424 +4,249 @@ import io.zitipekko.actors.controller.history.use.NetworkUse;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.ModelView;
-import io.zitipekko.actors.model.entity.AccessRequest;
+import io.zitipekko.actors.model.entity.Account;
+import io.zitipekko.actors.model.entity.Device;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
-import io.zitipekko.actors.model.entity.Service;
-import io.zitipekko.actors.model.id.AccessRequestId;
 import io.zitipekko.actors.model.id.EntityId;
-import io.zitipekko.actors.model.id.GrantId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PersonId;
-import io.zitipekko.actors.model.policy.UnprovenDevices;
-import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Identities;
-import io.zitipekko.actors.model.type.Services;
-import io.zitipekko.actors.model.type.access.AccessRequests;
-import io.zitipekko.actors.model.type.access.Decider;
 import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.people.Devices;
-import io.zitipekko.actors.model.type.people.GroupNames;
 import io.zitipekko.actors.model.type.people.People;
-import io.zitipekko.actors.model.type.people.PersonNames;
-import io.zitipekko.actors.model.type.people.PreparedPeople;
-import io.zitipekko.actors.model.type.people.ReservedAttributes;
+import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.people.Subject;
-import io.zitipekko.actors.model.type.people.Suggestions;
-import io.zitipekko.actors.model.type.ssh.SshHosts;
 import io.zitipekko.actors.model.writer.Draft;
 import io.zitipekko.api.http.RequestContext;
-import io.zitipekko.api.http.answer.ApiErrors;
-import io.zitipekko.api.management.identity.PersonResource;
 import io.zitipekko.api.management.network.AccessPreview;
-import io.zitipekko.transport.refusal.PlainText;
-import io.zitipekko.transport.ssh.SshNames;
-import io.zitipekko.transport.text.SimilarNames;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * What a form's change would do. It also finds the ids that the change's own route needs. It reads the present state and not
- * the snapshot, and changes nothing. One instance for each request.
- *
- * <p>The page asks again before it makes the change, and refuses if it would show something else then.
+ * What the changes of a dry run would do. It reads them from the changes and the two states, so it needs no case for a form. One instance
+ * for each request.
  */
 final class Previews {
-    private static final String IMAGINED = "preview";
     private static final String ENDS_OWN_LOGIN =
             "This ends your own login, and only another administrator can undo it.";
 
     private final ModelView view;
+    private final List<Change> changes;
+    private final ModelView next;
     private final RequestContext request;
-    private final Draft draft;
-    private final List<Preview.Warning> warnings = new ArrayList<>();
-    private final PreviewBuilder out = PreviewBuilder.builder().warnings(warnings);
+    private final SideEffects effects;
+    private final Set<String> notes = new LinkedHashSet<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
 
-    /** @param person null for an identity by itself */
-    private record Holder(@Nullable Person person, @Nullable Identity identity) {
-        EntityId id() {
-            return person != null
-                    ? person.id()
-                    : Objects.requireNonNull(identity).id();
-        }
+    /** The people, and the identities by themselves, whom the changes concern. */
+    private final Set<EntityId> holders = new LinkedHashSet<>();
 
-        Optional<Subject> in(Entities state) {
-            return person != null
-                    ? state.get(People.TYPE, id()).map(found -> Subject.of(state, found))
-                    : state.get(Identities.TYPE, id()).map(found -> Subject.of(state, found));
-        }
+    /** @throws ModelException if the writer would refuse the changes */
+    Previews(ModelView view, List<Change> changes, RequestContext request) {
+        this.view = view;
+        this.changes = withFixedNames(changes, after(view, changes));
+        this.next = after(view, this.changes);
+        this.request = request;
+        this.effects = new SideEffects(view, next, request.now());
     }
 
-    Previews(ModelView view, RequestContext request) {
-        this.view = view;
-        this.request = request;
-        this.draft = new Draft(view);
+    /** A new device's name has a random part, which would make each preview differ from the one before. */
+    private static List<Change> withFixedNames(List<Change> changes, ModelView next) {
+        return changes.stream()
+                .map(change -> change instanceof Change.Put<?> put
+                                && put.expected() == null
+                                && put.entity() instanceof Identity added
+                        ? Devices.owner(next, added.id())
+                                .<Change>map(owner -> new Change.Put<>(
+                                        Identities.TYPE, added.withName(owner.name() + "-new-device-00000000"), null))
+                                .orElse(change)
+                        : change)
+                .toList();
+    }
+
+    private static ModelView after(ModelView before, List<Change> changes) {
+        Draft draft = new Draft(before);
+        changes.forEach(draft::add);
+        return draft.view();
     }
 
     CompletionStage<Preview> of(AccessPreview access) {
-        String action = text("action");
-        if (action.equals("groups") || action.equals("roles")) {
-            Holder holder = holder();
-            return lasting(access, holder, action.equals("groups") ? groups(holder) : roles(holder));
+        ChangeNotes told = new ChangeNotes(view, next, notes::add, warnings::add);
+        for (Change change : changes) {
+            Entity changed = entity(next, change).or(() -> entity(view, change)).orElse(null);
+            if (changed != null) {
+                holder(changed).ifPresent(holders::add);
+                told.of(changed);
+            }
         }
-        Holder holder = switch (action) {
-            case "grant" -> grant(holder(), service());
-            case "extend" -> grants(false);
-            case "end" -> grants(true);
-            case "approve" -> decide(true);
-            case "deny" -> decide(false);
-            case "revoke" -> revoke(true);
-            case "restore" -> revoke(false);
-            case "invite" -> invite();
-            case "rename" -> rename();
-            case "retire" -> retire();
-            default -> throw ApiErrors.couldNotValidate("action", "is no change of the dashboard", action);
+        holders.forEach(this::warnOfSideEffects);
+        changes.stream()
+                .filter(change -> change.type() == SsoProviders.TYPE)
+                .forEach(change -> ofProvider(change.id()));
+
+        CompletionStage<AccessPreview.Effects> present = access.ofAll(view, next, subjects(), request.now());
+        if (changes.stream().noneMatch(this::changesRules)) {
+            return present.thenApply(found -> preview(found, Optional.empty(), grants().filter(this::ends)));
+        }
+        // Like a plan, it lists grants apart, because one would hide that its service is gained or lost for good.
+        ModelView ungranted = after(
+                view,
+                grants().<Change>map(grant -> new Change.Delete(Grants.TYPE, grant.id()))
+                        .toList());
+        return present.thenCombine(
+                access.ofAll(ungranted, after(ungranted, changes), subjects(), request.now()),
+                (now, permanent) -> preview(
+                        new AccessPreview.Effects(permanent.access(), now.connections()),
+                        Optional.of(AccessPreview.Lifted.between(view, next)),
+                        grants()));
+    }
+
+    private static Optional<Entity> entity(ModelView state, Change change) {
+        return state.get(change.type(), change.id()).map(Entity.class::cast);
+    }
+
+    private Optional<EntityId> holder(Entity changed) {
+        return switch (changed) {
+            case Person _, Account _, Identity _ -> Optional.of(changed.id());
+            case Device device -> Optional.of(device.personId());
+            case Grant grant -> Optional.of(grant.holder());
+            default -> Optional.empty();
         };
-        ModelView next = draft.view();
-        warnOfSideEffects(holder, next);
-        listGrants(allGrants(holder).filter(grant -> ends(grant, next)), next);
-        return access.of(view, next, holder::in, request.now())
-                .thenApply(effects -> out.effects(effects).build());
     }
 
-    /** Like a plan, it lists grants apart, because one would hide that its service is gained or lost for good. */
-    private CompletionStage<Preview> lasting(AccessPreview access, Holder holder, Change change) {
-        draft.add(change);
-        ModelView next = draft.view();
-        warnOfSideEffects(holder, next);
-        out.lifted(Optional.of(AccessPreview.Lifted.between(view, next)));
-        Draft ungranted = new Draft(view);
-        listGrants(allGrants(holder), next);
-        allGrants(holder).forEach(grant -> ungranted.add(new Change.Delete(Grants.TYPE, grant.id())));
-        ModelView before = ungranted.view();
-        Draft after = new Draft(before);
-        after.add(change);
-        return access.of(view, next, holder::in, request.now())
-                .thenCombine(
-                        access.of(before, after.view(), holder::in, request.now()),
-                        (present, permanent) -> out.effects(
-                                        new AccessPreview.Effects(permanent.access(), present.connections()))
-                                .build());
+    /** Whether it gives somebody who exists other groups or roles. */
+    private boolean changesRules(Change change) {
+        return change instanceof Change.Put<?> put
+                && switch (entity(view, change).orElse(null)) {
+                    case Person was -> !was.localGroups().equals(((Person) put.entity()).localGroups());
+                    case Identity was -> !was.roleAttributes().equals(((Identity) put.entity()).roleAttributes());
+                    case null, default -> false;
+                };
     }
 
-    private Stream<Grant> allGrants(Holder holder) {
-        return view
-                .findAll(
-                        Grants.TYPE,
-                        holder.person() == null ? Grants.BY_IDENTITY : Grants.BY_PERSON,
-                        holder.id().value())
-                .stream();
+    /** A device stands for its person. */
+    private static Optional<Subject> subject(Entities state, EntityId holder) {
+        return holder instanceof PersonId
+                ? state.get(People.TYPE, holder).map(person -> Subject.of(state, person))
+                : state.get(Identities.TYPE, holder).map(identity -> Subject.of(state, identity));
     }
 
-    /** A requested grant ends for good when its holder may no longer ask. */
-    private static boolean ends(Grant grant, ModelView next) {
+    private List<Function<Entities, Optional<Subject>>> subjects() {
+        return holders.stream()
+                .map(this::owner)
+                .distinct()
+                .<Function<Entities, Optional<Subject>>>map(holder -> state -> subject(state, holder))
+                .toList();
+    }
+
+    private EntityId owner(EntityId holder) {
+        return holder instanceof IdentityId id
+                ? Devices.owner(view, id)
+                        .or(() -> Devices.owner(next, id))
+                        .<EntityId>map(Person::id)
+                        .orElse(id)
+                : holder;
+    }
+
+    private Stream<Grant> grants() {
+        return holders.stream()
+                .flatMap(holder -> view
+                        .findAll(
+                                Grants.TYPE, holder instanceof PersonId ? Grants.BY_PERSON : Grants.BY_IDENTITY, holder)
+                        .stream());
+    }
+
+    private boolean ends(Grant grant) {
         return next.get(Grants.TYPE, grant.id()).isEmpty();
     }
 
-    private void listGrants(Stream<Grant> grants, ModelView next) {
-        out.grants(new Preview.Grants(grants.map(grant -> new Preview.Grant(
-                        Grants.holderName(view, grant), Grants.serviceName(view, grant), ends(grant, next)))
-                .toList()));
+    private Preview preview(AccessPreview.Effects access, Optional<AccessPreview.Lifted> lifted, Stream<Grant> grants) {
+        return new Preview(
+                access,
+                lifted,
+                new Preview.Grants(grants.map(grant -> new Preview.Grant(
+                                Grants.holderName(view, grant), Grants.serviceName(view, grant), ends(grant)))
+                        .toList()),
+                List.copyOf(notes),
+                warnings.stream().map(Preview.Warning::new).toList());
     }
 
-    private String text(String name) {
-        return request.parameter(name).orElseThrow(() -> ApiErrors.required(name));
-    }
-
-    private static RuntimeException refusal(String field, String reason) {
-        return ApiErrors.couldNotValidate(field, PlainText.of(reason), null);
-    }
-
-    /** As {@code grant} and {@code revoke} read it. */
-    private Holder holder() {
-        String who = text("who");
-        Person person = who.startsWith("name:")
-                ? null
-                : People.byIdOrName(view, who.replaceFirst("^person:", "")).orElse(null);
-        Identity identity = who.startsWith("person:")
-                ? null
-                : view.find(Identities.TYPE, Identities.BY_NAME, who.replaceFirst("^name:", ""))
-                        .orElse(null);
-        if (person != null && identity != null) {
-            throw refusal("who", "'" + who + "' is a person and an identity: write person:" + who + " or name:" + who);
-        }
-        if (person != null) {
-            out.who(Optional.of(ReservedAttributes.PERSON + PersonNames.unique(view, person)))
-                    .personId(Optional.of(person.id().value()));
-        } else if (identity != null) {
-            out.who(Optional.of("name:" + identity.name()))
-                    .identityId(Optional.of(identity.id().value()));
-        } else {
-            List<String> similar = Suggestions.of(view, who).stream()
-                    .filter(name -> !name.startsWith(ReservedAttributes.GROUP))
-                    .toList();
-            throw refusal(
-                    "who",
-                    GroupNames.hasMembers(view, who.replaceFirst("^group:", ""))
-                            ? "'" + who + "' is a group: choose one person or machine"
-                            : "'" + who + "' is no person or machine" + SimilarNames.question(similar));
-        }
-        return new Holder(person, identity);
-    }
-
-    private Service service() {
-        Service service = view.find(Services.TYPE, Services.BY_NAME, text("service"))
-                .orElseThrow(() -> refusal(
-                        "service",
-                        "no service has the name '" + text("service") + "'"
-                                + SimilarNames.question(SimilarNames.of(
-                                        text("service"),
-                                        view.all(Services.TYPE).stream()
-                                                .map(Service::name)
-                                                .toList()))));
-        out.serviceId(Optional.of(service.id().value()));
-        return service;
-    }
-
-    /** The one that ends last comes first. */
-    private List<Grant> grantsOf(Holder holder, Service service) {
-        List<Grant> grants = view
-                .findAll(Grants.TYPE, Grants.BY_SERVICE, service.id().value())
-                .stream()
-                .filter(grant ->
-                        grant.holder().equals(holder.id()) && grant.expiresAt().isAfter(request.now()))
-                .sorted(Comparator.comparing(Grant::expiresAt).reversed())
-                .toList();
-        out.held(Optional.of(grants.stream()
-                .map(grant -> new Preview.Held(grant.id().value(), grant.expiresAt()))
-                .toList()));
-        return grants;
-    }
-
-    private Holder grant(Holder holder, Service service) {
-        grantsOf(holder, service);
-        Grants.create(new Grant(
-                        new GrantId(IMAGINED),
-                        Entity.Meta.created(request.now(), Map.of()),
-                        holder.person() == null ? null : holder.person().id(),
-                        holder.identity() == null ? null : holder.identity().id(),
-                        service.id(),
-                        request.now().plus(Duration.ofHours(1)),
-                        IMAGINED,
-                        request.requireCaller().identityId().value(),
-                        request.requireCaller().name(),
-                        null))
-                .forEach(draft::add);
-        warn(holder.id(), service);
-        return holder;
-    }
-
-    private void warn(EntityId holder, Service service) {
-        new UnprovenDevices(view).warning(holder, service).ifPresent(this::caution);
-    }
-
-    private void caution(String warning) {
-        out.warning(Optional.of(warning));
-    }
-
-    private Holder grants(boolean end) {
-        Holder holder = holder();
-        List<Grant> grants = grantsOf(holder, service());
-        if (grants.isEmpty()) {
-            throw refusal("who", "there is no such grant any more: it has expired, or somebody has ended it");
-        }
-        if (end) {
-            grants.forEach(grant -> draft.add(new Change.Delete(Grants.TYPE, grant.id())));
-        } else {
-            warn(holder.id(), service());
-        }
-        return holder;
-    }
-
-    private Holder decide(boolean approved) {
-        AccessRequest asked = Optional.of(text("request"))
-                .filter(EntityId::isPossible)
-                .flatMap(id -> view.get(AccessRequests.TYPE, new AccessRequestId(id)))
-                .orElseThrow(() -> refusal("request", "no request has the id '" + text("request") + "'"));
-        Decider caller = Decider.of(
-                view,
-                view.get(Identities.TYPE, request.requireCaller().identityId()).orElseThrow(ApiErrors::unauthorized));
-        (approved
-                        ? AccessRequests.approve(view, asked.id(), caller, "", request.now())
-                        : AccessRequests.deny(view, asked.id(), caller, "", request.now()))
-                .forEach(draft::add);
-        if (approved) {
-            view.get(Services.TYPE, asked.serviceId()).ifPresent(service -> warn(asked.holder(), service));
-        }
-        out.request(Optional.of(RequestRow.of(view, asked, request.now())));
-        return new Holder(
-                view.get(People.TYPE, asked.holder())
-                        .filter(_ -> asked.forPerson())
-                        .orElse(null),
-                view.get(Identities.TYPE, asked.holder()).orElse(null));
-    }
-
-    private Holder revoke(boolean revoked) {
-        Holder holder = holder();
-        Person person = holder.person();
-        Identity identity = holder.identity();
-        if (revoked && isCaller(holder.id())) {
-            caution(ENDS_OWN_LOGIN);
-        }
-        if (person != null) {
-            draft.add(new Change.Put<>(People.TYPE, person.withRevokedAt(revoked ? request.now() : null), person));
-        } else if (identity != null && revoked) {
-            if (identity.defaultAdmin()) {
-                throw refusal("who", "the default administrator cannot be revoked");
+    private void warnOfSideEffects(EntityId holder) {
+        Optional<Subject> was = subject(view, owner(holder));
+        Optional<Subject> is = subject(next, owner(holder));
+        is.ifPresent(changed -> warnings.addAll(effects.of(was, changed)));
+        if (is.isEmpty()) {
+            List<String> orphans =
+                    was.stream().flatMap(effects::leftWithoutHost).sorted().toList();
+            if (!orphans.isEmpty()) {
+                warnings.add("No other machine may host " + listed(orphans) + ". Move or remove those services.");
             }
-            if (identity.type().equals(Identities.TYPE_ROUTER)) {
-                caution("This disables only the router's tunneler. The router goes on carrying traffic.");
-            }
-            Devices.disable(identity, request.now(), null, view).forEach(draft::add);
-        } else if (identity != null) {
-            draft.add(new Change.Put<>(Identities.TYPE, identity.withDisabled(null, null), identity));
         }
-        return holder;
-    }
-
-    private Change groups(Holder holder) {
-        Person before = holder.person();
-        if (before == null) {
-            throw refusal("who", "'" + text("who") + "' is no person, so it has no groups");
-        }
-        out.before(Optional.of(List.copyOf(before.localGroups())));
-        Person after = PersonResource.inGroups(before, request.parameters("group"), view);
-        return new Change.Put<>(People.TYPE, after, before);
-    }
-
-    private void warnOfSideEffects(Holder holder, ModelView next) {
-        SideEffects effects = new SideEffects(view, next, request.now());
-        holder.in(next).ifPresent(changed -> {
-            effects.of(holder.in(view), changed).forEach(this::addWarning);
-            if (isCaller(holder.id())
-                    && holder.in(view)
-                            .filter(was -> effects.administers(view, was))
-                            .isPresent()
-                    && !effects.administers(next, changed)) {
-                addWarning(ENDS_OWN_LOGIN);
-            }
-        });
-    }
-
-    private void addWarning(String message) {
-        warnings.add(new Preview.Warning(message));
-    }
-
-    private boolean isCaller(EntityId holder) {
         IdentityId caller = request.requireCaller().identityId();
-        return holder.equals(caller) || holder.value().equals(NetworkUse.user(view, caller));
+        boolean isOwn = holder.equals(caller) || holder.value().equals(NetworkUse.user(view, caller));
+        if (isOwn
+                && (next.get(Identities.TYPE, caller)
+                                .filter(own -> own.admin() && !own.disabled(request.now()))
+                                .isEmpty()
+                        || is.filter(changed -> effects.administers(next, changed))
+                                .isEmpty())) {
+            warnings.add(ENDS_OWN_LOGIN);
+        }
     }
 
-    private Change roles(Holder holder) {
-        Identity before = holder.identity();
-        if (before == null) {
-            throw refusal("who", "'" + text("who") + "' is a person, who has groups and no roles");
-        }
-        out.before(Optional.of(List.copyOf(before.roleAttributes())));
-        AccessPreview.fileWarning(before, "'" + before.name() + "'").ifPresent(this::addWarning);
-        return new Change.Put<>(
-                Identities.TYPE, before.withRoleAttributes(new TreeSet<>(request.parameters("role"))), before);
-    }
-
-    private Identity machine() {
-        Identity machine = holder().identity();
-        if (machine == null
-                || machine.defaultAdmin()
-                || machine.type().equals(Identities.TYPE_ROUTER)
-                || Devices.owner(view, machine.id()).isPresent()) {
-            throw refusal("who", "'" + text("who") + "' is no machine");
-        }
-        AccessPreview.fileWarning(machine, "'" + machine.name() + "'").ifPresent(this::addWarning);
-        return machine;
-    }
-
-    private Holder rename() {
-        Identity before = machine();
-        Identity after = before.withName(text("name"));
-        if (view.find(Identities.TYPE, Identities.BY_NAME, after.name()).isPresent()) {
-            throw refusal("name", "an identity has the name '" + after.name() + "' already");
-        }
-        draft.add(new Change.Put<>(Identities.TYPE, after, before));
-        if (view.get(SshHosts.TYPE, before.id()).isPresent()) {
-            addWarning("People then log in at " + SshNames.ofMachine(after.name()) + ", and no longer at "
-                    + SshNames.ofMachine(before.name()) + ".");
-        }
-        return new Holder(null, before);
-    }
-
-    private Holder retire() {
-        Identity machine = machine();
-        if (isCaller(machine.id())) {
-            caution(ENDS_OWN_LOGIN);
-        }
-        draft.add(new Change.Delete(Identities.TYPE, machine.id()));
-        List<String> orphans = new SideEffects(view, draft.view(), request.now())
-                .leftWithoutHost(Subject.of(view, machine))
-                .sorted()
+    /** A provider may have thousands of people, so this names the administrators together. */
+    private void ofProvider(EntityId provider) {
+        view.findAll(People.TYPE, People.BY_PROVIDER, provider).forEach(person -> holders.add(person.id()));
+        List<Settings.Administrator> before = new Settings(view, request.now()).administrators();
+        List<Settings.Administrator> after = new Settings(next, request.now()).administrators();
+        List<String> promoted = namesOnlyIn(after, before);
+        List<String> demoted = namesOnlyIn(before, after);
+        List<String> remaining = after.stream()
+                .filter(each -> !each.readOnly() && Set.of("sso", "password").contains(each.login()))
+                .map(Settings.Administrator::name)
                 .toList();
-        if (!orphans.isEmpty()) {
-            Names names = Names.of(orphans.stream(), Names.MANY);
-            addWarning("No other machine may host " + String.join(", ", names.first())
-                    + (names.total() > names.first().size() ? " and more" : "") + ". Move or remove those services.");
+        if (!promoted.isEmpty()) {
+            notes.add("New administrators: " + listed(promoted));
         }
-        return new Holder(null, machine);
+        if (!demoted.isEmpty()) {
+            notes.add("No longer administrators: " + listed(demoted));
+            if (remaining.isEmpty()) {
+                warnings.add("No administrator is left who is known to be able to log in to the dashboard."
+                        + " You will need the command line at the server.");
+            } else {
+                notes.add("Administrators afterwards: " + listed(remaining));
+            }
+        }
+        next.findAll(People.TYPE, People.BY_PROVIDER, provider).stream()
+                .flatMap(person -> effects.localRights(person).stream())
+                .limit(Names.MANY)
+                .forEach(warnings::add);
+        String caller = NetworkUse.user(view, request.requireCaller().identityId());
+        if (after.stream().noneMatch(each -> each.id().equals(caller))) {
+            warnings.add("This ends your own login as an administrator, at the latest when it expires.");
+        }
     }
 
-    private Holder invite() {
-        String name = text("name");
-        Person before = PersonResource.invited(view, name).orElse(null);
-        Person person = before != null
-                ? before
-                : PreparedPeople.create(view, new PersonId(IMAGINED), name, "", false, request.now());
-        List<String> groups = request.parameters("group");
-        if (!groups.isEmpty()) {
-            person = PersonResource.inGroups(person, groups, view);
-        }
-        draft.add(new Change.Put<>(People.TYPE, person, before));
-        Devices.create(person, new IdentityId(IMAGINED), "new-device", AuthPolicies.DEFAULT, null, request.now())
-                .forEach(draft::add);
-        if (before != null) {
-            String given =
-                    before.localGroups().isEmpty() ? "none" : String.join(", ", new TreeSet<>(before.localGroups()));
-            caution("'" + before.name() + "' exists, and gets a further device."
-                    + (groups.isEmpty()
-                            ? ""
-                            : " These groups replace those that an administrator has given them before: " + given
-                                    + "."));
-        } else {
-            PreparedPeople.notice(view, person).ifPresent(notice -> caution("Note that " + notice + "."));
-        }
-        return new Holder(person, null);
+    private static List<String> namesOnlyIn(List<Settings.Administrator> these, List<Settings.Administrator> others) {
+        Set<String> ids = others.stream().map(Settings.Administrator::id).collect(Collectors.toSet());
+        return these.stream()
+                .filter(each -> !ids.contains(each.id()))
+                .map(Settings.Administrator::name)
+                .toList();
+    }
+
+    private static String listed(List<String> all) {
+        Names names = Names.of(all.stream(), Names.MANY);
+        int more = names.total() - names.first().size();
+        return String.join(", ", names.first()) + (more > 0 ? " and " + more + " more" : "");
     }
 }

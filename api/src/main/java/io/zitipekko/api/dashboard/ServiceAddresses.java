@@ -32,9 +32,7 @@ public record ServiceAddresses(List<String> dialed, List<String> targets) {
                             .toList(),
                     List.of(ssh.target()));
         }
-        List<Config> configs = service.configs().stream()
-                .flatMap(id -> entities.get(Configs.TYPE, id).stream())
-                .toList();
+        List<Config> configs = configs(entities, service);
         return new ServiceAddresses(
                 first(entities, configs, "intercept.v1", "ziti-tunneler-client.v1")
                         .map(config -> dialed(config).toList())
@@ -45,6 +43,21 @@ public record ServiceAddresses(List<String> dialed, List<String> targets) {
                                 : Stream.of(config))
                         .flatMap(ServiceAddresses::targets)
                         .toList());
+    }
+
+    /** The names, wildcards and ranges that tunnelers intercept for the service. */
+    public static List<String> hosts(Entities entities, Service service) {
+        return first(entities, configs(entities, service), "intercept.v1", "ziti-tunneler-client.v1")
+                .map(config -> config.has("hostname")
+                        ? List.of(config.path("hostname").asText())
+                        : texts(config.path("addresses")))
+                .orElse(List.of());
+    }
+
+    private static List<Config> configs(Entities entities, Service service) {
+        return service.configs().stream()
+                .flatMap(id -> entities.get(Configs.TYPE, id).stream())
+                .toList();
     }
 
     /** With a web app's URL first. */

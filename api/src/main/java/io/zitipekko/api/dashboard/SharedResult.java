@@ -1,6 +1,8 @@
 package io.zitipekko.api.dashboard;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -13,10 +15,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Computes a result on demand, and gives it to all callers for a while. The longer that took, the longer the result is kept. So
- * any number of callers cost at most 5% of one core, and no caller costs nothing, not even memory. Thread-safe.
+ * any number of callers cost 5% of one core, and no caller costs nothing, not even memory. A busy machine makes any work slow, so the time
+ * has a limit, beyond which they cost up to half a core. Thread-safe.
  */
 public final class SharedResult<T> {
     private static final Duration SHORTEST = Duration.ofSeconds(2);
+    private static final Duration MAX_REST = Duration.ofSeconds(10);
     private static final int REST_PER_WORK = 19;
 
     private final Supplier<T> compute;
@@ -47,8 +51,9 @@ public final class SharedResult<T> {
         }
         long began = nanos.getAsLong();
         return mine.completeAsync(compute, Runnable::run).whenComplete((_, _) -> {
-            Duration rest = Duration.ofNanos(nanos.getAsLong() - began).multipliedBy(REST_PER_WORK);
-            after.apply(rest.compareTo(SHORTEST) > 0 ? rest : SHORTEST).execute(() -> current.set(null));
+            Duration work = Duration.ofNanos(nanos.getAsLong() - began);
+            Duration rest = Collections.min(List.of(work.multipliedBy(REST_PER_WORK), MAX_REST));
+            after.apply(Collections.max(List.of(SHORTEST, rest, work))).execute(() -> current.set(null));
         });
     }
 }

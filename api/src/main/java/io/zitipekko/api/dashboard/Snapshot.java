@@ -193,6 +193,13 @@ final class Snapshot {
      * @param health with all problems
      * @param unmeasured the latency that a link has until it is measured
      */
+    private final long begun = System.nanoTime();
+
+    /** Since its state was read. */
+    Duration age() {
+        return Duration.ofNanos(System.nanoTime() - begun);
+    }
+
     Snapshot(
             ModelView view,
             FabricDirectory fabric,

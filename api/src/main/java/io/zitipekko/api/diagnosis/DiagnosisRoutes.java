@@ -22,6 +22,7 @@ import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.actors.model.type.people.Selection;
 import io.zitipekko.actors.model.type.people.Suggestions;
 import io.zitipekko.api.client.ClientContext;
+import io.zitipekko.api.dashboard.ServiceAddresses;
 import io.zitipekko.api.entity.Words;
 import io.zitipekko.api.http.ApiHandler;
 import io.zitipekko.api.http.ApiRoutes;
@@ -134,14 +135,17 @@ public final class DiagnosisRoutes {
         return answer(request, session.identity(), Optional.of(session));
     }
 
-    /** The services that the caller may ask for. It learns no more of them than {@code explain} tells. */
+    /** The services that the caller may ask for. A tunneler keeps their addresses from its other networks. */
     private ApiResponse requestable(RequestContext request) {
         ModelView view = context.api().model().view();
         Identity caller = context.session(request).identity();
         return ApiResponse.ok(view.all(Services.TYPE).stream()
                 .flatMap(service -> RequestRights.longest(view, caller, service).stream()
                         .map(longest -> new RequestableService(
-                                service.id().value(), service.name(), DayDuration.text(longest))))
+                                service.id().value(),
+                                service.name(),
+                                ServiceAddresses.hosts(view, service),
+                                DayDuration.text(longest))))
                 .toList());
     }
 

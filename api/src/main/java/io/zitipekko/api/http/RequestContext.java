@@ -2,6 +2,7 @@ package io.zitipekko.api.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.model.DryRun;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.api.http.answer.ApiError;
 import io.zitipekko.api.http.answer.ApiErrors;
@@ -31,6 +32,7 @@ import java.util.function.Function;
  * @param caller the caller that passed the route's access check; empty on anonymous routes without a valid token
  * @param body at most 1 MiB; empty if the request has none
  * @param now time of the request
+ * @param dryRun whether it is only tried, and ends with {@link DryRun}
  */
 public record RequestContext(
         String id,
@@ -42,7 +44,8 @@ public record RequestContext(
         TlsPeer peer,
         Optional<Caller> caller,
         byte[] body,
-        Instant now) {
+        Instant now,
+        boolean dryRun) {
     private static final String BEARER = "Bearer ";
     private static final int MAX_BEARERS = 3;
 
@@ -84,7 +87,7 @@ public record RequestContext(
     public RequestContext withoutParameter(String name) {
         Map<String, List<String>> fewer = new LinkedHashMap<>(query);
         fewer.remove(name);
-        return new RequestContext(id, method, path, pathVariables, fewer, headers, peer, caller, body, now);
+        return new RequestContext(id, method, path, pathVariables, fewer, headers, peer, caller, body, now, dryRun);
     }
 
     /** First value of a header. */
@@ -132,7 +135,12 @@ public record RequestContext(
 
     /** This request, as the audit records it. Leaves out the query, because it may contain tokens. */
     public Proposal.Source source() {
-        return new Proposal.Source("rest", "edge", peer.localAddress(), peer.remoteAddress(), method + " " + path);
+        return new Proposal.Source(
+                dryRun ? DryRun.SOURCE : "rest",
+                "edge",
+                peer.localAddress(),
+                peer.remoteAddress(),
+                method + " " + path);
     }
 
     /** The parameters of a body of the type {@code application/x-www-form-urlencoded}, with all values of a name in order. */

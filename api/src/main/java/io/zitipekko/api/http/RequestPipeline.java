@@ -200,7 +200,8 @@ public final class RequestPipeline {
                 peer,
                 caller,
                 body,
-                context.clock().instant());
+                context.clock().instant(),
+                false);
         CompletionStage<ApiResponse> handled;
         try {
             handled = headers.containsKey(StaleHeaders.INDEX) && caller.isPresent()

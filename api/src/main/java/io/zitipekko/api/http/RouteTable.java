@@ -2,6 +2,7 @@ package io.zitipekko.api.http;
 
 import io.zitipekko.api.http.answer.ApiError;
 import io.zitipekko.api.http.answer.ApiErrors;
+import io.zitipekko.api.http.answer.ApiResponse;
 import io.zitipekko.api.http.answer.ErrorForm;
 import java.util.Collection;
 import java.util.HashMap;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,6 +114,34 @@ public final class RouteTable {
             }
         }
         return Optional.of(new Match(route, variables));
+    }
+
+    /**
+     * Calls a route as a dry run, for the caller of another request.
+     *
+     * @param target the path, perhaps with a query
+     */
+    public CompletionStage<ApiResponse> tried(RequestContext outer, String method, String target, byte[] body) {
+        String[] parts = target.split("\\?", 2);
+        List<String> segments = ApiPaths.segments(parts[0], claimed);
+        Match match = find(method, segments).orElseThrow(ApiErrors::notFound);
+        if (!match.route().access().admits(outer.caller())) {
+            throw ApiErrors.unauthorized();
+        }
+        return match.route()
+                .handler()
+                .handle(new RequestContext(
+                        outer.id(),
+                        method,
+                        "/" + String.join("/", segments),
+                        match.variables(),
+                        ApiPaths.query(parts.length > 1 ? parts[1] : ""),
+                        outer.headers(),
+                        outer.peer(),
+                        outer.caller(),
+                        body,
+                        outer.now(),
+                        true));
     }
 
     private static @Nullable Node descend(Node node, List<String> segments, int depth) {

@@ -1,6 +1,7 @@
 package io.zitipekko.api.portal;
 
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
+import io.zitipekko.actors.controller.login.external.PortalSessions;
 import io.zitipekko.actors.controller.login.external.SsoRefusal;
 import io.zitipekko.actors.controller.session.browser.BrowserCookie;
 import io.zitipekko.actors.controller.session.browser.BrowserSession;
@@ -10,14 +11,12 @@ import io.zitipekko.actors.model.entity.AccessRequest;
 import io.zitipekko.actors.model.entity.Device;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.id.IdentityId;
-import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.policy.WebAccess;
 import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.access.AccessRequests;
 import io.zitipekko.actors.model.type.access.RequestRights;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
-import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.ProviderPolicies;
 import io.zitipekko.actors.model.type.web.WebApp;
 import io.zitipekko.actors.model.type.web.WebApps;
@@ -38,7 +37,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
-import org.apache.pekko.Done;
+import java.util.stream.Stream;
 
 /**
  * A browser's way into web apps. Only the routes here read the portal's cookie. All it can do is to get a ticket for an
@@ -164,31 +163,23 @@ final class OwnApps {
                 .thenApply(cookie -> BrowserCookie.PORTAL.set(cookie, BrowserSession.LIFETIME, false));
     }
 
-    /** At a login to the portal. The apps would otherwise go on serving the person who was here before. */
-    CompletionStage<?> endSessionOfOther(RequestContext request, PersonId person) {
-        ModelView view = context.api().model().view();
-        return session(request)
-                .filter(old -> Devices.owner(view, old.device())
-                        .filter(owner -> owner.id().equals(person))
-                        .isEmpty())
-                .<CompletionStage<?>>map(old -> browsers.end(old, request.source()))
-                .orElseGet(() -> CompletableFuture.completedStage(Done.done()));
-    }
-
-    /** Returns the {@code Set-Cookie}. The portal's bearer token only says whose logout it is. */
+    /** Ends the browser's sessions in web apps and in the portal. Returns the {@code Set-Cookie}. */
     CompletionStage<String> logOut(RequestContext request) {
         LoginBrowser.checkOwnSite(request);
-        String deleted = BrowserCookie.PORTAL.set("", Duration.ZERO, false);
-        return session(request)
-                .map(session -> browsers.end(session, request.source()).thenApply(_ -> deleted))
-                .orElseGet(() -> {
-                    request.bearers().stream()
-                            .findFirst()
-                            .flatMap(context.sessions().portal()::find)
-                            .ifPresent(left -> browsers.leftPortal(
-                                    left.person().id(), request.peer().remoteAddress()));
-                    return CompletableFuture.completedStage(deleted);
-                });
+        PortalSessions portal = context.sessions().portal();
+        Optional<PortalSessions.Session> inPortal =
+                request.bearers().stream().findFirst().flatMap(portal::find);
+        Optional<BrowserSession> inApps = session(request);
+        if (inApps.isEmpty()) {
+            inPortal.ifPresent(left ->
+                    browsers.leftPortal(left.person().id(), request.peer().remoteAddress()));
+        }
+        return CompletableFuture.allOf(Stream.concat(
+                                inApps.stream().map(session -> browsers.end(session, request.source())),
+                                inPortal.stream().map(portal::end))
+                        .map(CompletionStage::toCompletableFuture)
+                        .toArray(CompletableFuture<?>[]::new))
+                .thenApply(_ -> BrowserCookie.PORTAL.set("", Duration.ZERO, false));
     }
 
     private Optional<WebApp> named(Visit visit) {

@@ -94,7 +94,7 @@ public final class PortalRoutes {
                 .post(
                         "data/totp/setup",
                         OWN_CHECK,
-                        request -> totp.setUp(limited(request))
+                        request -> totp.setUp(limited(request).recent())
                                 .exceptionallyCompose(PortalRoutes::forPerson)
                                 .thenApply(PortalRoutes::answer))
                 .post(
@@ -120,12 +120,12 @@ public final class PortalRoutes {
                         "data/connections/{id}",
                         OWN_CHECK,
                         request -> connections.latest(visit(request)).thenApply(PortalRoutes::answer))
-                .post("data/devices", OWN_CHECK, changing(devices::invite))
-                .post("data/devices/{id}/renew", OWN_CHECK, changing(devices::renew))
+                .post("data/devices", OWN_CHECK, changing(visit -> devices.invite(visit.recent())))
+                .post("data/devices/{id}/renew", OWN_CHECK, changing(visit -> devices.renew(visit.recent())))
                 .post("data/devices/{id}/name", OWN_CHECK, changing(devices::name))
                 .delete("data/devices/{id}", OWN_CHECK, changing(devices::remove))
                 .get("data/ssh-keys", OWN_CHECK, reading(OwnSsh::keys))
-                .post("data/ssh-keys", OWN_CHECK, changing(ssh::add))
+                .post("data/ssh-keys", OWN_CHECK, changing(visit -> ssh.add(visit.recent())))
                 .delete("data/ssh-keys/{keyId}", OWN_CHECK, changing(ssh::remove))
                 .open("GET", "apps/open", ApiHandler.direct(apps::open))
                 .get("data/apps/{name}", OWN_CHECK, reading(apps::one))
@@ -151,7 +151,9 @@ public final class PortalRoutes {
                             .orElseThrow(ApiErrors::unauthorized)
                             .person()
                             .id();
-                    return apps.endSessionOfOther(request, person)
+                    return context.sessions()
+                            .browsers()
+                            .endOfOther(request.headers("cookie"), person, request.source())
                             .thenApply(_ -> answer(new Opened(token, person.value())));
                 })
                 .exceptionallyCompose(failure -> CompletableFuture.failedStage(refusal(Cause.of(failure))));

@@ -12,6 +12,7 @@ import io.zitipekko.actors.model.type.people.ProviderPolicies;
 import io.zitipekko.api.dashboard.Search;
 import io.zitipekko.api.http.RequestContext;
 import io.zitipekko.api.http.answer.ApiError;
+import io.zitipekko.transport.text.Reason;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +53,15 @@ record Visit(RequestContext request, PortalSessions.Session session, ModelView v
         if (lacksCode()) {
             throw refusal("Your provider's auth policy demands a TOTP code: reload the page, and give one.");
         }
+    }
+
+    /** For a change that adds a credential or extends one. A cookie that somebody has left in a browser must not be enough. */
+    Visit recent() {
+        if (!session.isRecent(now())) {
+            Reason reason = Reason.Code.LOGIN_TOO_OLD.with();
+            throw ApiError.of("LOGIN_TOO_OLD", 403, reason.text()).coded(reason);
+        }
+        return this;
     }
 
     static ApiError refusal(String reason) {

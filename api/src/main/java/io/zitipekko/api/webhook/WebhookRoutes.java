@@ -14,18 +14,22 @@ import io.zitipekko.api.http.ApiContext;
 import io.zitipekko.api.http.ApiHandler;
 import io.zitipekko.api.http.ApiRoutes;
 import io.zitipekko.api.http.RequestContext;
+import io.zitipekko.api.http.answer.ApiError;
 import io.zitipekko.api.http.answer.ApiErrors;
 import io.zitipekko.api.http.answer.ApiResponse;
 import io.zitipekko.api.http.caller.Access;
 import io.zitipekko.api.management.ManagementApi;
 import io.zitipekko.api.management.entity.Writes;
 import io.zitipekko.bodies.WebhookBody;
+import io.zitipekko.transport.dial.TcpDialer;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -33,6 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import okhttp3.HttpUrl;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 
@@ -42,6 +47,7 @@ public final class WebhookRoutes {
     private static final int MOST = 8;
 
     private static final int LONGEST_URL = 2048;
+    private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(2);
 
     private final ApiContext api;
     private final RunningWebhooks running;
@@ -98,15 +104,17 @@ public final class WebhookRoutes {
     private CompletionStage<ApiResponse> add(RequestContext request) {
         WebhookBody.Create body = request.body(WebhookBody.Create.class);
         Webhook webhook = read(body, request.now());
-        CompletionStage<Void> checked = running.current().thenAccept(outputs -> {
-            if (outputs.stream().anyMatch(each -> each.settings().name().equals(webhook.name()))) {
-                throw ApiErrors.couldNotValidate("name", "another webhook has this name", webhook.name());
-            }
-            if (api.model().view().count(Webhooks.TYPE) >= MOST) {
-                throw ApiErrors.couldNotValidate(
-                        "name", MOST + " webhooks are stored, which is the limit: remove one", webhook.name());
-            }
-        });
+        CompletionStage<Void> checked = checkAddresses(webhook)
+                .thenCompose(_ -> running.current())
+                .thenAccept(outputs -> {
+                    if (outputs.stream().anyMatch(each -> each.settings().name().equals(webhook.name()))) {
+                        throw ApiErrors.couldNotValidate("name", "another webhook has this name", webhook.name());
+                    }
+                    if (api.model().view().count(Webhooks.TYPE) >= MOST) {
+                        throw ApiErrors.couldNotValidate(
+                                "name", MOST + " webhooks are stored, which is the limit: remove one", webhook.name());
+                    }
+                });
         if (body.dryRun().orElse(false)) {
             return checked.thenApply(_ -> ApiResponse.empty());
         }
@@ -142,6 +150,37 @@ public final class WebhookRoutes {
                 format.equals("json") ? WebhookSecret.random() : "");
     }
 
+    /** Each delivery checks its address again. A name without one may get it later. */
+    private CompletionStage<Void> checkAddresses(Webhook webhook) {
+        return TcpDialer.get(api.system())
+                .addresses(HttpUrl.get(webhook.url()).host())
+                .exceptionally(_ -> List.of())
+                .toCompletableFuture()
+                .completeOnTimeout(List.of(), LOOKUP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .thenAccept(addresses -> {
+                    List<ApiError> refusals = addresses.stream()
+                            .flatMap(address -> refusal(address).stream())
+                            .toList();
+                    if (!refusals.isEmpty() && refusals.size() == addresses.size()) {
+                        throw refusals.getFirst();
+                    }
+                });
+    }
+
+    private static Optional<ApiError> refusal(InetAddress address) {
+        try {
+            RunningWebhooks.GUARD.check(address);
+            return Optional.empty();
+        } catch (AddressGuard.RefusedAddressException e) {
+            return Optional.of(refusal(e));
+        }
+    }
+
+    private static ApiError refusal(AddressGuard.RefusedAddressException cause) {
+        return ApiErrors.couldNotValidate("url", String.valueOf(cause.getMessage()), null)
+                .coded(cause.reason());
+    }
+
     /** A refusal does not quote the URL. */
     private static String url(String text) {
         HttpUrl url = text.length() > LONGEST_URL ? null : HttpUrl.parse(text);
@@ -151,8 +190,7 @@ public final class WebhookRoutes {
         try {
             RunningWebhooks.GUARD.check(url);
         } catch (AddressGuard.RefusedAddressException e) {
-            throw ApiErrors.couldNotValidate("url", String.valueOf(e.getMessage()), null)
-                    .coded(e.reason());
+            throw refusal(e);
         }
         return url.toString();
     }

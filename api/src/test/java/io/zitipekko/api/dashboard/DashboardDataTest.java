@@ -168,7 +168,9 @@ final class DashboardDataTest {
 
         assertThat(List.of(shared.get(), shared.get()))
                 .allSatisfy(result -> assertThat(result).isCompletedWithValue(1_000_000_000L));
-        assertThat(delays).containsExactly(Duration.ofSeconds(19));
+        assertThat(delays)
+                .as("19 times the work, but no more than ten seconds")
+                .containsExactly(Duration.ofSeconds(10));
 
         expiries.get(0).run();
         assertThat(shared.get()).isCompletedWithValue(2_000_000_000L);

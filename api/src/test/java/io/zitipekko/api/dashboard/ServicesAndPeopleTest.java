@@ -221,6 +221,7 @@ final class ServicesAndPeopleTest {
         Snapshot snapshot = network.snapshot();
         AccessTables access = new AccessTables(snapshot, NOW);
         GrantRow grant = new GrantRow(
+                snapshot.grants.getFirst().id().value(),
                 new Owner.Ref("person", "alice", "person:alice"),
                 "alice",
                 "db",

@@ -162,6 +162,7 @@ public final class DocumentCheck {
                 request.peer(),
                 request.caller(),
                 request.body(),
-                request.now());
+                request.now(),
+                request.dryRun());
     }
 }

@@ -41,7 +41,8 @@ class DocumentCheckTest {
                         new TlsPeer(nowhere, nowhere, "", PresentedCertificates.NONE),
                         Optional.empty(),
                         "{\"zip\":true}".getBytes(UTF_8),
-                        Instant.EPOCH))
+                        Instant.EPOCH,
+                        false))
                 .toCompletableFuture()
                 .join();
 

@@ -92,7 +92,15 @@ final class AccountHolder {
     /** @param changed names and values in turn, in place of those of the portal's request */
     String query(String... changed) {
         return browser.parameters(Stream.concat(
-                        Stream.of("client_id", "ziti", "scope", "openid", "redirect_uri", dashboard()),
+                        Stream.of(
+                                "client_id",
+                                "ziti",
+                                "scope",
+                                "openid",
+                                "redirect_uri",
+                                dashboard(),
+                                "nonce",
+                                "ziti1.portal...n"),
                         Stream.of(changed))
                 .toArray(String[]::new));
     }

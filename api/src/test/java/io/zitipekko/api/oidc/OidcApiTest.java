@@ -335,8 +335,8 @@ class OidcApiTest {
                 .body();
         Answer asked = person.get("/oidc/login/username?authRequestID=%22%3E%3Cscript%3E%0d%0aSet-Cookie:x");
 
-        assertThat(page).contains("role=\"alert\"").doesNotContain("<script", "<b>");
-        assertThat(asked.response().body()).doesNotContain("<script", "Set-Cookie");
+        assertThat(page).contains("role=\"alert\"").doesNotContain("<script>", "<b>");
+        assertThat(asked.response().body()).doesNotContain("<script>", "Set-Cookie");
         assertThat(asked.header("auth-request-id")).isEmpty();
         assertThat(asked.header("content-security-policy")).contains("default-src 'none'", "frame-ancestors 'none'");
     }

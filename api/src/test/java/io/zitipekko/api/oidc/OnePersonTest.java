@@ -21,6 +21,7 @@ import io.zitipekko.actors.model.id.SsoProviderId;
 import io.zitipekko.actors.model.policy.verdict.EndCause;
 import io.zitipekko.actors.model.policy.verdict.Verdict;
 import io.zitipekko.actors.model.policy.verdict.Verdicts;
+import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Logouts;
 import io.zitipekko.actors.model.type.ServicePolicies;
@@ -144,6 +145,8 @@ final class OnePersonTest {
     void twinsAreShownAndMerged() {
         Provider company = company("twin.example");
         IdentityId laptop = new IdentityId(invite("fay@twin.example", ", 'provider': 'none'"));
+        net.world.add(Authenticators.TYPE, Samples.certificate("fays", laptop.value()));
+        IdentityId unused = new IdentityId(invite("fay@twin.example", ""));
         PersonId invited = Devices.owner(view(), laptop).orElseThrow().id();
         ServicePolicy rule = Samples.servicePolicy(
                 "fays", PolicyType.DIAL, Semantic.ANY_OF, List.of("#person:" + invited), List.of("#all"));
@@ -158,6 +161,7 @@ final class OnePersonTest {
         data(manage("POST", "people/merge", "{'invited': '" + invited + "', 'into': '" + known + "'}"));
 
         assertThat(view().get(People.TYPE, invited)).isEmpty();
+        assertThat(view().get(Identities.TYPE, unused)).isEmpty();
         assertThat(view().get(Identities.TYPE, laptop).orElseThrow().roleAttributes())
                 .containsExactlyInAnyOrder("person:" + known, "group:finance");
         assertThat(view().get(ServicePolicies.TYPE, rule.id()).orElseThrow().identityRoles())

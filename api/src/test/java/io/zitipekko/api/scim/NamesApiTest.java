@@ -483,6 +483,6 @@ class NamesApiTest {
     }
 
     private String prefix(String name, String issuer, String replaces) {
-        return GroupPrefixes.ofNew(world.model.view(), name, issuer, Optional.ofNullable(replaces));
+        return GroupPrefixes.ofNew(world.model.view(), name, issuer, Optional.ofNullable(replaces), Optional.empty());
     }
 }

@@ -70,6 +70,9 @@ record Invitations(ManagementClient client, Consumer<String> note) {
         if (!authenticators.isEmpty() && !wanted.reEnroll()) {
             throw enrolled("identity", name);
         }
+        if (identity.path("disabled").asBoolean()) {
+            note.accept("'" + name + "' is revoked, so it can log in only after 'revoke --undo'");
+        }
         if (!fields.isEmpty()) {
             client.patch(IDENTITIES, id, fields);
         }

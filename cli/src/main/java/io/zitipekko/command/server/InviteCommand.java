@@ -108,7 +108,7 @@ public final class InviteCommand implements Runnable {
     @Option(
             names = "--force",
             description =
-                    "With --person and a new address: add them although nobody at the provider could claim them now.")
+                    "With --person: add them although nobody at the provider could claim them now, or a deleted person had the name.")
     boolean force;
 
     @Option(names = "--router", description = "Invite a router. Without --address it only dials out, as behind NAT.")

@@ -46,6 +46,11 @@ final class AccountCommand implements Runnable {
             description = "End their password, their TOTP app and all their logins, and print a new link.")
     boolean reset;
 
+    @Option(
+            names = "--force",
+            description = "Take the name of a deleted person, and with it their accounts in web apps.")
+    boolean force;
+
     @Override
     public void run() {
         send(
@@ -54,7 +59,8 @@ final class AccountCommand implements Runnable {
                         name,
                         Optional.ofNullable(groups).map(LocalGroups::keys),
                         Optional.ofNullable(admin),
-                        Optional.of(reset)));
+                        Optional.of(reset),
+                        Optional.of(true).filter(_ -> force)));
     }
 
     static void send(ManagementClient client, PersonBody.AccountRequest request) {
@@ -66,8 +72,10 @@ final class AccountCommand implements Runnable {
                 + (answer.administrator() ? "an administrator, and " : "")
                 + (person.groups().isEmpty() ? "in no group" : "in these groups: " + String.join(", ", person.groups()))
                 + "."));
-        if (answer.replaced()) {
-            out.println("Their earlier link, password, TOTP app and logins have ended, if they had any.");
+        if (request.reset().orElse(false)) {
+            out.println("Their earlier link, password, TOTP app, logins and invitations have ended, if they had any.");
+        } else if (answer.replaced()) {
+            out.println("Their earlier link has ended.");
         }
         answer.link()
                 .ifPresent(

@@ -20,6 +20,7 @@ import java.net.URI;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -54,10 +55,18 @@ final class AddProvider implements Runnable {
     String replaces = "";
 
     @Option(
+            names = "--same-groups",
+            negatable = true,
+            description =
+                    "Whether its groups are the network's local groups of the same names, and get their rules. Otherwise they get NAME as a prefix.")
+    @Nullable
+    Boolean sameGroups;
+
+    @Option(
             names = "--force",
             description =
                     "Take a NAME that rules have as an organization. group:NAME:TEAM then means this provider's TEAM in commands and"
-                            + " files. Stored rules keep their group.")
+                            + " files. Stored rules keep their group. With --admin: take the name of a deleted person.")
     boolean force;
 
     @Mixin
@@ -101,6 +110,7 @@ final class AddProvider implements Runnable {
                 .issuer(Optional.of(url))
                 .preset(Optional.of(product))
                 .replaces(Optional.of(replaces).filter(former -> !former.isEmpty()))
+                .sameGroups(Optional.ofNullable(sameGroups))
                 .force(Optional.of(force).filter(given -> given))
                 .build();
         if (!noTrial) {
@@ -151,7 +161,12 @@ final class AddProvider implements Runnable {
         try {
             AccountCommand.send(
                     client,
-                    new PersonBody.AccountRequest(admin, Optional.empty(), Optional.of(true), Optional.empty()));
+                    new PersonBody.AccountRequest(
+                            admin,
+                            Optional.empty(),
+                            Optional.of(true),
+                            Optional.empty(),
+                            Optional.of(true).filter(_ -> force)));
         } catch (RuntimeException refused) {
             // The same command must work again, with a better name.
             client.deleteIfPresent(SsoCommand.PROVIDERS, id);

@@ -62,7 +62,7 @@ final class ColleagueCommands {
                 index = "0",
                 paramLabel = "INVITED",
                 description =
-                        "Id or name of the invited person. Their grants and SSH keys end. One with an account at the built-in provider stays instead, keeps everything, and logs in as PERSON from then on.")
+                        "Id or name of the invited person. Their grants and SSH keys end. One with an account at the built-in provider stays instead, keeps them, is logged out, and logs in as PERSON from then on.")
         String invited = "";
 
         @Parameters(
@@ -77,10 +77,16 @@ final class ColleagueCommands {
                 description = "Confirm PERSON's provider, if another one may own the invited person's name or address.")
         String provider = "";
 
+        @Option(names = "--force", description = "Merge although the person gains a right that neither of the two has.")
+        boolean force;
+
         @Override
         public void run() {
-            PersonBody.Merge body =
-                    new PersonBody.Merge(invited, known, Optional.of(provider).filter(name -> !name.isEmpty()));
+            PersonBody.Merge body = new PersonBody.Merge(
+                    invited,
+                    known,
+                    Optional.of(provider).filter(name -> !name.isEmpty()),
+                    Optional.of(true).filter(_ -> force));
             PersonBody person = Bodies.read(send("merge", body), PersonBody.class);
             say(LocalGroups.describe(person) + "; devices: " + person.devices().size()
                     + ", which all need logins at the provider from now on");

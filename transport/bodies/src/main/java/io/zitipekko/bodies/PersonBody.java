@@ -70,7 +70,9 @@ public record PersonBody(
             Optional<Boolean> administrator,
 
             @Doc("Ends their password, their TOTP app and all their logins.")
-            Optional<Boolean> reset) {}
+            Optional<Boolean> reset,
+
+            @Doc("Takes a name that a deleted person had.") Optional<Boolean> force) {}
 
     public record AccountAnswer(
             PersonBody person,
@@ -92,5 +94,8 @@ public record PersonBody(
 
             @Doc(
                     "The name of that person's provider. It is needed if another provider may own the invited person's name.")
-            Optional<String> provider) {}
+            Optional<String> provider,
+
+            @Doc("Merges although the person gains a right that neither of the two has.")
+            Optional<Boolean> force) {}
 }

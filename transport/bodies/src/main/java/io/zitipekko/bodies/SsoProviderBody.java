@@ -97,7 +97,11 @@ public record SsoProviderBody(
             Optional<Boolean> force,
 
             @Doc("The name of a removed provider, whose groups this one takes over.")
-            Optional<String> replaces) {
+            Optional<String> replaces,
+
+            @Doc(
+                    "Whether its groups are the network's local groups of the same names. Otherwise they get a prefix. Needed if local groups are in use. Not stored.")
+            Optional<Boolean> sameGroups) {
         @Override
         public String toString() {
             return "SsoProvider.Patch";

@@ -50,6 +50,23 @@ public record Reason(Code code, Map<String, String> values) {
         NOT_PROVISIONED("the provider has provisioned no user with the externalId '{subject}'", ASK),
         NO_JOIN_GROUP("'{name}' is in no group that may join this network", ASK),
         NOT_ADMINISTRATOR("'{name}' is not in the administrators' group", ": to join with this device, use 'up URL'"),
+        LOGIN_TOO_OLD("this needs a recent login", ": log in again, with your password and a code"),
+
+        NO_ACCOUNT_WHILE_REVOKED("'{name}' is revoked", ": run 'revoke --undo' first{without}"),
+        ACCOUNT_SET_UP(
+                "'{name}' has set up their account",
+                ". For a new link, which ends their password, their TOTP app and their logins, add --reset"),
+        NOBODY_TO_RESET("no person is named '{name}'", ": see 'list people', or leave out --reset"),
+        BECOMES_ADMINISTRATOR(
+                "the group '{group}' would make '{name}' an administrator",
+                ": confirm that with --admin, or add --no-admin"),
+        FORMER_NAME(
+                "'{name}' once meant another person, whose accounts in web apps and rules in network files would pass to this one",
+                ": choose another name, or add --force if that is what you want"),
+        SHARED_GROUPS(
+                "the provider's groups would share their names with this network's own, so its members would get {uses}",
+                ". If it is your company's provider, add --same-groups. With --no-same-groups, its groups are written group:{name}:GROUP"),
+
         UNKNOWN_IDENTITY(
                 "no identity is named '{name}'",
                 ": create it with 'invite {name}', or under identities in a network file{similar}"),

@@ -1,7 +1,6 @@
 package io.zitipekko.actors.model;
 
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,9 +11,13 @@ import org.jspecify.annotations.Nullable;
  * @param author the author, for the audit
  */
 public record Proposal(List<Change> changes, Author author) {
+    /** @throws DryRun for a request that is only tried. It is here so that no route can store one */
     public Proposal {
         changes = List.copyOf(changes);
-        Objects.requireNonNull(author, "author");
+        Source source = author.source();
+        if (source != null && source.type().equals(DryRun.SOURCE)) {
+            throw new DryRun(changes);
+        }
     }
 
     /**

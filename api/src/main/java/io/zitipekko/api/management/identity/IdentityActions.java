@@ -7,12 +7,12 @@ import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Identity;
-import io.zitipekko.actors.model.entity.Logout;
 import io.zitipekko.actors.model.entity.Mfa;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.SsoProvider;
+import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.policy.ClientKind;
@@ -135,15 +135,15 @@ public final class IdentityActions {
                 });
     }
 
-    static List<Change> loggingOut(ModelView view, Identity identity, Instant now) {
-        List<Change> changes = new ArrayList<>(Devices.logOut(identity, Logout.Reason.ORDERED, now, view));
-        changes.addAll(firstSessions(view, identity));
+    private static List<Change> loggingOut(ModelView view, Identity identity, Instant now) {
+        List<Change> changes = new ArrayList<>(Holdings.of(identity.id()).logOut(view, now));
+        changes.addAll(firstSessions(view, identity.id()));
         return changes;
     }
 
     /** The deletions of up to {@value #ENDED_AT_ONCE} API sessions. The controller refuses the others, and deletes them later in small batches. */
-    private static List<Change> firstSessions(ModelView view, Identity identity) {
-        return view.findAll(ApiSessions.TYPE, ApiSessions.BY_IDENTITY, identity.id()).stream()
+    static List<Change> firstSessions(ModelView view, IdentityId identity) {
+        return view.findAll(ApiSessions.TYPE, ApiSessions.BY_IDENTITY, identity).stream()
                 .limit(ENDED_AT_ONCE)
                 .<Change>map(session -> new Change.Delete(ApiSessions.TYPE, session.id()))
                 .toList();
@@ -184,7 +184,7 @@ public final class IdentityActions {
         }
         List<Change> changes = new ArrayList<>();
         changes.addAll(Devices.disable(before, request.now(), until, view));
-        changes.addAll(firstSessions(view, before));
+        changes.addAll(firstSessions(view, before.id()));
         return changes;
     }
 

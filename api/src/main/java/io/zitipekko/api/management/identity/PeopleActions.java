@@ -121,12 +121,8 @@ public final class PeopleActions {
     private static List<Change> loggingOut(Selection who, ModelView view, Instant now) {
         Holdings held = holdings(who, view);
         return Stream.concat(
-                        held.people().stream()
-                                .<Change>map(
-                                        person -> new Change.Put<>(People.TYPE, People.loggedOut(person, now), person)),
-                        held.identities().stream()
-                                .flatMap(id -> view.get(Identities.TYPE, id).stream())
-                                .flatMap(device -> IdentityActions.loggingOut(view, device, now).stream()))
+                        held.identities().stream().flatMap(id -> IdentityActions.firstSessions(view, id).stream()),
+                        held.logOut(view, now).stream())
                 .toList();
     }
 
@@ -169,7 +165,8 @@ public final class PeopleActions {
             tags.put(REVOKED_WITH, group.key());
         }
         return person.withMeta(person.meta().updated(now, tags))
-                .withRevokedAt(Objects.requireNonNullElse(person.revokedAt(), now));
+                .withRevokedAt(
+                        who instanceof Selection.OfGroup ? Objects.requireNonNullElse(person.revokedAt(), now) : now);
     }
 
     private CompletionStage<ApiResponse> restore(RequestContext request) {

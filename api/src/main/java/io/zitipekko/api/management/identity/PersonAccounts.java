@@ -2,27 +2,31 @@ package io.zitipekko.api.management.identity;
 
 import io.zitipekko.actors.controller.login.account.AccountLinks;
 import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Account;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.policy.verdict.Verdicts;
+import io.zitipekko.actors.model.type.holdings.Holdings;
 import io.zitipekko.actors.model.type.people.Accounts;
 import io.zitipekko.actors.model.type.people.GroupNames;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.PersonNames;
 import io.zitipekko.actors.model.type.people.SsoAdministrators;
+import io.zitipekko.actors.model.writer.Draft;
 import io.zitipekko.api.http.RequestContext;
+import io.zitipekko.api.http.answer.ApiError;
 import io.zitipekko.api.http.answer.ApiErrors;
 import io.zitipekko.api.http.answer.ApiResponse;
 import io.zitipekko.api.management.entity.ManagementContext;
 import io.zitipekko.api.management.entity.Reading;
 import io.zitipekko.bodies.PersonBody;
 import io.zitipekko.transport.refusal.PlainText;
+import io.zitipekko.transport.text.Reason;
 import java.time.Instant;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -45,10 +49,10 @@ record PersonAccounts(ManagementContext context, PersonResource people) {
         boolean regroups =
                 body.localGroups().isPresent() || body.administrator().isPresent();
         if (reset && view.get(People.TYPE, person.id()).isEmpty()) {
-            throw ApiErrors.couldNotValidate(
-                    "name",
-                    "no person is named '" + PlainText.of(person.name()) + "': see 'list people', or leave out --reset",
-                    body.name());
+            throw refusal("name", Reason.Code.NOBODY_TO_RESET.with(PlainText.of(person.name())));
+        }
+        if (before.providerId() == null && !body.force().orElse(false)) {
+            PersonNames.checkNotFormer(view, before);
         }
         // A link that has been sent must outlast a change of groups.
         boolean keeps = !reset
@@ -56,17 +60,23 @@ record PersonAccounts(ManagementContext context, PersonResource people) {
                 && (regroups || Verdicts.of(person).holds())
                 && (account.hasCredentials() || regroups);
         if (keeps && !regroups) {
-            throw ApiErrors.couldNotValidate(
-                    "name",
-                    "'" + person.name()
-                            + "' has set up their account. For a new link, which ends their password, their TOTP app and their logins, add --reset",
-                    body.name());
+            throw refusal("name", Reason.Code.ACCOUNT_SET_UP.with(person.name()));
         }
         String token = AccountLinks.newToken();
-        List<Change> changes = keeps
-                ? List.of(new Change.Put<>(People.TYPE, person, before))
-                : Accounts.link(view, provider, person, AccountLinks.hash(token), request.now());
-        return context.writes().put(request.author(), changes).thenApply(commit -> {
+        Draft draft = new Draft(view);
+        if (keeps) {
+            draft.add(new Change.Put<>(People.TYPE, person, before));
+        } else {
+            Accounts.link(view, provider, person, AccountLinks.hash(token), request.now())
+                    .forEach(draft::add);
+        }
+        if (reset) {
+            Entities linked = draft.entities();
+            Holdings.of(linked, linked.get(People.TYPE, person.id()).stream().toList())
+                    .logOut(linked, request.now())
+                    .forEach(draft::add);
+        }
+        return context.writes().put(request.author(), draft.changes()).thenApply(commit -> {
             Reading reading = context.reading(request);
             Person stored = commit.after().get(People.TYPE, person.id()).orElseThrow();
             return ApiResponse.ok(new PersonBody.AccountAnswer(
@@ -78,6 +88,10 @@ record PersonAccounts(ManagementContext context, PersonResource people) {
                             account != null && !keeps))
                     .withHeader("Cache-Control", "no-store");
         });
+    }
+
+    private static ApiError refusal(String field, Reason reason) {
+        return ApiErrors.couldNotValidate(field, reason.text(), null).coded(reason);
     }
 
     /** A name that could mean another provider's person would give them a namesake. */
@@ -104,7 +118,12 @@ record PersonAccounts(ManagementContext context, PersonResource people) {
         String admins = GroupNames.inSettings(view, provider, Objects.requireNonNull(provider.adminGroup()));
         Person person = people.changed(before, body.localGroups(), now);
         Set<String> groups = new HashSet<>(person.localGroups());
-        if (body.administrator().orElse(before.localGroups().contains(admins) || groups.contains(admins))) {
+        boolean administers =
+                Accounts.serves(view, before) && before.localGroups().contains(admins);
+        if (groups.contains(admins) && !administers && body.administrator().isEmpty()) {
+            throw refusal("administrator", Reason.Code.BECOMES_ADMINISTRATOR.with(admins, person.name()));
+        }
+        if (body.administrator().orElse(administers)) {
             groups.add(admins);
         } else {
             groups.remove(admins);

@@ -32,7 +32,6 @@ import io.zitipekko.actors.model.type.people.RevokedAccounts;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.people.TotpApps;
 import io.zitipekko.actors.model.type.people.Twins;
-import io.zitipekko.actors.model.type.ssh.RunningCommands;
 import io.zitipekko.api.entity.Lists;
 import io.zitipekko.api.entity.Symbols;
 import io.zitipekko.api.http.ApiHandler;
@@ -349,13 +348,9 @@ public final class PersonResource extends EntityResource<Person> {
         Person invited = meant("invited", body.invited());
         Person known = meant("into", body.into());
         ModelView view = context.model().view();
-        List<Change> changes = new ArrayList<>(
-                Twins.merge(view, invited, known, body.provider().orElse(""), request.now()));
         PersonId left = Twins.survivor(view, invited, known).id();
-        changes.addAll(RunningCommands.transfer(
-                view, left.equals(known.id()) ? invited.id() : known.id(), left, request.now()));
         return context.writes()
-                .put(request.author(), changes)
+                .put(request.author(), PersonMerges.of(view, invited, known, body, request.now()))
                 .thenApply(commit -> ApiResponse.ok(
                         json(commit.after().get(People.TYPE, left).orElseThrow(), context.reading(request))));
     }

@@ -203,13 +203,13 @@ final class AccessChanges {
         }
     }
 
-    /** By name. The new device has an empty one, which no stored identity can have. */
+    /** By name, unless the subject is one identity, which may be renamed. The new device has an empty one, which no stored identity can have. */
     private static Map<String, Identity> devices(State state, Optional<Subject> subject) {
         Map<String, Identity> devices = new HashMap<>();
         subject.ifPresent(known -> {
             boolean always = known.person() == null && state.at().equals(Instant.MAX);
             (always ? known.identities() : known.usable(state.view(), state.at()))
-                    .forEach(identity -> devices.put(identity.name(), identity));
+                    .forEach(identity -> devices.put(known.person() == null ? "itself" : identity.name(), identity));
             known.newDevice(state.view()).ifPresent(identity -> devices.put("", identity));
         });
         return devices;

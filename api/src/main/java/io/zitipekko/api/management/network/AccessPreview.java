@@ -19,16 +19,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
-/** What a change for one subject would do, in the words of a plan: its {@code access} and its {@code connections}. */
+/** What a change for some subjects would do, in the words of a plan: its {@code access} and its {@code connections}. */
 public record AccessPreview(FabricDirectory fabric, UseHistory history, Executor executor) {
     public record Effects(PlanBody.Access access, PlanBody.Connections connections) {}
 
-    /** @param subject finds the one whose access changes in either state */
-    public CompletionStage<Effects> of(
-            ModelView before, ModelView after, Function<Entities, Optional<Subject>> subject, Instant now) {
-        return ofAll(before, after, List.of(subject), now);
-    }
-
+    /** @param subjects each finds, in either state, one whose access may change */
     public CompletionStage<Effects> ofAll(
             ModelView before, ModelView after, List<Function<Entities, Optional<Subject>>> subjects, Instant now) {
         AccessChanges access = new AccessChanges(new AccessMatrix.Numbers(before, after), false);

@@ -192,7 +192,8 @@ public final class SsoProviderResource extends EntityResource<SsoProvider> {
                                         context.model().view(),
                                         name,
                                         issuer,
-                                        body.replaces().filter(old -> !old.isBlank())))
+                                        body.replaces().filter(old -> !old.isBlank()),
+                                        body.sameGroups()))
                 .adminGroup(unlessBlank(fields.kept(body.adminGroup(), SsoProvider::adminGroup)))
                 .loginPeriodSeconds(fields.kept(body.loginPeriodSeconds(), SsoProvider::loginPeriodSeconds)
                         .orElse(SsoProviders.USUAL_PERIOD.toSeconds()))

@@ -2,43 +2,57 @@ package io.zitipekko.api.oidc.page;
 
 import io.zitipekko.actors.controller.login.account.NewCredentials;
 
-/** The pages of the built-in provider. Each is one form, with the fields that password managers know. */
-public final class AccountPages {
+/**
+ * The pages of the built-in provider. Each is one form, with the fields that password managers know.
+ *
+ * @param company may be empty
+ */
+public record AccountPages(String company) {
+    private static final String BACK = "<p><a href=\"/portal/\">Back to the portal</a></p>";
+    private static final String APPS =
+            "<p>An authenticator app on your phone shows a code that changes every 30 seconds. Any will do, such as Google"
+                    + " Authenticator, Microsoft Authenticator or your password manager.</p>";
     private static final String ENDS_LOGINS = "<p>This logs you out everywhere, also on your devices.</p>";
     private static final String NEW_PASSWORD = newPassword("New password", "new") + newPassword("Repeat it", "repeated")
             + "<p>It needs " + NewCredentials.SHORTEST + " characters or more.</p>";
 
-    private AccountPages() {}
+    private LoginPage form(String title, String action, String fields, String button) {
+        return LoginPage.form(title, action, fields, button).at(company, action.isEmpty() ? "" : BACK);
+    }
 
-    /** @param name may be empty */
-    public static LoginPage logIn(String action, String name) {
-        return LoginPage.form(
+    /**
+     * @param name may be empty
+     * @param goal what the login is for, such as "open the portal"
+     */
+    public LoginPage logIn(String action, String name, String goal) {
+        return form(
                 "Log in",
                 action,
-                credentials(name, "Code from your authenticator app")
+                "<p>Log in to " + LoginPage.escaped(goal) + ".</p>"
+                        + credentials(name, "Code from your authenticator app")
                         + "<p>Lost your password or your app? Ask an administrator for a new link.</p>",
                 "Log in");
     }
 
     /** @param app its address, with the secret */
-    public static LoginPage setUp(String action, String name, String secret, String app) {
-        return LoginPage.form(
+    public LoginPage setUp(String action, String name, String secret, String app) {
+        return form(
                 "Set up your account",
                 action,
                 name(name, " readonly") + NEW_PASSWORD + newApp(secret, app, "Code from that app"),
                 "Save");
     }
 
-    public static LoginPage password(String action, String name) {
-        return LoginPage.form(
+    public LoginPage password(String action, String name) {
+        return form(
                 "Change your password",
                 action,
                 credentials(name, "Code from your authenticator app") + NEW_PASSWORD + ENDS_LOGINS,
                 "Save");
     }
 
-    public static LoginPage app(String action, String name, String secret, String app) {
-        return LoginPage.form(
+    public LoginPage app(String action, String name, String secret, String app) {
+        return form(
                 "Replace your authenticator app",
                 action,
                 credentials(name, "Code from your present app")
@@ -47,8 +61,8 @@ public final class AccountPages {
                 "Save");
     }
 
-    public static LoginPage done(String title, String text) {
-        return LoginPage.form(
+    public LoginPage done(String title, String text) {
+        return form(
                 title,
                 "",
                 "<p>" + LoginPage.escaped(text) + "</p><p><a href=\"/portal/\">Go to the portal</a></p>",
@@ -74,7 +88,7 @@ public final class AccountPages {
     }
 
     private static String newApp(String secret, String app, String label) {
-        return "<input type=\"hidden\" name=\"secret\" value=\"" + LoginPage.escaped(secret) + "\">"
+        return "<input type=\"hidden\" name=\"secret\" value=\"" + LoginPage.escaped(secret) + "\">" + APPS
                 + FactorPages.secret(app) + code(label, "firstCode");
     }
 

@@ -50,7 +50,9 @@ public final class FactorPages {
     static String secret(String provisioningUrl) {
         return "<p>Scan this with your authenticator app:</p><img width=\"256\" height=\"256\" alt=\"QR code\" src=\"data:image/png;base64,"
                 + Base64.getEncoder().encodeToString(QrCode.png(provisioningUrl))
-                + "\"><p>Or enter this key manually:<br><code>" + LoginPage.escaped(key(provisioningUrl))
+                + "\"><p>On this phone, <a href=\"" + LoginPage.escaped(provisioningUrl)
+                + "\">open your authenticator app</a>.</p><p>Or enter this key manually:<br><code>"
+                + LoginPage.escaped(key(provisioningUrl))
                 + "</code></p>";
     }
 

@@ -1,16 +1,20 @@
 package io.zitipekko.api.oidc.page;
 
 import io.zitipekko.api.http.answer.ApiResponse;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A page with one form for the next step of a log-in, or with a notice and no form. Plain HTML without scripts. Loads nothing from other addresses, and no other page can embed it.
+ * A page with one form for the next step of a log-in, or with a notice and no form. It works without its script. Loads nothing from other addresses, and no other page can embed it.
  */
 public final class LoginPage {
     private static final String STYLE = """
@@ -19,10 +23,15 @@ public final class LoginPage {
             h1{font-size:1.4rem;margin:0 0 1rem}label{display:block;margin-top:1rem}
             input{box-sizing:border-box;width:100%;padding:.5rem;font:inherit;border:1px solid #8a97a5;border-radius:.25rem}
             button{margin-top:1.5rem;width:100%;padding:.6rem;font:inherit;color:#fff;background:#0b4f9e;border:0;border-radius:.25rem}
-            [role=alert]{color:#a3121e}code{overflow-wrap:anywhere}
+            [role=alert]{color:#a3121e}code{overflow-wrap:anywhere}header{margin-bottom:.5rem;font-weight:600}img{background:#fff}
+            :root{color-scheme:light dark}
+            @media (prefers-color-scheme:dark){body{background:#11161c;color:#e3e8ee}main{background:#1b222b;border-color:#39434f}
+            button{background:#2868b8}[role=alert]{color:#ff9aa2}}
             """;
     private static final String FOCUS = " autofocus";
-    private static final String STYLE_HASH = hash();
+    private static final String SCRIPT = script();
+    private static final String STYLE_HASH = hash(STYLE);
+    private static final String SCRIPT_HASH = hash(SCRIPT);
     private static final Pattern ORIGIN =
             Pattern.compile("(https?://[A-Za-z0-9.:\\[\\]-]+)(/.*)?|([a-z][a-z0-9+.-]*:).*");
 
@@ -33,14 +42,26 @@ public final class LoginPage {
     private final String id;
     private final String redirectUri;
     private final String message;
+    private final String header;
+    private final String footer;
 
     /** A page that belongs to no log-in yet. {@link #of} sets the log-in. */
     static LoginPage form(String title, String action, String fields, String button) {
-        return new LoginPage(title, action, fields, button, "", "", "");
+        return new LoginPage(title, action, fields, button, "", "", "", "", "");
     }
 
     private LoginPage(
-            String title, String action, String fields, String button, String id, String redirectUri, String message) {
+            String title,
+            String action,
+            String fields,
+            String button,
+            String id,
+            String redirectUri,
+            String message,
+            String header,
+            String footer) {
+        this.header = header;
+        this.footer = footer;
         this.title = title;
         this.action = action;
         this.fields = fields;
@@ -114,12 +135,22 @@ public final class LoginPage {
      * @param target the address to which the browser goes after the log-in; empty if it is unknown
      */
     public LoginPage of(String requestId, String target) {
-        return new LoginPage(title, action, fields, button, requestId, target, message);
+        return new LoginPage(title, action, fields, button, requestId, target, message, header, footer);
+    }
+
+    /**
+     * A copy of this page that names its company, unless that is empty.
+     *
+     * @param links HTML below the form
+     */
+    LoginPage at(String company, String links) {
+        String named = company.isEmpty() ? "" : "<header><bdi>" + escaped(company) + "</bdi></header>";
+        return new LoginPage(title, action, fields, button, id, redirectUri, message, named, links);
     }
 
     /** A copy of this page with a message above the form. */
     public LoginPage saying(String text) {
-        return new LoginPage(title, action, fields, button, id, redirectUri, text);
+        return new LoginPage(title, action, fields, button, id, redirectUri, text, header, footer);
     }
 
     public ApiResponse answer(int status) {
@@ -128,16 +159,25 @@ public final class LoginPage {
                 <!doctype html>
                 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">
                 <title>%s</title><style>%s</style></head>
-                <body><main><h1>%s</h1>%s
-                %s</main></body></html>
-                """.formatted(escaped(title), STYLE, escaped(title), alert, action.isEmpty() ? fields : form());
+                <body><main>%s<h1>%s</h1>%s
+                %s%s</main><script type="module">%s</script></body></html>
+                """.formatted(
+                        escaped(title),
+                        STYLE,
+                        header,
+                        escaped(title),
+                        alert,
+                        action.isEmpty() ? fields : form(),
+                        footer,
+                        SCRIPT);
         return new ApiResponse(
                 status,
                 "text/html; charset=utf-8",
                 html.getBytes(StandardCharsets.UTF_8),
                 Map.of(
                         "Content-Security-Policy",
-                        "default-src 'none'; style-src 'sha256-" + STYLE_HASH + "'; img-src data:; base-uri 'none';"
+                        "default-src 'none'; style-src 'sha256-" + STYLE_HASH + "'; script-src 'sha256-" + SCRIPT_HASH
+                                + "'; connect-src 'self'; img-src data:; base-uri 'none';"
                                 + " frame-ancestors 'none'; form-action 'self'" + target(),
                         "X-Frame-Options",
                         "DENY",
@@ -172,11 +212,18 @@ public final class LoginPage {
                 .replace("'", "&#39;");
     }
 
-    private static String hash() {
+    private static String script() {
+        try (InputStream in = LoginPage.class.getResourceAsStream("/io/zitipekko/api/shared/submit.js")) {
+            return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String hash(String text) {
         try {
             return Base64.getEncoder()
-                    .encodeToString(
-                            MessageDigest.getInstance("SHA-256").digest(STYLE.getBytes(StandardCharsets.UTF_8)));
+                    .encodeToString(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
         } catch (NoSuchAlgorithmException e) {
             throw new AssertionError("every JDK has SHA-256", e);
         }

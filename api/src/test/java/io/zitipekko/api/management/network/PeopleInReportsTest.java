@@ -309,10 +309,10 @@ class PeopleInReportsTest {
         changes.forEach(draft::add);
         JsonNode report = new AccessPreview(
                         world.fabric, _ -> CompletableFuture.completedStage(world.use), Runnable::run)
-                .of(
+                .ofAll(
                         before,
                         draft.view(),
-                        state -> state.get(People.TYPE, person.id()).map(found -> Subject.of(state, found)),
+                        List.of(state -> state.get(People.TYPE, person.id()).map(found -> Subject.of(state, found))),
                         Instant.now())
                 .thenApply(Bodies::json)
                 .toCompletableFuture()

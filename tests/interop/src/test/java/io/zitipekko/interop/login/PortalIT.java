@@ -313,7 +313,8 @@ final class PortalIT {
         assertThat(browser.run("return document.cookie + Object.entries(localStorage).sort()")
                         .asText())
                 .as("no token outlasts the tab")
-                .isEqualTo("ziti-pekko-accounts,{},ziti-pekko-logins,[],ziti-pekko-person,lena");
+                .matches(
+                        "ziti-pekko-accounts,\\{},ziti-pekko-finished,\\[\"portal\\.\\.[\\w-]{43}\"],ziti-pekko-logins,\\[],ziti-pekko-person,lena");
         assertThat(browser.run("return fetch('.').then(answer => answer.headers.get('content-security-policy'))")
                         .asText())
                 .contains("frame-ancestors 'none'");
@@ -553,7 +554,7 @@ final class PortalIT {
                         .contains("named a device 'pias-phone'"));
 
         browser.tabTo("Remove", Browser.ENTER);
-        browser.tabTo("Remove for good", Browser.ENTER);
+        browser.tabTo("Remove: I still have it", Browser.ENTER);
         fine("No device has joined yet");
         assertThat(model.view().get(Identities.TYPE, id)).isEmpty();
     }
@@ -643,7 +644,7 @@ final class PortalIT {
 
     @Test
     void anAnswerWithAnotherStateOrNonceLogsNobodyIn() {
-        browser.open(dashboard + "?code=stolen&state=other");
+        browser.open(dashboard + "?code=stolen&state=portal..other");
         browser.sees("That login did not start in this browser", "open the dashboard");
 
         provider.logins.user = claims ->

@@ -159,7 +159,9 @@ final class SsoIT {
         LineCommands.run(shell, "edge create edge-router planned");
         LineCommands.run(shell, "expose books --via planned");
         assertThat(LineCommands.run(shell, "requests")).contains(warning);
-        assertThat(LineCommands.run(shell, "api GET /dashboard/data/preview?action=approve&request=" + id))
+        assertThat(LineCommands.run(
+                        shell,
+                        "api POST /dashboard/data/preview -f method=POST -f path=access-requests/" + id + "/approve"))
                 .contains(warning);
         assertThat(LineCommands.run(shell, "approve " + id)).containsSubsequence(warning, "Approved");
         assertThat(LineCommands.run(shell, "grant bob books --extend 1h")).containsSubsequence(warning, "Granted");

@@ -424,7 +424,7 @@ class AccessRequestsTest {
         AccessRequest next = request().withId(new AccessRequestId("r2"));
         Map.of(
                         "a new request is pending", next.withStatus(Status.APPROVED),
-                        "the reason has 0 characters", next.withReason(""),
+                        "the reason is empty", next.withReason(""),
                         "no request policy allows", next.withServiceId(new ServiceId("web")))
                 .forEach((reason, made) -> assertThatThrownBy(() -> commit(put(AccessRequests.TYPE, made)))
                         .hasMessageContaining(reason));

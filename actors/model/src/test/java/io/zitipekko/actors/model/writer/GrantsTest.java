@@ -151,7 +151,7 @@ class GrantsTest {
         Instant latest = THEN.plus(Grants.LONGEST);
 
         refused("501 characters", put(Grants.TYPE, next.withReason("x".repeat(501))));
-        refused("0 characters", put(Grants.TYPE, next.withReason(" ")));
+        refused("the reason is empty", put(Grants.TYPE, next.withReason(" ")));
         refused("within 90 days", put(Grants.TYPE, next.withExpiresAt(THEN)));
         refused("within 90 days", replace(Grants.TYPE, OF_BOB, OF_BOB.withExpiresAt(latest.plusSeconds(1))));
         refused("either a person or an identity", put(Grants.TYPE, next.withPersonId(ALICE.id())));

@@ -148,9 +148,15 @@ record Headline(Fact fact, String text) {
         Set<String> has = after == null ? Set.of() : after.groups();
         Fact.PersonState was = before == null ? Fact.PersonState.ACTIVE : state(before);
         return new Fact.PersonChange(
-                after == null || state(after) == was ? Fact.PersonState.UNCHANGED : state(after),
+                after == null || (state(after) == was && !isRevokedAgain(before, after))
+                        ? Fact.PersonState.UNCHANGED
+                        : state(after),
                 groups(has, had),
                 groups(had, has));
+    }
+
+    private static boolean isRevokedAgain(@Nullable Person before, Person after) {
+        return before != null && !Objects.equals(before.revokedAt(), after.revokedAt());
     }
 
     private static Fact.PersonState state(Person person) {

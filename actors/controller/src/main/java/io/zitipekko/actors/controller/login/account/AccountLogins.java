@@ -5,6 +5,7 @@ import io.zitipekko.actors.controller.login.password.GuessLimit;
 import io.zitipekko.actors.controller.login.password.PasswordHashing;
 import io.zitipekko.actors.controller.login.totp.TotpCode;
 import io.zitipekko.actors.controller.work.RateLimit;
+import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.ModelView;
@@ -13,11 +14,15 @@ import io.zitipekko.actors.model.entity.Account;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.FieldRules;
+import io.zitipekko.actors.model.type.holdings.Holdings;
 import io.zitipekko.actors.model.type.people.Accounts;
 import io.zitipekko.actors.model.type.people.People;
 import java.text.Normalizer;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -105,9 +110,12 @@ public final class AccountLogins {
                 .matches(Optional.ofNullable(account).map(Account::password), password)
                 .thenCompose(right -> {
                     OptionalLong step = step(secret, given.code());
-                    if (person == null || account == null) {
+                    if (person == null) {
                         // The name stays out of the log, because people type their password there.
                         return refuse(null, "no account has this name", given);
+                    }
+                    if (account == null) {
+                        return refuse(person, "the person has not set up an account", given);
                     }
                     if (!right) {
                         return refuse(person, "wrong password", given);
@@ -163,6 +171,9 @@ public final class AccountLogins {
         return CompletableFuture.completedStage(present)
                 .thenCompose(given -> {
                     NewCredentials.checkPassword(password, given.name().strip());
+                    if (password.equals(given.password())) {
+                        throw new AccountRefusal("The new password is the same as the present one. Choose another.");
+                    }
                     return logIn(given);
                 })
                 .thenCompose(login -> store(
@@ -193,7 +204,12 @@ public final class AccountLogins {
             ModelView view = model.view();
             Person person = view.get(People.TYPE, before.id()).orElseThrow(AccountLogins::changed);
             Proposal.Author author = new Proposal.Author("person", person.id().value(), person.name(), source);
-            return model.propose(new Proposal(Accounts.set(view, before, hash, secret, clock.instant()), author))
+            Instant now = clock.instant();
+            List<Change> changes = new ArrayList<>(List.of(Accounts.set(before, hash, secret, now)));
+            if (before.hasCredentials()) {
+                changes.addAll(Holdings.of(view, List.of(person)).logOut(view, now));
+            }
+            return model.propose(new Proposal(changes, author))
                     .thenApply(commit ->
                             commit.after().get(Accounts.TYPE, before.id()).orElseThrow())
                     .exceptionallyCompose(failure -> CompletableFuture.failedStage(

@@ -51,8 +51,20 @@ public record AccountTokens(Model model, SignedTokens tokens, InstantSource cloc
     private static final String AUTH_TIME = "auth_time";
     private static final Pattern VERIFIER = Pattern.compile("[A-Za-z0-9._~-]{43,128}");
 
-    /** @param at when the person gave their password and a TOTP code */
-    public record Login(Account account, Instant at) {}
+    /**
+     * @param at when the person gave their password and a TOTP code
+     * @param session names the browser's session in its cookie and in all tokens that this gets, so that one logout ends them all
+     */
+    public record Login(Account account, Instant at, String session) {
+        Login(Account account, Instant at) {
+            this(account, at, UUID.randomUUID().toString());
+        }
+
+        /** The same login as a part of that browser's earlier session. */
+        public Login continuing(Login earlier) {
+            return new Login(account, at, earlier.session());
+        }
+    }
 
     /** @param challenge of the method S256 */
     public record Request(String redirectUri, String nonce, String challenge) {}
@@ -72,11 +84,9 @@ public record AccountTokens(Model model, SignedTokens tokens, InstantSource cloc
                         .isPresent());
     }
 
-    /** Does nothing for a cookie that has ended. */
-    public CompletionStage<Void> logOut(String cookie) {
-        return session(cookie)
-                .map(login -> spend(cookie, login.at().plus(SESSION)).<Void>thenApply(_ -> null))
-                .orElseGet(() -> CompletableFuture.completedStage(null));
+    /** Ends the cookie, and the codes, ID tokens and portal sessions that it has got. */
+    public CompletionStage<?> logOut(Login login) {
+        return spend(login.session() + ".", clock.instant().plus(SESSION));
     }
 
     public String code(Login login, Request request) {
@@ -151,6 +161,7 @@ public record AccountTokens(Model model, SignedTokens tokens, InstantSource cloc
                 .claim(TYPE, type)
                 .jwtID(UUID.randomUUID().toString())
                 .subject(login.account().id().value())
+                .claim("sid", login.session())
                 .claim(VERSION, version(login.account()))
                 .claim(AUTH_TIME, login.at().getEpochSecond())
                 .issueTime(Date.from(now))
@@ -171,11 +182,13 @@ public record AccountTokens(Model model, SignedTokens tokens, InstantSource cloc
 
     private Optional<Login> login(JWTClaimsSet claims) {
         ModelView view = model.view();
+        String session = claims.getClaim("sid") instanceof String named ? named : claims.getJWTID();
         return view.get(Accounts.TYPE, new PersonId(claims.getSubject()))
+                .filter(_ -> !SpentTokens.has(view, session + "."))
                 .filter(account -> version(account).equals(claims.getClaim(VERSION)))
                 .filter(_ -> !isOlderThanRestore(view, claims.getIssueTime().toInstant()))
-                .map(account ->
-                        new Login(account, Instant.ofEpochSecond(((Number) claims.getClaim(AUTH_TIME)).longValue())));
+                .map(account -> new Login(
+                        account, Instant.ofEpochSecond(((Number) claims.getClaim(AUTH_TIME)).longValue()), session));
     }
 
     /** The backup does not know whether something from before has been used or ended since. */

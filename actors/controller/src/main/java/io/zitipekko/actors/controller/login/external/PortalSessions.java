@@ -2,6 +2,8 @@ package io.zitipekko.actors.controller.login.external;
 
 import com.nimbusds.jwt.JWTClaimsSet;
 import io.zitipekko.actors.controller.login.LoginReports;
+import io.zitipekko.actors.controller.login.account.AccountTokens;
+import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Proposal;
@@ -12,6 +14,7 @@ import io.zitipekko.actors.model.policy.verdict.PortalOrigin;
 import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.SsoProviders;
+import io.zitipekko.actors.model.type.trust.SpentTokens;
 import io.zitipekko.actors.token.InvalidTokenException;
 import io.zitipekko.actors.token.SignedTokens;
 import io.zitipekko.transport.identity.LoginNonce;
@@ -21,6 +24,8 @@ import java.time.InstantSource;
 import java.util.Date;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -28,14 +33,19 @@ import java.util.concurrent.CompletionStage;
  * else does. It only names the person: what they may do is asked at each use. Thread-safe.
  */
 public final class PortalSessions {
-    /** Short, because a logout cannot take a signed token back. */
+    /** Short, because most people close the page without a logout. */
     public static final Duration LIFETIME = Duration.ofMinutes(15);
+
+    /** For this long after giving their password and a code, the owner of an account may add a credential. */
+    public static final Duration RECENT = Duration.ofMinutes(5);
 
     private static final String TYPE = "portal";
     private static final String VERSION = "z_pv";
     private static final String DOMAIN = "z_dom";
     private static final String EARLIER = "z_rev";
     private static final String TOTP = "z_totp";
+    private static final String SESSION = "sid";
+    private static final String AUTH_TIME = "auth_time";
 
     private final Model model;
     private final ExternalTokens external;
@@ -49,11 +59,22 @@ public final class PortalSessions {
      *
      * @param totp whether they have given a TOTP code
      */
-    public record Session(Person person, SsoProvider provider, PortalOrigin origin, boolean totp) {
+    public record Session(Person person, SsoProvider provider, PortalOrigin origin, boolean totp, Browser browser) {
+        /** Another provider decides by itself when it asks for a password. */
+        public boolean isRecent(Instant now) {
+            return !provider.hasAccounts() || browser.authTime().plus(RECENT).isAfter(now);
+        }
+
         public Instant loginAt() {
             return origin.loginAt();
         }
     }
+
+    /**
+     * @param session with an account, that of the browser at the built-in provider, so that either logout ends both
+     * @param authTime when the person gave their password; the epoch if that is unknown
+     */
+    public record Browser(String session, Instant authTime) {}
 
     public PortalSessions(
             Model model, ExternalTokens external, SignedTokens tokens, LoginReports reports, InstantSource clock) {
@@ -92,22 +113,49 @@ public final class PortalSessions {
                                     provider,
                                     verified.of(provider).domain().orElse(""),
                                     clock.instant()),
-                            false));
+                            false,
+                            browser(verified.of(provider))));
         });
+    }
+
+    private Browser browser(SsoClaims claims) {
+        return new Browser(
+                claims.provider().hasAccounts() && claims.claims().getClaim(SESSION) instanceof String session
+                        ? session
+                        : UUID.randomUUID().toString(),
+                claims.authTime(clock.instant()).orElse(Instant.EPOCH));
+    }
+
+    /** Ends the session at every controller. The record outlasts the cookie of an account. */
+    public CompletionStage<Void> end(Session session) {
+        Instant now = clock.instant();
+        Duration kept = session.provider().hasAccounts() ? AccountTokens.SESSION : LIFETIME;
+        Change spent = SpentTokens.spend(
+                session.browser().session() + ".",
+                session.provider().id(),
+                now.plus(kept).plus(SsoClaims.SKEW),
+                now);
+        return model.propose(new Proposal(List.of(spent), Proposal.Author.CONTROLLER))
+                .<Void>thenApply(_ -> null)
+                .exceptionallyCompose(failure -> SpentTokens.isReplay(failure)
+                        ? CompletableFuture.completedStage(null)
+                        : CompletableFuture.failedStage(failure));
     }
 
     /** The token for the same session, once its person has given a TOTP code. */
     public String withTotp(Session session) {
-        return sign(session.origin(), true);
+        return sign(session.origin(), true, session.browser());
     }
 
-    private String sign(PortalOrigin origin, boolean totp) {
+    private String sign(PortalOrigin origin, boolean totp, Browser browser) {
         return tokens.sign(new JWTClaimsSet.Builder()
                 .subject(origin.person().value())
                 .claim(VERSION, origin.version())
                 .claim(EARLIER, origin.earlier())
                 .claim(DOMAIN, origin.domain())
                 .claim(TOTP, totp)
+                .claim(SESSION, browser.session())
+                .claim(AUTH_TIME, browser.authTime().getEpochSecond())
                 .expirationTime(Date.from(origin.loginAt().plus(LIFETIME)))
                 .claim("z_t", TYPE)
                 .build());
@@ -131,7 +179,10 @@ public final class PortalSessions {
                 claims.getClaim(EARLIER) instanceof String earlier ? earlier : "",
                 claims.getClaim(DOMAIN) instanceof String domain ? domain : null,
                 claims.getExpirationTime().toInstant().minus(LIFETIME));
-        if (!Verdicts.of(view, origin, clock.instant()).holds()) {
+        Browser browser = new Browser(
+                claims.getClaim(SESSION) instanceof String session ? session : claims.toString(),
+                Instant.ofEpochSecond(claims.getClaim(AUTH_TIME) instanceof Number seconds ? seconds.longValue() : 0));
+        if (!Verdicts.of(view, origin, clock.instant()).holds() || SpentTokens.has(view, browser.session() + ".")) {
             return Optional.empty();
         }
         Person person = view.get(People.TYPE, origin.person()).orElseThrow();
@@ -139,6 +190,7 @@ public final class PortalSessions {
                 person,
                 SsoProviders.of(view, person).orElseThrow(),
                 origin,
-                Boolean.TRUE.equals(claims.getClaim(TOTP))));
+                Boolean.TRUE.equals(claims.getClaim(TOTP)),
+                browser));
     }
 }

@@ -27,6 +27,7 @@ import io.zitipekko.actors.model.type.people.RevokedAccounts;
 import io.zitipekko.actors.model.type.people.ScimTokens;
 import io.zitipekko.actors.model.type.people.SsoAdministrators;
 import io.zitipekko.actors.model.type.people.SsoProviders;
+import io.zitipekko.actors.model.type.trust.SpentNonces;
 import io.zitipekko.actors.model.type.trust.SpentTokens;
 import io.zitipekko.bodies.LocalRights;
 import io.zitipekko.transport.identity.LoginNonce;
@@ -137,6 +138,9 @@ public final class SsoLogins {
         List<Change> changes = new ArrayList<>();
         Instant forgotten = token.of(provider).issuedAt().plus(KEPT);
         changes.add(SpentTokens.spend(token.text(), person.id(), forgotten, now));
+        boundNonce(token.of(provider))
+                .ifPresent(nonce ->
+                        changes.addAll(SpentNonces.spend(view, person, account(token.of(provider)), nonce, now)));
         if (!person.equals(stored)) {
             changes.add(
                     new Change.Put<>(People.TYPE, person.withMeta(person.meta().touched(now)), stored));
@@ -184,7 +188,10 @@ public final class SsoLogins {
             Instant now) {
         SsoClaims claims = token.of(provider);
         claims.checkIssued(now);
-        if (SpentTokens.has(view, token.text())) {
+        if (SpentTokens.has(view, token.text())
+                || boundNonce(claims)
+                        .filter(nonce -> SpentNonces.has(view, account(claims), nonce))
+                        .isPresent()) {
             throw replayed();
         }
         Optional<Person> known = People.bySubject(view, provider.id().value(), claims.subject())
@@ -217,6 +224,15 @@ public final class SsoLogins {
                 .build();
         // The writer does so too, but this login is judged before it.
         return LocalGroups.handedOver(shown, known.orElse(null));
+    }
+
+    /** Another client's nonce protects nothing here, and its refreshed tokens may repeat it. */
+    private static Optional<String> boundNonce(SsoClaims claims) {
+        return claims.nonce().filter(nonce -> LoginNonce.parse(nonce).isPresent());
+    }
+
+    private static String account(SsoClaims claims) {
+        return claims.provider().issuer() + " " + claims.subject();
     }
 
     /** What each login tells, also where SCIM manages the person. */

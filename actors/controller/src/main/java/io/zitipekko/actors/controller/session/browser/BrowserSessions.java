@@ -136,6 +136,22 @@ public final class BrowserSessions {
                 .thenRun(() -> report("logout", session, null, source.remoteAddress()));
     }
 
+    /**
+     * At any login in a browser. The apps would otherwise go on serving the person who was there before.
+     *
+     * @param cookies the request's {@code Cookie} headers
+     */
+    public CompletionStage<?> endOfOther(List<String> cookies, PersonId person, Proposal.Source source) {
+        return BrowserCookie.PORTAL
+                .in(cookies)
+                .flatMap(this::ofPortal)
+                .filter(old -> Devices.owner(model.view(), old.device())
+                        .filter(owner -> owner.id().equals(person))
+                        .isEmpty())
+                .<CompletionStage<?>>map(old -> end(old, source))
+                .orElseGet(() -> CompletableFuture.completedStage(null));
+    }
+
     /** Records a logout from the portal by a browser that has opened no app. */
     public void leftPortal(PersonId person, String from) {
         events.publish(new BrowserEvent(clock.instant(), "logout", person, null, null, null, from));

@@ -255,7 +255,9 @@ final class AccountLoginsTest {
 
     @Test
     void theLogHasTheReasonThatThePageKeepsBack() {
-        assertRefused(given("ann", PASSWORD, nextCode()), "no account has this name");
+        assertRefused(given("nobody", PASSWORD, nextCode()), "no account has this name");
+        assertRefused(given("ann", PASSWORD, nextCode()), "has not set up an account");
+        assertThat(refusals.getLast().personId()).isEqualTo(ANN);
         setUp();
 
         assertRefused(given("ann", PASSWORD, app.code(now)), "used already");
@@ -330,10 +332,10 @@ final class AccountLoginsTest {
     void aCookieEndsWithItsLogoutThePersonsAndItsTime() {
         Login login = setUp();
         String first = tokens.cookie(login);
-        String second = tokens.cookie(login);
+        String second = tokens.cookie(new Login(login.account(), login.at()));
 
-        done(tokens.logOut(first));
-        done(tokens.logOut(first));
+        done(tokens.logOut(login));
+        done(tokens.logOut(login));
 
         assertThat(tokens.session(first)).isEmpty();
         now = THEN.plus(Duration.ofHours(12));

@@ -8,6 +8,7 @@ import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.Reference;
 import io.zitipekko.actors.model.entity.AccessRequest;
 import io.zitipekko.actors.model.entity.AccessRequest.Status;
+import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Entity.Meta;
 import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.entity.Identity;
@@ -49,6 +50,8 @@ public final class AccessRequests {
     static final Key<AccessRequest> BY_REQUESTER =
             new Key<>("requester", request -> List.of(request.requester().value()));
 
+    private static final Key<AccessRequest> BY_IDENTITY =
+            new Key<>("identityId", request -> Grants.ids(request.identityId()));
     private static final Key<AccessRequest> BY_STATUS =
             new Key<>("status", request -> List.of(request.status().name()));
 
@@ -59,8 +62,7 @@ public final class AccessRequests {
                     "access-requests", AccessRequest.class, AccessRequestId::new)
             .key(BY_REQUESTER)
             .key(BY_STATUS)
-            .reference(Reference.<AccessRequest>cascade(
-                    new Key<>("identityId", request -> Grants.ids(request.identityId())), () -> Identities.TYPE))
+            .reference(Reference.<AccessRequest>cascade(BY_IDENTITY, () -> Identities.TYPE))
             // The others go with their device.
             .reference(Reference.<AccessRequest>cascade(
                     new Key<>(
@@ -226,6 +228,28 @@ public final class AccessRequests {
             }
         });
         return Stream.concat(RequestedGrants.ended(entities).stream(), ofRequests);
+    }
+
+    /** The changes that end the pending requests of those whom these changes shut out, so that none waits for an undo. */
+    static List<Change> endedBy(List<Change> outcomes, Entities entities) {
+        return outcomes.stream()
+                .flatMap(change ->
+                        change instanceof Change.Put<?> put ? askedBy(put.entity(), entities) : Stream.empty())
+                .filter(request -> request.status() == Status.PENDING)
+                .distinct()
+                .<Change>map(request -> new Change.Put<>(
+                        TYPE, ended(request, Status.EXPIRED, request.meta().updatedAt()), request))
+                .toList();
+    }
+
+    /** Empty unless the entity is a person or an identity that is shut out for good. */
+    private static Stream<AccessRequest> askedBy(Entity entity, Entities entities) {
+        return switch (entity) {
+            case Person person when person.blocked() -> entities.findAll(TYPE, BY_REQUESTER, person.id()).stream();
+            case Identity identity
+            when identity.disabled(Instant.MAX) -> entities.findAll(TYPE, BY_IDENTITY, identity.id()).stream();
+            default -> Stream.empty();
+        };
     }
 
     /** Empty if the identity that asked is no device. */

@@ -82,8 +82,9 @@ public final class Grants {
         if (reason == null || reason.isBlank() || reason.length() > MAX_REASON_LENGTH) {
             throw new ModelException(
                     ModelException.Kind.INVALID,
-                    "the reason has " + (reason == null ? 0 : reason.strip().length()) + " characters (expected: 1 to "
-                            + MAX_REASON_LENGTH + ")",
+                    reason == null || reason.isBlank()
+                            ? "the reason is empty: say what the access is for"
+                            : "the reason has " + reason.length() + " characters: shorten it to " + MAX_REASON_LENGTH,
                     "reason",
                     null);
         }

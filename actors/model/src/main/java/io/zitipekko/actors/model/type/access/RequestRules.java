@@ -1,5 +1,6 @@
 package io.zitipekko.actors.model.type.access;
 
+import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.ModelException;
@@ -26,6 +27,11 @@ import org.jspecify.annotations.Nullable;
  * took it away. It has no clock, and goes by the times in the request.
  */
 final class RequestRules implements EntityType.Rules<AccessRequest> {
+
+    @Override
+    public List<Change> afterProposal(List<Change> outcomes, Entities entities) {
+        return AccessRequests.endedBy(outcomes, entities);
+    }
 
     /** The answer is the same for a service that does not exist, so that it reveals no names. */
     static Service askable(Entities entities, Decider requester, String service) {

@@ -77,7 +77,17 @@ public record Credential(String id, Kind kind, EntityId entity, EntityId holder,
             case TOTP_APP ->
                 TotpApps.reset(
                         entities, entities.get(Mfas.TYPE, entity).stream().toList(), now);
-            case ACCOUNT -> List.of(new Change.Delete(Accounts.TYPE, entity));
+            // Whoever had its password may have joined with it.
+            case ACCOUNT ->
+                Stream.concat(
+                                Stream.of(new Change.Delete(Accounts.TYPE, entity)),
+                                Holdings.of(
+                                        entities,
+                                        entities.get(People.TYPE, entity).stream()
+                                                .toList())
+                                        .endLogins(entities, now)
+                                        .stream())
+                        .toList();
             case SSH_KEY -> List.of(new Change.Delete(SshKeys.TYPE, entity));
         };
     }

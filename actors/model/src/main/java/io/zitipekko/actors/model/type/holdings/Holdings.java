@@ -1,10 +1,12 @@
 package io.zitipekko.actors.model.type.holdings;
 
+import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.Device;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Logout;
 import io.zitipekko.actors.model.entity.Mfa;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.SshCommands;
@@ -17,7 +19,9 @@ import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.holdings.Credential.Kind;
 import io.zitipekko.actors.model.type.people.Accounts;
 import io.zitipekko.actors.model.type.people.BrowserDevices;
+import io.zitipekko.actors.model.type.people.DeviceInvitations;
 import io.zitipekko.actors.model.type.people.Devices;
+import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.PersonNames;
 import io.zitipekko.actors.model.type.people.SsoAdministrators;
 import io.zitipekko.actors.model.type.people.TotpApps;
@@ -36,7 +40,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Everything that some people hold, or identities by themselves. A revocation, its undoing and its receipt all read this. It leaves
+ * Everything that some people hold, or identities by themselves. A revocation, its undoing and its receipt all read this, and so do a logout, a reset and a merge. It leaves
  * nothing out for its state, because what does not work now may work again tomorrow. Pure.
  *
  * @param people empty for identities by themselves
@@ -55,6 +59,47 @@ public record Holdings(List<Person> people, Set<IdentityId> identities) {
 
     public static Holdings of(IdentityId identity) {
         return new Holdings(List.of(), Set.of(identity));
+    }
+
+    /** The changes that end all logins and invitations, and the people's sessions in the portal and at their provider. */
+    public List<Change> logOut(Entities entities, Instant now) {
+        List<Change> changes = new ArrayList<>(endLogins(entities, now));
+        // This brings the devices in step with their person, so it follows them.
+        people.forEach(person -> changes.add(new Change.Put<>(People.TYPE, People.loggedOut(person, now), person)));
+        return changes;
+    }
+
+    /** The changes that end the logins of all devices, browsers and administrators, and the people's unused invitations. */
+    public List<Change> endLogins(Entities entities, Instant now) {
+        List<Change> changes = new ArrayList<>(endInvitations(entities));
+        identities.stream()
+                .filter(id -> !isInvitation(entities, id))
+                .flatMap(id -> entities.get(Identities.TYPE, id).stream())
+                .forEach(identity -> changes.addAll(Devices.logOut(identity, Logout.Reason.ORDERED, now, entities)));
+        return changes;
+    }
+
+    /** The changes that delete the people's enrollment tokens, and the devices that have only waited for those. */
+    public List<Change> endInvitations(Entities entities) {
+        List<Change> changes = new ArrayList<>();
+        for (IdentityId id : people.isEmpty() ? Set.<IdentityId>of() : identities) {
+            // These come first, and fail if a token was used meanwhile.
+            entities.findAll(Enrollments.TYPE, Enrollments.BY_IDENTITY, id)
+                    .forEach(token -> changes.add(new Change.Delete(Enrollments.TYPE, token.id())));
+            if (isInvitation(entities, id)) {
+                changes.add(new Change.Delete(Identities.TYPE, id));
+            }
+        }
+        return changes;
+    }
+
+    /** A revoked device stays, so that its revocation does. */
+    private boolean isInvitation(Entities entities, IdentityId id) {
+        return !people.isEmpty()
+                && !Devices.isRevoked(entities, id)
+                && entities.get(Devices.TYPE, id)
+                        .filter(device -> DeviceInvitations.isInvited(entities, device))
+                        .isPresent();
     }
 
     /** Each device comes before its own credentials. The TOTP apps and SSH keys come last, because all devices may use them. */

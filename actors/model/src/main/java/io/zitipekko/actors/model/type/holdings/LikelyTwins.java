@@ -34,11 +34,11 @@ public final class LikelyTwins {
 
     /** The other people who are like one of these, sorted by name. */
     public static List<Twin<Person>> people(Entities entities, List<Person> people) {
-        Index index = new Index(people);
+        Index index = new Index(entities, people);
         Set<PersonId> own = people.stream().map(Person::id).collect(Collectors.toSet());
         return entities.all(People.TYPE).stream()
                 .filter(other -> !own.contains(other.id()))
-                .flatMap(other -> index.like(NameForms.of(other), 1).map(like -> new Twin<>(other, like)))
+                .flatMap(other -> index.like(NameForms.of(entities, other), 1).map(like -> new Twin<>(other, like)))
                 .sorted(Comparator.comparing(found -> found.twin().name()))
                 .toList();
     }
@@ -48,7 +48,7 @@ public final class LikelyTwins {
         if (people.isEmpty()) {
             return List.of();
         }
-        Index index = new Index(people);
+        Index index = new Index(entities, people);
         return entities.all(Identities.TYPE).stream()
                 .filter(identity -> isMachine(entities, identity))
                 .flatMap(machine -> index.like(NameForms.of(machine), 1).map(like -> new Twin<>(machine, like)))
@@ -63,7 +63,8 @@ public final class LikelyTwins {
         }
         Set<NameForms.Key> sought = Set.copyOf(NameForms.of(identity).seeks());
         return entities.all(People.TYPE).stream()
-                .filter(person -> NameForms.of(person).offers().stream().anyMatch(sought::contains))
+                .filter(person ->
+                        NameForms.of(entities, person).offers().stream().anyMatch(sought::contains))
                 .sorted(Comparator.comparing(Person::name))
                 .toList();
     }
@@ -86,11 +87,11 @@ public final class LikelyTwins {
                         Collectors.toList()))
                 .values()
                 .stream()
-                .map(Index::new)
+                .map(people -> new Index(entities, people))
                 .toList();
         return invited.stream()
                 .flatMap(person -> {
-                    NameForms forms = NameForms.of(person);
+                    NameForms forms = NameForms.of(entities, person);
                     return indexes.stream()
                             .flatMap(index -> index.like(forms, MOST_NAMESAKES))
                             .filter(other -> !(person.isPrepared() && other.isPrepared()))
@@ -109,8 +110,8 @@ public final class LikelyTwins {
     private static final class Index {
         private final Map<NameForms.Key, List<Person>> people = new HashMap<>();
 
-        Index(List<Person> all) {
-            all.forEach(person -> NameForms.of(person)
+        Index(Entities entities, List<Person> all) {
+            all.forEach(person -> NameForms.of(entities, person)
                     .offers()
                     .forEach(key ->
                             people.computeIfAbsent(key, _ -> new ArrayList<>()).add(person)));

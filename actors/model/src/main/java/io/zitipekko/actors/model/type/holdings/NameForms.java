@@ -1,7 +1,9 @@
 package io.zitipekko.actors.model.type.holdings;
 
+import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.type.people.Twins;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -41,7 +43,7 @@ final class NameForms {
     private static final int LONGEST_TEXT = 256;
     private static final List<Boolean> BOTH = List.of(false, true);
 
-    /** Whether a provider knows them. It keeps its accounts apart, so only an address links two of them. */
+    /** Whether a company's provider knows them. It keeps its accounts apart, so only an address links two of them. */
     private final boolean account;
 
     private final Set<String> addresses = new LinkedHashSet<>();
@@ -52,8 +54,8 @@ final class NameForms {
         this.account = account;
     }
 
-    static NameForms of(Person person) {
-        NameForms forms = new NameForms(person.providerId() != null && !person.isPrepared());
+    static NameForms of(Entities entities, Person person) {
+        NameForms forms = new NameForms(!Twins.isInvited(entities, person));
         forms.add(
                 person.providerId() == null
                         ? person.name()

@@ -3,17 +3,17 @@ package io.zitipekko.actors.model.type.people;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
+import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.Reference;
 import io.zitipekko.actors.model.entity.Account;
 import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.Device;
 import io.zitipekko.actors.model.entity.Entity;
-import io.zitipekko.actors.model.entity.Logout;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.type.FieldRules;
-import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.transport.text.Reason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -83,7 +83,7 @@ public final class Accounts {
     }
 
     /**
-     * The changes that give a person a new link. A password and a TOTP app that they had stop working, and all their logins end.
+     * The changes that give a person a new link. A password and a TOTP app that they had stop working.
      *
      * @param wanted a new person, one who was invited, or one of the provider's, with the groups that they are to have
      */
@@ -96,13 +96,15 @@ public final class Accounts {
                     "name", wanted.name(), "this person logs in at another provider: choose another name");
         }
         if (wanted.blocked()) {
-            throw FieldRules.invalid(
-                    "name",
-                    wanted.name(),
-                    "this person is revoked: run 'revoke --undo' first"
-                            + (before == null
+            throw new ModelException(
+                    ModelException.Kind.INVALID,
+                    Reason.Code.NO_ACCOUNT_WHILE_REVOKED.with(
+                            wanted.name(),
+                            before == null
                                     ? ""
-                                    : ". With '--without account:" + wanted.id() + "', their old password stays dead"));
+                                    : ". With '--without account:" + wanted.id() + "', their old password stays dead"),
+                    "name",
+                    wanted.name());
         }
         List<Change> changes = new ArrayList<>();
         if (stored != null && stored.providerId() == null) {
@@ -110,10 +112,7 @@ public final class Accounts {
         }
         Person person = wanted.withProviderId(provider.id().value())
                 .withSubject(wanted.id().value());
-        changes.addAll(
-                stored != null && before != null && before.hasCredentials()
-                        ? logOut(entities, person, stored, now)
-                        : List.of(new Change.Put<>(People.TYPE, person, stored)));
+        changes.add(new Change.Put<>(People.TYPE, person, stored));
         changes.add(new Change.Put<>(
                 TYPE,
                 new Account(person.id(), changed(before, now), null, null, linkHash, now.plus(LINK_LIFETIME)),
@@ -150,29 +149,14 @@ public final class Accounts {
         return changes;
     }
 
-    /** The changes that store new credentials. Unless they are the first, all logins of the person end. */
-    public static List<Change> set(
-            Entities entities, Account before, Authenticator.Password password, String totpSecret, Instant now) {
-        Person person = entities.get(People.TYPE, before.id()).orElseThrow();
-        List<Change> changes =
-                new ArrayList<>(before.hasCredentials() ? logOut(entities, person, person, now) : List.of());
-        changes.add(new Change.Put<>(
-                TYPE, new Account(before.id(), changed(before, now), password, totpSecret, null, null), before));
-        return changes;
+    /** The change that stores new credentials. */
+    public static Change set(Account before, Authenticator.Password password, String totpSecret, Instant now) {
+        return new Change.Put<>(
+                TYPE, new Account(before.id(), changed(before, now), password, totpSecret, null, null), before);
     }
 
-    private static List<Change> logOut(Entities entities, Person person, Person stored, Instant now) {
-        List<Change> changes = new ArrayList<>();
-        for (Device device : Devices.of(entities, person.id())) {
-            changes.addAll(Devices.logOut(
-                    entities.get(Identities.TYPE, device.id()).orElseThrow(), Logout.Reason.ORDERED, now, entities));
-        }
-        // This brings the devices in step with their person, so it follows them.
-        changes.add(new Change.Put<>(People.TYPE, People.loggedOut(person, now), stored));
-        return changes;
-    }
-
-    /** The time always moves on, whatever the clock shows. */
+    /** The time always moves on
+     * +import io.zitipekko.transport.text.Reason, whatever the clock shows. */
     private static Entity.Meta changed(@Nullable Account before, Instant now) {
         return before == null
                 ? Entity.Meta.created(now, Map.of())

@@ -11,6 +11,7 @@ import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.type.FieldRules;
 import io.zitipekko.actors.model.type.PersonRoles;
 import io.zitipekko.transport.refusal.PlainText;
+import io.zitipekko.transport.text.Reason;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 public final class GroupPrefixes {
 
     private static final String KIND = "prefix:";
+    private static final int MAX_LISTED = 20;
 
     private GroupPrefixes() {}
 
@@ -29,28 +31,74 @@ public final class GroupPrefixes {
      * The prefix of a new provider.
      *
      * @param replaces the name of the removed provider whose rules it is to inherit, if any
+     * @param sameGroups whether it is to have the empty prefix, which the local groups have too; empty if nobody has chosen
      * @throws ModelException if it would inherit rules unasked
      */
-    public static String ofNew(Entities entities, String name, String issuer, Optional<String> replaces) {
+    public static String ofNew(
+            Entities entities, String name, String issuer, Optional<String> replaces, Optional<Boolean> sameGroups) {
         if (replaces.isPresent()) {
             return removed(entities, FormerNames.byName(entities, KIND, replaces.get()))
                     .orElseThrow(() -> FieldRules.invalid(
                             "replaces", replaces.get(), "expected the name of a provider that was removed"));
         }
         Optional<String> own = removed(entities, FormerNames.byOrigin(entities, KIND, issuer));
-        if (own.isPresent()) {
+        if (own.isPresent() && sameGroups.isEmpty()) {
             return own.get();
         }
         // The built-in provider leaves the empty one to the company's, whose groups then take over the local ones.
-        if (!issuer.equals(Accounts.ISSUER)
-                && entities.all(SsoProviders.TYPE).stream().allMatch(SsoProvider::hasAccounts)
-                && heldBack(entities, "").isEmpty()) {
+        boolean isFree = !issuer.equals(Accounts.ISSUER)
+                && !isUsed(entities, "")
+                && heldBack(entities, "").isEmpty();
+        if (sameGroups.orElse(false) && !isFree) {
+            throw FieldRules.invalid(
+                    "sameGroups",
+                    true,
+                    heldBack(entities, "")
+                            .orElse("only one provider of a company has groups without a prefix: leave this out"));
+        }
+        if (isFree && sameGroups.orElseGet(() -> isFirst(entities, name))) {
             return "";
         }
         heldBack(entities, name).ifPresent(reason -> {
             throw FieldRules.invalid("name", name, reason + ", or else choose another name");
         });
         return name;
+    }
+
+    /** @throws ModelException if the network's own people have groups without a prefix, because the provider may be a partner's */
+    private static boolean isFirst(Entities entities, String name) {
+        if (!entities.all(SsoProviders.TYPE).stream().allMatch(SsoProvider::hasAccounts)) {
+            return false;
+        }
+        // Without accounts, a rule for an empty group was written for the provider to come.
+        boolean hasAccounts = Accounts.provider(entities).isPresent();
+        List<String> uses = Stream.concat(
+                        PersonRoles.groups(entities)
+                                .filter(use -> of(use.key()).isEmpty())
+                                .filter(use ->
+                                        hasAccounts || entities.count(People.TYPE, People.BY_GROUP, use.key()) > 0)
+                                .map(use -> use.rule() + " through " + GROUP + use.key()),
+                        entities.all(People.TYPE).stream()
+                                .filter(person -> Accounts.serves(entities, person))
+                                .flatMap(person -> person.localGroups().stream())
+                                .filter(key -> of(key).isEmpty() && !PersonRoles.isNamed(entities, GROUP + key))
+                                .map(key -> "each later rule for " + GROUP + key))
+                .distinct()
+                .map(PlainText::of)
+                .toList();
+        if (!uses.isEmpty()) {
+            throw new ModelException(
+                    ModelException.Kind.INVALID,
+                    Reason.Code.SHARED_GROUPS.with(listed(uses), name),
+                    "sameGroups",
+                    null);
+        }
+        return true;
+    }
+
+    private static String listed(List<String> rules) {
+        return String.join(", ", rules.subList(0, Math.min(rules.size(), MAX_LISTED)))
+                + (rules.size() > MAX_LISTED ? " and " + (rules.size() - MAX_LISTED) + " more" : "");
     }
 
     /**
@@ -93,9 +141,7 @@ public final class GroupPrefixes {
             String name = provider.names().getFirst();
             return rules.isEmpty()
                     ? Optional.empty()
-                    : Optional.of("groups of the removed provider '" + name + "' are still in "
-                            + String.join(", ", rules.subList(0, Math.min(rules.size(), 20)))
-                            + (rules.size() > 20 ? " and " + (rules.size() - 20) + " more" : "")
+                    : Optional.of("groups of the removed provider '" + name + "' are still in " + listed(rules)
                             + ". If they are to mean the new provider's groups, add that with --replaces " + name);
         });
     }

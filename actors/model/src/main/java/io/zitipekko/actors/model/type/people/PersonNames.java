@@ -11,6 +11,7 @@ import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.type.PersonRoles;
 import io.zitipekko.transport.refusal.PlainText;
+import io.zitipekko.transport.text.Reason;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -97,6 +98,17 @@ public final class PersonNames {
                                 .filter(former -> former.names().contains(name)))
                 .map(FormerNames::holder)
                 .filter(id -> People.byId(entities, id).isEmpty());
+    }
+
+    /** @throws ModelException if an administrator gives this person a name that somebody else had */
+    public static void checkNotFormer(Entities entities, Person person) {
+        String name = People.lower(person.name());
+        if (FormerNames.byName(entities, PERSON, name).stream()
+                .anyMatch(former -> former.names().contains(name)
+                        && !FormerNames.holder(former).equals(person.id().value()))) {
+            throw new ModelException(
+                    ModelException.Kind.INVALID, Reason.Code.FORMER_NAME.with(person.name()), "force", false);
+        }
     }
 
     public static boolean fitsAnybody(Entities entities, String text) {
@@ -243,6 +255,7 @@ public final class PersonNames {
     /** A user whom SCIM only created and deleted leaves nothing, so that a provider cannot fill the store. */
     static List<Change> onDelete(Person person, Entities entities) {
         return person.email() != null
+                        || Accounts.serves(entities, person)
                         || !Devices.of(entities, person.id()).isEmpty()
                         || PersonRoles.isNamed(entities, PERSON + person.id())
                 ? remember(entities, person, names(person))

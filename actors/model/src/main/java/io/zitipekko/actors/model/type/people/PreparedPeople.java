@@ -26,13 +26,17 @@ public final class PreparedPeople {
      * The person to add under this name: a provider's if the name is an address that it owns, and otherwise a local one.
      *
      * @param provider a name or {@value #NONE}; empty to choose by the address
-     * @param force whether to add them although nothing could claim them now
+     * @param force whether to add them although nothing could claim them now, or somebody else had the name
      */
     public static Person create(
             Entities entities, PersonId id, String name, String provider, boolean force, Instant now) {
         SsoProvider owner = provider.isEmpty() ? owner(entities, name) : named(entities, provider);
         if (owner == null) {
-            return People.create(entities, id, name, now).withName(name);
+            Person local = People.create(entities, id, name, now).withName(name);
+            if (!force) {
+                PersonNames.checkNotFormer(entities, local);
+            }
+            return local;
         }
         if (owner.hasAccounts()) {
             throw FieldRules.invalid(

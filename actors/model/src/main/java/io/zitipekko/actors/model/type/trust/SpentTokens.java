@@ -33,7 +33,7 @@ public final class SpentTokens {
     private static final String PREFIX = "jwt-";
     private static final String KEY = "key";
     private static final String MIGRATION = "migration";
-    private static final Instant NEVER = Instant.parse("9999-01-01T00:00:00Z");
+    static final Instant NEVER = Instant.parse("9999-01-01T00:00:00Z");
     public static final Key<SpentToken> BY_USE = new Key<>("spentFor", token -> List.of(token.spentFor()));
 
     public static final EntityType<SpentToken> TYPE = EntityType.named(

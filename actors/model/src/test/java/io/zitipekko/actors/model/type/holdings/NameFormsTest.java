@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.view.EntityTables;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +44,7 @@ final class NameFormsTest {
     }
 
     private static boolean alike(Person one, Person other) {
-        return alike(NameForms.of(one), NameForms.of(other));
+        return alike(NameForms.of(EntityTables.EMPTY, one), NameForms.of(EntityTables.EMPTY, other));
     }
 
     @ParameterizedTest
@@ -84,7 +85,7 @@ final class NameFormsTest {
     void anIdentityIsNamedAfterAnAccount(String name, boolean expected) {
         assertThat(alike(
                         NameForms.of(Samples.identity("machine").withName(name)),
-                        NameForms.of(account("erin.smith@example.com", null))))
+                        NameForms.of(EntityTables.EMPTY, account("erin.smith@example.com", null))))
                 .isEqualTo(expected);
     }
 
