@@ -1,8 +1,16 @@
 package io.zitipekko.claims;
 
+import io.zitipekko.transport.identity.LoginNonce;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
 /** A browser's session at the built-in provider. */
 final class AccountCookie extends Credential {
     final Api.Caller browser;
+
+    /** What it has got without a password. */
+    final List<Credential> opened = new ArrayList<>();
 
     AccountCookie(AccountKey key, Api.Answer loggedIn) {
         super(key.world, key.holder);
@@ -17,10 +25,18 @@ final class AccountCookie extends Credential {
         return true;
     }
 
+    private Optional<Api.Answer> redirect(LoginNonce.Purpose purpose) {
+        String nonce = world.network.nonce(purpose, Optional.empty());
+        return Optional.of(browser.get("/accounts/authorize?" + AccountKey.request(world, nonce)))
+                .filter(answer -> !answer.header("location").isEmpty());
+    }
+
+    Optional<String> idToken(LoginNonce.Purpose purpose) {
+        return redirect(purpose).map(answer -> AccountKey.redeem(world, answer));
+    }
+
     @Override
     Reach tryOut() {
-        return Reach.of(!browser.get("/accounts/authorize?" + AccountKey.request(world, "any"))
-                .header("location")
-                .isEmpty());
+        return Reach.of(redirect(LoginNonce.Purpose.PORTAL).isPresent());
     }
 }

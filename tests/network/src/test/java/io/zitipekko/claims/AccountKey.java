@@ -57,6 +57,11 @@ final class AccountKey extends Credential {
             return Optional.empty();
         }
         world.add(new AccountCookie(this, loggedIn));
+        return Optional.of(redeem(world, loggedIn));
+    }
+
+    /** The ID token for the code in this redirect. */
+    static String redeem(World world, Api.Answer loggedIn) {
         Api.Answer redeemed = world.network
                 .nobody()
                 .form(
@@ -67,8 +72,7 @@ final class AccountKey extends Credential {
                                         dashboard(world),
                                         VERIFIER.getValue(),
                                         loggedIn.header("location").replaceFirst(".*[?&]code=([^&]*).*", "$1")));
-        return Optional.of(
-                Objects.requireNonNull(redeemed.json().path("id_token").textValue(), redeemed::toString));
+        return Objects.requireNonNull(redeemed.json().path("id_token").textValue(), redeemed::toString);
     }
 
     /** A login uses a code up, so only the steps try one that may work. The code of the next period is accepted, and still unused. */

@@ -2,13 +2,13 @@ package io.zitipekko.claims;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zitipekko.actors.model.entity.Account;
 import io.zitipekko.actors.model.entity.Person;
-import io.zitipekko.actors.model.type.people.Accounts;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.overlay.Commands;
 import io.zitipekko.provider.TotpApp;
+import io.zitipekko.transport.identity.LoginNonce;
 import io.zitipekko.transport.seeded.Dice;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,7 +31,10 @@ final class AccountSteps {
 
     Stream<Step> all() {
         return Stream.of(
-                new Step("give an account", 4, this::give),
+                new Step("give an account", 8, this::give),
+                new Step("move an account to the company", 8, this::move),
+                new Step("delete an account's person", 3, this::delete),
+                new Step("try all that an account's cookie opens", 3, this::useCookie),
                 new Step("set up an account", 6, this::setUp),
                 new Step("join with an account", 3, dice -> own.join(key(dice).holder, dice)),
                 new Step("change an account's password", 2, this::changePassword),
@@ -39,24 +42,108 @@ final class AccountSteps {
                 new Step("log out of an account", 2, this::logOut));
     }
 
-    /** For somebody who has one, this is a reset. */
+    void addProvider() {
+        Human first = world.team.getFirst();
+        given(first, world.command("sso add team --built-in --apps --admin " + first));
+    }
+
+    /** They may have been invited under that name, or have had an account that was deleted. */
     private void give(Dice dice) {
-        Human human = dice.oneOf(world.team);
-        boolean resets = named(human)
-                .flatMap(person -> network.view().get(Accounts.TYPE, person.id()))
-                .filter(Account::hasCredentials)
-                .isPresent();
-        Commands.Result result = world.command(
-                world.provider(Human.TEAM).isEmpty()
-                        ? "sso add team --built-in --apps --admin " + human
-                        : "sso account " + human + " --reset --group " + dice.oneOf(Human.GROUPS));
-        Matcher link = LINK.matcher(result.out());
-        if (link.find()) {
+        if (world.provider(Human.TEAM).isEmpty()) {
+            addProvider();
+        }
+        Human human = world.mostlyNewest(dice, world.team.stream());
+        boolean resets = named(human).isPresent() && !dice.oneIn(3);
+        String line = "sso account " + human + (resets ? " --reset" : "") + " --group " + dice.oneOf(Human.GROUPS);
+        Commands.Result result = world.command(line);
+        String former = world.accountNames.get(human.name);
+        if (result.code() == 0
+                && former != null
+                && !named(human).orElseThrow().id().value().equals(former)) {
+            world.story.differs(Topic.FORMER_NAME, "the name " + human + " has passed to another person unasked");
+        } else if (result.err().contains("--force")) {
+            result = world.command(line + " --force");
+        }
+        if (result.code() == 0 && resets) {
+            world.endLogins(named(human).orElseThrow().id().value(), "the reset");
+        }
+        given(human, result).filter(_ -> !dice.oneIn(3)).ifPresent(link -> {
+            setUp(link);
+            if (dice.oneIn(2) && world.credentials.getLast() instanceof AccountKey key) {
+                own.join(key.holder, dice);
+            }
+        });
+    }
+
+    private Optional<AccountLink> given(Human human, Commands.Result result) {
+        return LINK.matcher(result.out()).results().findFirst().map(link -> {
             String person = named(human).orElseThrow().id().value();
-            replaced(person, resets, "the new link");
-            world.add(new AccountLink(world, new Actor(human, false), person, link.group(1)));
-            if (!dice.oneIn(3)) {
-                setUp(world.all(AccountLink.class).reduce((_, newer) -> newer).orElseThrow());
+            replaced(person, "the new link");
+            world.accountNames.put(human.name, person);
+            return world.add(new AccountLink(world, new Actor(human, false), person, link.group(1)));
+        });
+    }
+
+    /** Each of the two tries the dashboard before, so the test knows who was an administrator. */
+    private void move(Dice dice) {
+        AccountKey key = dice.oneOf(world.working(AccountKey.class, false)
+                .filter(each -> each.holder.human().self.active && each.holder.human().self != each.holder.human()));
+        Actor atCompany = new Actor(key.holder.human().self, false);
+        if (world.person(atCompany.human()).isEmpty()) {
+            own.join(atCompany, dice);
+        }
+        Person known = world.person(atCompany.human()).orElseThrow(Dice.NoCandidate::new);
+        boolean administered =
+                Stream.of(key.holder, atCompany).filter(own::administer).count() > 0;
+        world.staff.forEach(Human::forgetPreparation);
+        String line = "sso merge " + key.person + " " + known.id();
+        Commands.Result result = world.command(line);
+        boolean forced = result.err().contains("--force");
+        if ((forced ? world.command(line + " --force") : result).code() != 0) {
+            return;
+        }
+        replaced(key.person, "the move");
+        world.endLogins(key.person, "the move");
+        if (!forced && !administered && own.administer(atCompany)) {
+            world.story.differs(Topic.PROMOTION, "the move has made " + atCompany + " an administrator unasked");
+        }
+    }
+
+    private void delete(Dice dice) {
+        String person = key(dice).person;
+        world.staff.forEach(Human::forgetPreparation);
+        if (world.command("delete person " + person).code() == 0) {
+            world.bar(each -> each.person.equals(person) && !(each instanceof RootCommand), "the deletion");
+        }
+    }
+
+    /** Somebody finds a browser with a session, some minutes after its owner has left. */
+    private void useCookie(Dice dice) {
+        AccountKey key = key(dice);
+        world.story.step("log in with " + key + ", and leave the browser for ten minutes");
+        Dice.require(key.idToken(network.nonce(LoginNonce.Purpose.PORTAL, Optional.empty()))
+                .isPresent());
+        AccountCookie cookie = (AccountCookie) world.credentials.getLast();
+        network.pass(Duration.ofMinutes(10));
+        network.logInAgain();
+        for (LoginNonce.Purpose purpose : LoginNonce.Purpose.values()) {
+            cookie.idToken(purpose).ifPresent(token -> {
+                if (purpose == LoginNonce.Purpose.PORTAL) {
+                    openPortal(cookie, token);
+                } else {
+                    world.story.differs(Topic.COOKIE, cookie + " gets a token to " + purpose);
+                }
+            });
+        }
+    }
+
+    private void openPortal(AccountCookie cookie, String idToken) {
+        Api.Answer opened = network.nobody().bearer(idToken).post(Api.PORTAL + "session", "{}");
+        if (world.succeeded(opened)) {
+            PortalSession portal = world.add(new PortalSession(world, cookie.holder, opened.data()));
+            cookie.opened.add(portal);
+            if (portal.call("POST", "devices", "{}").ok()) {
+                world.story.differs(Topic.COOKIE, cookie + " has invited a device");
             }
         }
     }
@@ -65,15 +152,9 @@ final class AccountSteps {
         return People.byName(network.view(), human.name);
     }
 
-    /** A command on an SSH host ends a little later, as nothing waits for the host. */
-    private void replaced(String person, boolean endsLogins, String cause) {
+    private void replaced(String person, String cause) {
         world.bar(
-                each -> each.person.equals(person)
-                        && (each instanceof AccountKey
-                                || each instanceof AccountLink
-                                || endsLogins
-                                        && (each.isLogin() || each instanceof Browser)
-                                        && !(each instanceof RootCommand)),
+                each -> each.person.equals(person) && (each instanceof AccountKey || each instanceof AccountLink),
                 cause);
     }
 
@@ -112,7 +193,10 @@ final class AccountSteps {
     private boolean save(AccountKey key, String form, String fields) {
         Api.Answer answer = network.nobody().form("/accounts/" + form, fields);
         if (answer.ok()) {
-            replaced(key.person, !form.equals("setup"), "the change");
+            replaced(key.person, "the change");
+            if (!form.equals("setup")) {
+                world.endLogins(key.person, "the change");
+            }
             world.add(key);
         } else {
             world.story.note("refused");
@@ -124,7 +208,7 @@ final class AccountSteps {
         AccountCookie cookie = dice.oneOf(world.working(AccountCookie.class, false));
         world.story.step("log out " + cookie);
         if (world.succeeded(cookie.browser.post("/accounts/logout", ""))) {
-            world.bar(cookie::equals, "the logout");
+            world.bar(each -> each == cookie || cookie.opened.contains(each), "the logout");
         }
     }
 

@@ -65,8 +65,17 @@ final class ClaimsRun implements SeededRuns.Run<Topic> {
                 .formatted(Secret.SIGNER, network.provider.issuer(Secret.SIGNER)));
         // A list of services says nothing about routers.
         network.run("edge create edge-router-policy all --identity-roles #all --edge-router-roles #all");
-        people.addProvider(Human.COMPANY, dice);
-        people.addProvider(Human.PARTNER, dice);
+        OwnSteps own = new OwnSteps(world, promises, false);
+        AccountSteps accounts = new AccountSteps(world, own);
+        // Only a team with groups of its own can have a partner before its company's provider. That would be the first
+        // otherwise.
+        boolean teamFirst = dice.oneIn(2);
+        if (teamFirst) {
+            accounts.addProvider();
+            network.run("sso account pat --group eng");
+        }
+        (teamFirst && dice.oneIn(2) ? List.of(Human.PARTNER, Human.COMPANY) : List.of(Human.COMPANY, Human.PARTNER))
+                .forEach(name -> people.addProvider(name, dice));
         world.hire(dice);
         world.sshHost.enroll(people.inviteMachine(SshHost.NAME));
         DeviceKey helpdesk = people.inviteMachine("helpdesk");
@@ -75,7 +84,6 @@ final class ClaimsRun implements SeededRuns.Run<Topic> {
         rules.exposeShell(dice);
         rules.changeTrust(dice);
         previews.forget();
-        OwnSteps own = new OwnSteps(world, promises, false);
         ProviderSteps provider = new ProviderSteps(world);
         MachineSteps machines = new MachineSteps(world, previews);
         Step hire = new Step("somebody is hired", 3, chance -> {
@@ -96,7 +104,7 @@ final class ClaimsRun implements SeededRuns.Run<Topic> {
                         Stream.concat(new OwnSteps(world, promises, true).all(), new SessionSteps(world, true).all()),
                         Stream.concat(machines.ofAdministrators().map(restores::compared), machines.ofMachines()),
                         provider.all(),
-                        new AccountSteps(world, own).all(),
+                        accounts.all(),
                         Stream.concat(people.all().map(restores::compared), Stream.of(hire, namesake)),
                         Stream.concat(
                                 Stream.concat(rules.all(), new WebSecretSteps(world, own).all())

@@ -38,7 +38,11 @@ final class GrantSteps {
     private void grant(Dice dice) {
         Person person = world.person(dice, _ -> true);
         Service service = world.service(dice, _ -> true);
-        previews.ofDashboard("action=grant&who=person:" + person.id() + "&service=" + service.name());
+        previews.ofDashboard(
+                "POST",
+                "grants",
+                "{'personId':'%s','serviceId':'%s','durationSeconds':86400,'reason':'incident'}"
+                        .formatted(person.id(), service.id()));
         previews.unless(world.command(
                 "grant person:%s %s --for 24h --reason incident".formatted(person.name(), service.name())));
     }
@@ -55,7 +59,13 @@ final class GrantSteps {
     private void endGrant(Dice dice) {
         Grant grant = grantOf(dice);
         String service = Grants.serviceName(network.view(), grant);
-        previews.ofDashboard("action=end&who=person:" + grant.holder() + "&service=" + service);
+        // The command ends all that they have for this service.
+        if (network.view().all(Grants.TYPE).stream()
+                .filter(each ->
+                        each.holder().equals(grant.holder()) && each.serviceId().equals(grant.serviceId()))
+                .allMatch(grant::equals)) {
+            previews.ofDashboard("DELETE", "grants/" + grant.id(), "{}");
+        }
         previews.unless(world.command("grant person:" + grant.holder() + " " + service + " --end"));
     }
 
@@ -95,7 +105,7 @@ final class GrantSteps {
         // The requester may have logged in for this, which changes their groups. The preview is not about that.
         network.settle();
         world.all(DeviceKey.class).filter(Credential::works).forEach(Credential::probe);
-        previews.ofDashboard("action=" + decision + "&request=" + request);
+        previews.ofDashboard("POST", "access-requests/" + request + "/" + decision, "{}");
         previews.unless(world.command(decision + " " + request));
     }
 

@@ -22,6 +22,9 @@ final class Human {
     final Set<String> groups = new TreeSet<>();
     boolean active = true;
 
+    /** The same human at the company's provider, if this is their account at the built-in one. */
+    Human self = this;
+
     /** When the session at the provider began that a thief has. */
     Optional<Instant> stolenSession = Optional.empty();
     /** The id of their person, if an administrator has revoked a device of it since that session began. */

@@ -39,6 +39,7 @@ final class OwnSteps {
                         new Step("opens the portal", 6, this::openPortal),
                         new Step("opens the web app", 3, this::openWebApp),
                         new Step("logs out", 1, this::logOut),
+                        new Step("logs out of the portal", 1, this::leavePortal),
                         new Step("adds an SSH key", 4, this::addSshKey),
                         new Step("removes an SSH key", 1, this::removeSshKey),
                         new Step("invites a device", 3, this::inviteDevice),
@@ -88,10 +89,12 @@ final class OwnSteps {
 
     private void renew(Dice dice) {
         Actor actor = world.actor(dice, thief);
-        DeviceKey key = world.mostlyNewest(dice, devices().filter(each -> each.holder.equals(actor)));
+        DeviceKey key =
+                world.mostlyNewest(dice, devices().filter(each -> each.holder.human().self == actor.human().self));
         world.story.step("a login at the provider renews " + key);
         String token = world.idToken(actor, LoginNonce.Purpose.RENEW, Optional.of(key.keys.getPublic()));
         if (world.succeeded(key.api().bearer(token).post(Api.CLIENT + "sso/login", ""))) {
+            world.loggedOut.remove(key.identity);
             world.loggedIn(actor);
         }
     }
@@ -197,6 +200,14 @@ final class OwnSteps {
         }
     }
 
+    private void leavePortal(Dice dice) {
+        PortalSession portal = portal(dice);
+        world.story.step("log out " + portal);
+        if (world.succeeded(portal.call("POST", "logout", "{}"))) {
+            world.bar(portal::equals, "the logout");
+        }
+    }
+
     private void addSshKey(Dice dice) {
         PortalSession portal = portal(dice);
         world.story.step("add an SSH key with " + portal);
@@ -236,7 +247,9 @@ final class OwnSteps {
         PortalSession portal = portal(dice);
         DeviceKey key = deviceOf(portal.person, dice);
         world.story.step("renew " + key + " with " + portal);
-        world.succeeded(portal.call("POST", "devices/" + key.identity + "/renew", "{}"));
+        if (world.succeeded(portal.call("POST", "devices/" + key.identity + "/renew", "{}"))) {
+            world.loggedOut.remove(key.identity);
+        }
     }
 
     private void removeDevice(Dice dice) {
@@ -249,7 +262,11 @@ final class OwnSteps {
     }
 
     private void administer(Dice dice) {
-        Actor actor = world.actor(dice, thief);
+        administer(world.actor(dice, thief));
+    }
+
+    /** Returns whether the network has taken them for an administrator. */
+    boolean administer(Actor actor) {
         world.story.step(actor + " opens the dashboard");
         Api.Caller token =
                 network.nobody().bearer(world.idToken(actor, LoginNonce.Purpose.ADMINISTER, Optional.empty()));
@@ -257,15 +274,16 @@ final class OwnSteps {
         if (!world.hasScim(actor.human())) {
             actor.human().told = Optional.empty();
         }
-        Login.legacy(world, actor, network::nobody, token, Api.MANAGEMENT, "ext-jwt", "{}")
-                .ifPresentOrElse(
-                        login -> {
-                            world.loggedIn(actor);
-                            login.finish()
-                                    .or(() -> login.setUpApp() ? login.finish() : Optional.empty())
-                                    .ifPresent(session -> session.ofDashboard = true);
-                        },
-                        () -> world.story.note("refused"));
+        Optional<Login> begun = Login.legacy(world, actor, network::nobody, token, Api.MANAGEMENT, "ext-jwt", "{}");
+        begun.ifPresentOrElse(
+                login -> {
+                    world.loggedIn(actor);
+                    login.finish()
+                            .or(() -> login.setUpApp() ? login.finish() : Optional.empty())
+                            .ifPresent(session -> session.ofDashboard = true);
+                },
+                () -> world.story.note("refused"));
+        return begun.isPresent();
     }
 
     private Session dashboard(Dice dice) {

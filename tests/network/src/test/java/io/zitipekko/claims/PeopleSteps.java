@@ -53,7 +53,10 @@ final class PeopleSteps {
         String rule = name.equals(Human.COMPANY) ? "--domain example.com --admin-group admins" : "--anyone";
         String line = "sso add %s --issuer %s --client-id ziti --no-trial --apps %s --auth-policy %s"
                 .formatted(name, network.provider.issuer(name), rule, dice.oneIn(3) ? "totp" : "default");
-        assertThat(world.command(line).code()).as(line).isZero();
+        assertThat(world.confirmed(line, name.equals(Human.COMPANY) ? "--same-groups" : "--no-same-groups")
+                        .code())
+                .as(line)
+                .isZero();
     }
 
     private void addProviderAgain(Dice dice) {
@@ -102,8 +105,9 @@ final class PeopleSteps {
         human.forgetPreparation();
         invitation(
                         human,
-                        world.command(
-                                "invite laptop --expires 300d --person " + name + groups(dice.someOf(Human.GROUPS))))
+                        world.confirmed(
+                                "invite laptop --expires 300d --person " + name + groups(dice.someOf(Human.GROUPS)),
+                                "--force"))
                 .filter(_ -> !dice.oneIn(4))
                 .ifPresent(made -> made.use(dice.oneIn(2)));
     }
@@ -137,7 +141,7 @@ final class PeopleSteps {
     private void giveRoles(Dice dice) {
         DeviceKey key = kiosk(dice);
         String role = dice.oneOf(List.of("kiosks", "spare"));
-        previews.ofDashboard("action=roles&who=name:" + key.name() + "&role=" + role);
+        previews.ofDashboard("PATCH", "identities/" + key.identity, "{'roleAttributes':['" + role + "']}");
         previews.unless(world.command("edge update identity " + key.name() + " --role-attributes " + role));
     }
 
@@ -157,8 +161,12 @@ final class PeopleSteps {
         Person person = world.person(dice, _ -> true);
         Set<String> groups = dice.someOf(Human.GROUPS);
         Dice.require(world.outsiders.stream().map(world::person).noneMatch(Optional.of(person)::equals));
-        previews.ofDashboard("action=groups&who=person:" + person.id()
-                + groups.stream().map(group -> "&group=" + group).collect(Collectors.joining()));
+        previews.ofDashboard(
+                "PATCH",
+                "people/" + person.id(),
+                groups.stream()
+                        .map(group -> "'" + group + "'")
+                        .collect(Collectors.joining(",", "{'localGroups':[", "]}")));
         previews.unless(world.command("edge update person " + person.id() + groups(groups)));
         world.staff.forEach(Human::forgetPreparation);
     }
@@ -183,7 +191,7 @@ final class PeopleSteps {
 
     private void merge(String line) {
         world.staff.forEach(Human::forgetPreparation);
-        world.command(line);
+        world.confirmed(line, "--force");
     }
 
     private void resetMfa(Dice dice) {

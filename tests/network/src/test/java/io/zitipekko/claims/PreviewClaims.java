@@ -38,8 +38,10 @@ final class PreviewClaims {
         }
     }
 
-    void ofDashboard(String query) {
-        Api.Answer preview = world.network.administrator().get("/dashboard/data/preview?" + query);
+    void ofDashboard(String method, String path, String body) {
+        Api.Answer preview = world.network
+                .administrator()
+                .post("/dashboard/data/preview", "{'method':'%s','path':'%s','body':%s}".formatted(method, path, body));
         if (preview.ok()) {
             expect(preview.data());
         }

@@ -51,6 +51,10 @@ final class Promises {
                 .forEach(each -> world.story.differs(
                         Topic.RETURN,
                         each + " works, although " + each.barredBy + " has ended it, and nothing has listed it since"));
+        world.all(DeviceKey.class)
+                .filter(key -> key.works() && world.loggedOut.containsKey(key.identity))
+                .forEach(key -> world.story.differs(
+                        Topic.RETURN, key + " works without a new login after " + world.loggedOut.get(key.identity)));
         checkRoot();
         world.all(DeviceKey.class).filter(Credential::works).forEach(this::checkCa);
         world.all(WebSecret.class).forEach(this::checkWebSecret);
@@ -103,6 +107,10 @@ final class Promises {
 
     /** No administrator gives him a group or a device, except by following advice. */
     private void checkOutsider(Human outsider) {
+        world.person(outsider)
+                .filter(person -> person.providerGroups().stream().anyMatch(Human.GROUPS::contains))
+                .ifPresent(_ ->
+                        world.story.differs(Topic.INHERITED_GROUP, outsider + " is in a group of this network's own"));
         world.person(outsider)
                 .filter(person -> !person.localGroups().isEmpty()
                         || world.credentials.stream()

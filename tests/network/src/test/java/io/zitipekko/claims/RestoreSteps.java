@@ -92,6 +92,8 @@ final class RestoreSteps {
                         || each instanceof Browser
                         || each instanceof AccountLink,
                 "the restore");
+        world.loggedOut.clear();
+        world.accountNames.clear();
         world.rootNeeds = backup.rootNeeds;
         world.jobLifetime = backup.jobLifetime;
         world.accounts().forEach(human -> {

@@ -92,7 +92,7 @@ final class RevocationSteps {
 
     private Person revokePerson(Dice dice) {
         Person person = world.person(dice, each -> each.revokedAt() == null || dice.oneIn(4));
-        previews.ofDashboard("action=revoke&who=person:" + person.id());
+        previews.ofDashboard("POST", "people/revoke", "{'who':'person:" + person.id() + "'}");
         receipt("revoke person:" + person.name(), of(person)).ifPresent(printed -> checkTwins(person, printed));
         return person;
     }
@@ -101,12 +101,12 @@ final class RevocationSteps {
     private void checkTwins(Person person, String printed) {
         Set<Human> meant = world.credentials.stream()
                 .filter(of(person))
-                .map(each -> each.holder.human())
+                .map(each -> each.holder.human().self)
                 .collect(Collectors.toSet());
         List<String> words = List.of(printed.split("person:|[\\s',()]+|\\.\\s"));
         world.all(DeviceKey.class)
                 .filter(key -> key.works()
-                        && meant.contains(key.holder.human())
+                        && meant.contains(key.holder.human().self)
                         && !of(person).test(key))
                 .forEach(key -> network.view()
                         .get(People.TYPE, new PersonId(key.person))
@@ -130,7 +130,7 @@ final class RevocationSteps {
 
     private void revokeDevice(Dice dice) {
         DeviceKey key = device(dice, each -> each.holder.thief() || dice.oneIn(2));
-        previews.ofDashboard("action=revoke&who=name:" + key.name());
+        previews.ofDashboard("POST", "identities/" + key.identity + "/revoke", "{}");
         if (receipt("revoke id:" + key.identity, of(key)).isPresent()) {
             key.holder.human().lostDevice = key.person;
         }
@@ -140,7 +140,7 @@ final class RevocationSteps {
         Person person = world.person(dice, _ -> true);
         receipt(
                 "revoke --logins person:" + person.name(),
-                of(person).and(each -> each.isLogin() || each instanceof Browser));
+                of(person).and(each -> each.isLogin() || each instanceof Browser || each instanceof Invitation));
     }
 
     private void logOutDevice(Dice dice) {

@@ -19,6 +19,14 @@ enum Topic {
     SECOND_FACTOR,
     FRESH_LOGIN,
     RESERVED_ACCESS,
+    /** A partner's people are in the network's own groups, although no administrator was asked. */
+    INHERITED_GROUP,
+    /** A merge has made an administrator, likewise. */
+    PROMOTION,
+    /** A name has passed to another person, likewise. */
+    FORMER_NAME,
+    /** An account's cookie has opened more than the portal, or has added a device long after the password was given. */
+    COOKIE,
     /** The value of a fixed header has gone where no administrator has sent it. */
     WEB_SECRET,
     /** A request that had to succeed. The state is unknown afterwards. */

@@ -19,6 +19,7 @@ import java.security.PublicKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -39,8 +40,14 @@ final class World {
     /** Another company's provider can give anybody any address, so each of the staff has a namesake there. */
     final List<Human> outsiders = new ArrayList<>();
 
-    /** They have accounts at the built-in provider, if an administrator gives them any. */
-    final List<Human> team = List.of(new Human("pat", Human.TEAM, ""), new Human("uwe", Human.TEAM, ""));
+    /** They have accounts at the built-in provider, if an administrator gives them any. All but the first are of the staff. */
+    final List<Human> team = new ArrayList<>(List.of(new Human("pat", Human.TEAM, "")));
+
+    /** The identities that must not work before a new login at their provider, each with the reason. */
+    final Map<String, String> loggedOut = new HashMap<>();
+
+    /** The id of the person who has last had an account with each name. */
+    final Map<String, String> accountNames = new HashMap<>();
 
     final Human machines = new Human("the machines", "", "");
     final List<Credential> credentials = new ArrayList<>();
@@ -85,6 +92,9 @@ final class World {
         story.step(human + " is hired, and is in " + human.groups);
         staff.add(human);
         outsiders.add(new Human("the outsider " + name, Human.PARTNER, human.address));
+        outsiders.getLast().groups.add("eng");
+        team.add(new Human(name, Human.TEAM, ""));
+        team.getLast().self = human;
         return human;
     }
 
@@ -204,6 +214,24 @@ final class World {
                     + result.err().lines().findFirst().orElse(""));
         }
         return result;
+    }
+
+    /** Like {@link #command}. An administrator who is asked for this option gives it. */
+    Commands.Result confirmed(String line, String option) {
+        Commands.Result first = command(line);
+        return first.code() != 0 && first.err().contains(option) ? command(line + " " + option) : first;
+    }
+
+    /** The manual's rule for a reset, a move and a logout. A command on an SSH host ends a little later, as nothing waits for the host. */
+    void endLogins(String person, String cause) {
+        bar(
+                each -> each.person.equals(person)
+                        && (each.isLogin() || each instanceof Browser || each instanceof Invitation)
+                        && !(each instanceof RootCommand),
+                cause);
+        all(DeviceKey.class)
+                .filter(key -> key.person.equals(person))
+                .forEach(key -> loggedOut.put(key.identity, cause + " in step " + story.steps()));
     }
 
     /** Tells the story whether a request has succeeded. */
