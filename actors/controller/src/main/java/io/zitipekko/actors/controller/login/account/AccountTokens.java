@@ -27,16 +27,18 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Date;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The built-in provider's cookies, codes and ID tokens. Each is a signed token of its own type, so every controller takes it without
- * shared state. All of them end when their account changes, and with a restore. Thread-safe.
+ * shared state. All of them end when their account changes, with a logout, and with a restore. Thread-safe.
  */
 public record AccountTokens(Model model, SignedTokens tokens, InstantSource clock) {
     /** As long as a browser's session in a web app. */
@@ -48,6 +50,7 @@ public record AccountTokens(Model model, SignedTokens tokens, InstantSource cloc
     private static final Duration ID_TOKEN = Duration.ofMinutes(5);
     private static final String TYPE = "z_t";
     private static final String VERSION = "z_av";
+    private static final String LOGOUT = "z_lo";
     private static final String AUTH_TIME = "auth_time";
     private static final Pattern VERIFIER = Pattern.compile("[A-Za-z0-9._~-]{43,128}");
 
@@ -80,7 +83,7 @@ public record AccountTokens(Model model, SignedTokens tokens, InstantSource cloc
                 .filter(_ -> !SpentTokens.has(view, cookie))
                 .flatMap(this::login)
                 .filter(login -> view.get(People.TYPE, login.account().id())
-                        .filter(person -> Verdicts.of(person, login.at()).holds())
+                        .filter(person -> Verdicts.of(person).holds())
                         .isPresent());
     }
 
@@ -163,6 +166,7 @@ public record AccountTokens(Model model, SignedTokens tokens, InstantSource cloc
                 .subject(login.account().id().value())
                 .claim("sid", login.session())
                 .claim(VERSION, version(login.account()))
+                .claim(LOGOUT, lastLogout(model.view(), login.account()))
                 .claim(AUTH_TIME, login.at().getEpochSecond())
                 .issueTime(Date.from(now))
                 .expirationTime(Date.from(now.plus(lifetime)));
@@ -170,6 +174,15 @@ public record AccountTokens(Model model, SignedTokens tokens, InstantSource cloc
 
     private static Long version(Account account) {
         return account.meta().updatedAt().toEpochMilli();
+    }
+
+    /** A token names the logout that it follows, because a login in the same second could have come before or after it. */
+    private static @Nullable Long lastLogout(ModelView view, Account account) {
+        return view.get(People.TYPE, account.id())
+                .map(People::loggedOutAt)
+                .filter(at -> at.isAfter(Instant.MIN))
+                .map(Instant::getEpochSecond)
+                .orElse(null);
     }
 
     private Optional<JWTClaimsSet> verified(String type, String token) {
@@ -186,6 +199,7 @@ public record AccountTokens(Model model, SignedTokens tokens, InstantSource cloc
         return view.get(Accounts.TYPE, new PersonId(claims.getSubject()))
                 .filter(_ -> !SpentTokens.has(view, session + "."))
                 .filter(account -> version(account).equals(claims.getClaim(VERSION)))
+                .filter(account -> Objects.equals(lastLogout(view, account), claims.getClaim(LOGOUT)))
                 .filter(_ -> !isOlderThanRestore(view, claims.getIssueTime().toInstant()))
                 .map(account -> new Login(
                         account, Instant.ofEpochSecond(((Number) claims.getClaim(AUTH_TIME)).longValue()), session));

@@ -347,6 +347,18 @@ final class AccountLoginsTest {
     }
 
     @Test
+    void aLogoutInTheSecondOfALoginEndsOnlyWhatCameBefore() {
+        Login login = setUp();
+        String before = tokens.cookie(login);
+
+        commit(List.of(replace(People.TYPE, ann(), People.loggedOut(ann(), now))));
+
+        assertThat(tokens.session(before)).isEmpty();
+        assertThat(tokens.session(tokens.cookie(new Login(login.account(), now))))
+                .isPresent();
+    }
+
+    @Test
     void aRestoreEndsCookiesAndCodes() {
         Login login = setUp();
         String cookie = tokens.cookie(login);
