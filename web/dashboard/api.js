@@ -4,9 +4,6 @@ import { drop, offer, offered } from '../shared/locks.js';
 
 /** @typedef {{token: string, name: string, timeoutSeconds: number, admin?: boolean, password?: boolean, visitor?: string | null}} Session */
 
-/** Who has last used the account pages in this browser, as submit.js writes it. */
-export const VISITOR = 'ziti-pekko-visitor';
-
 const KEY = 'ziti-pekko-session';
 
 /** @returns {Session | null} */

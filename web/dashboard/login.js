@@ -2,7 +2,7 @@
 import { button, el } from '../shared/dom.js';
 import { MANAGEMENT, call, describe, hasStatus, management } from '../shared/http.js';
 import * as sso from '../shared/sso.js';
-import { VISITOR, data, end, keep } from './api.js';
+import { data, end, keep } from './api.js';
 
 /** @param {HTMLElement} form */
 function hidePassword(form) {
@@ -95,7 +95,8 @@ export function logIn(parent, message, done) {
    * @param {string} [person] who has logged in by SSO
    */
   async function opened(answer, person) {
-    const session = { token: answer.token, name: person ?? answer.identity.name ?? '', timeoutSeconds: answer.expirationSeconds, password: !person, visitor: localStorage.getItem(VISITOR) };
+    if (person) await sso.takeOver(person);
+    const session = { token: answer.token, name: person ?? answer.identity.name ?? '', timeoutSeconds: answer.expirationSeconds, password: !person, visitor: localStorage.getItem(sso.VISITOR) };
     const factors = answer.authQueries ?? [];
     if (factors.some((factor) => factor.typeId !== 'MFA')) {
       await giveUp(session, 'Your auth policy requires an external JWT, which the dashboard does not support.');

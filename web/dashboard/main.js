@@ -1,8 +1,8 @@
 // Shows the page that the address names, polls for it, and ends the session.
 import { count, el, update } from '../shared/dom.js';
 import { describe, hasStatus, shown } from '../shared/http.js';
-import { logOut as endAccountSession, isAnswered } from '../shared/sso.js';
-import { VISITOR, data, end, forget, session, share } from './api.js';
+import { VISITOR, logOut as endAccountSession, isAnswered } from '../shared/sso.js';
+import { data, end, forget, session, share } from './api.js';
 import { logIn } from './login.js';
 import { page } from './pages.js';
 import { finishTrial } from './providers.js';
@@ -74,7 +74,7 @@ function logOutIfIdle() {
 /** A browser is one person's. An identity's password belongs to no person. */
 function logOutIfReplaced() {
   const [current, visitor] = [session(), localStorage.getItem(VISITOR)];
-  if (current && !current.password && visitor !== current.visitor && visitor?.toLowerCase() !== current.name.toLowerCase()) logOut('Somebody else has used this browser. Log in again.');
+  if (current && !current.password && visitor !== current.visitor && visitor?.toLowerCase() !== current.name.toLowerCase()) logOut(visitor ? 'Somebody else has used this browser. Log in again.' : 'You are logged out.');
 }
 
 function noteInput() {

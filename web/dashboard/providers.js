@@ -3,7 +3,7 @@ import { named } from '../shared/cells.js';
 import { button, count, el, link, update } from '../shared/dom.js';
 import { describe } from '../shared/http.js';
 import { copyable } from '../shared/install.js';
-import { begin, finish, providers } from '../shared/sso.js';
+import { BUILT_IN, begin, finish, providers } from '../shared/sso.js';
 import { terms } from '../shared/table.js';
 import { data, manage, session } from './api.js';
 import { card, check, inside } from './cards.js';
@@ -13,8 +13,6 @@ import { findProvider, scim } from './scim.js';
 
 /** @typedef {import('./form.js').Page} Page */
 /** @typedef {Api.SettingsProvider} Provider */
-
-const BUILT_IN = 'urn:ziti-pekko:built-in';
 
 const FORGE = 'Anybody can sign up there, so name groups as ORG:TEAM, and no domain.';
 

@@ -23,7 +23,7 @@ function nodes(kind, all) {
 /** @type {(title: string, twins: Api.LikelyTwin[], undo: boolean) => HTMLElement[]} */
 const twinSection = (title, twins, undo) => (twins.length === 0 ? [] : [
   el('h3', {}, title),
-  ...twins.slice(0, MOST_TWINS).map(({ who, name, provider, of }) => p(own(name), ...(provider ? [' at ', own(provider)] : []), ' may be the same person as ', own(of), '. ',
+  ...twins.slice(0, MOST_TWINS).map(({ who, name, provider, of }) => p(who.startsWith('name:') ? 'The machine ' : '', own(name), ...(provider ? [' at ', own(provider)] : []), ' may be the same person as ', own(of), '. ',
     link(undo ? 'Undo that revocation too' : 'Revoke them too', undo ? 'restore' : 'revoke', { who, name }))),
   ...(twins.length > MOST_TWINS ? [p(`And ${twins.length - MOST_TWINS} more.`)] : []),
 ]);

@@ -44,7 +44,7 @@ function rename() {
 }
 
 /** @type {Record<string, string>} */
-const LOGINS = { sso: 'Company login', password: 'Password', other: 'Key or token, not in the dashboard', refused: 'Nothing: its password is turned off' };
+const LOGINS = { sso: 'Company login or account', password: 'Password', other: 'Key or token, not in the dashboard', refused: 'Nothing: its password is turned off' };
 
 /** @returns {Part[]} */
 function settings() {

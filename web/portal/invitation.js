@@ -1,7 +1,8 @@
 // The invitation with which OpenZiti's tunneler joins.
 import { el, muted, time } from '../shared/dom.js';
+import { PERSON } from '../shared/sso.js';
 import { action, changes, primary, qrCode } from './parts.js';
-import { PERSON, send } from './session.js';
+import { send } from './session.js';
 
 /** @typedef {Api.OwnDevicesRow} Device */
 

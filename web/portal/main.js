@@ -9,7 +9,7 @@ import { device, devices } from './devices.js';
 import { forgetInvitation } from './invitation.js';
 import { approvals, request } from './requests.js';
 import { ask, services } from './services.js';
-import { NEWS, PERSON, forget, hasSession, load, open, send, share } from './session.js';
+import { NEWS, forget, hasSession, load, open, send, share } from './session.js';
 import { machines } from './ssh.js';
 import { forgetNewcomer } from './steps.js';
 import { totp } from './totp.js';
@@ -66,14 +66,14 @@ function logIn(why, unasked = false) {
   sso.providers().then((all) => {
     offers.append(...all.map((provider) => button(`Log in with ${provider.name}`, () => void sso.begin(provider, 'portal').catch(report))));
     // After a logout the provider may still know the person, so the next login takes a click.
-    if (unasked && all.length === 1 && location.hash.startsWith('#/app?') && localStorage.getItem(PERSON) !== '') sso.begin(all[0], 'portal').catch(report);
+    if (unasked && all.length === 1 && location.hash.startsWith('#/app?') && localStorage.getItem(sso.PERSON) !== '') sso.begin(all[0], 'portal').catch(report);
     if (all.length === 0) report('This network has no SSO provider. Ask an administrator for an invitation.');
   }, report);
 }
 
-/** Ends the browser's session in all web apps, and that of each tab of the portal. */
+/** Ends the browser's session in all web apps, and that of each tab of the portal and the dashboard. */
 function logOut() {
-  localStorage.setItem(PERSON, '');
+  for (const key of [sso.PERSON, sso.VISITOR]) localStorage.setItem(key, '');
   // The token tells the history who has logged out.
   const sent = Promise.all([send('POST', 'logout', {}), sso.logOut()]);
   forget();
@@ -190,4 +190,4 @@ addEventListener('refresh', poll);
 document.addEventListener('visibilitychange', async () => (!hasSession() && await share() ? show() : poll()));
 setInterval(poll, POLL_MILLIS);
 logout.addEventListener('click', logOut);
-addEventListener('storage', ({ key }) => key === PERSON && !hasSession() && !account.hidden && logIn(note('You are logged out.')));
+addEventListener('storage', ({ key }) => key === sso.PERSON && !hasSession() && !account.hidden && logIn(note('You are logged out.')));

@@ -1,13 +1,11 @@
 // The person's session, and all requests. The token is in sessionStorage, and the browser's other tabs share it.
 import { call } from '../shared/http.js';
 import { drop, offer, offered } from '../shared/locks.js';
+import { PERSON, VISITOR } from '../shared/sso.js';
 
 /** @typedef {Api.Me} Me */
 
 const KEY = 'ziti-pekko-portal';
-
-/** Who has logged in last in any tab; empty after a logout. A tab that shows a web app meanwhile must not bring its session back. */
-export const PERSON = 'ziti-pekko-person';
 
 /** What the next page says about the last change. */
 export const NEWS = 'ziti-pekko-news';
@@ -51,4 +49,5 @@ export async function open(idToken) {
   const { token, person } = await send('POST', 'session', {}, idToken);
   sessionStorage.setItem(KEY, token);
   for (const storage of [sessionStorage, localStorage]) storage.setItem(PERSON, person);
+  localStorage.setItem(VISITOR, person);
 }

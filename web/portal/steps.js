@@ -1,10 +1,11 @@
 // The three steps to a device's first connection. Each is marked as done only when the controller has seen it.
 import { address, button, el, state, update } from '../shared/dom.js';
 import { refreshNow } from '../shared/table.js';
+import { PERSON } from '../shared/sso.js';
 import { presence } from './devices.js';
 import { action, primary } from './parts.js';
 import { connect } from './services.js';
-import { PERSON, load, send } from './session.js';
+import { load, send } from './session.js';
 
 /** @typedef {Api.OwnDevicesRow} Device */
 /** @typedef {import('../shared/dom.js').Child} Child */

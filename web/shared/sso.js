@@ -3,6 +3,9 @@ import { MANAGEMENT, management } from './http.js';
 
 /** @typedef {ResponseOf<ManagementRoutes, 'GET sso/providers'>[number]} Provider */
 
+/** The issuer of the accounts on this server. */
+export const BUILT_IN = 'urn:ziti-pekko:built-in';
+
 const KEY = 'ziti-pekko-sso';
 /** The open logins of all tabs. A link in a provider's e-mail finishes one in a new tab. */
 const OPEN = 'ziti-pekko-logins';
@@ -12,6 +15,10 @@ const MOST_OPEN = 10;
 const FINISHED = 'ziti-pekko-finished';
 /** The accounts that the network has accepted last, by purpose and provider. It is empty once the person must choose. */
 const ACCOUNTS = 'ziti-pekko-accounts';
+/** Who has last logged in with this browser, also by submit.js; empty after a logout at the portal. */
+export const VISITOR = 'ziti-pekko-visitor';
+/** Who has logged in last at the portal in any tab; empty after a logout. A tab that shows a web app meanwhile must not bring its session back. */
+export const PERSON = 'ziti-pekko-person';
 const REDIRECT = `${location.origin}/dashboard/`;
 /** A provider may keep a code valid for only a minute. */
 const PATIENCE_MILLIS = 30_000;
@@ -50,12 +57,28 @@ export const isAnswered = () => [new URLSearchParams(location.search).get('state
 /** Lets the person choose an account at the next login. The provider would answer at once, with the one that the browser has. */
 const chooseNext = () => localStorage.setItem(ACCOUNTS, '');
 
-/** Ends the browser's session at the built-in provider, if it has one, and lets the person choose an account next time. */
-export async function logOut() {
-  chooseNext();
-  const { ok, status } = await fetch('/accounts/logout', { method: 'POST', keepalive: true });
-  // A listener without the portal has no such provider.
+/** @param {string} path of a logout that takes the browser's cookie */
+async function endSession(path) {
+  const { ok, status } = await fetch(path, { method: 'POST', keepalive: true, headers: { 'content-type': 'application/json' }, body: '{}' });
+  // A listener without the portal has no such session.
   if (!ok && status !== 404) throw new Error(`The server has answered ${status}. Try again.`);
+}
+
+/** Ends the browser's session at the built-in provider, if it has one, and lets the person choose an account next time. */
+export function logOut() {
+  chooseNext();
+  return endSession('/accounts/logout');
+}
+
+/**
+ * A browser is one person's, so this ends anybody else's sessions in the portal and in web apps.
+ * @param {string} person who has just logged in at the dashboard
+ */
+export async function takeOver(person) {
+  localStorage.setItem(VISITOR, person);
+  if ([person.toLowerCase(), ''].includes((localStorage.getItem(PERSON) ?? '').toLowerCase())) return;
+  localStorage.setItem(PERSON, '');
+  await endSession('/portal/data/logout');
 }
 
 /** @type {(provider: Provider, account: string) => Record<string, string>} */
@@ -135,9 +158,11 @@ export async function finish(present) {
       // The browser leaves this page, which must not begin another login meanwhile.
       return await new Promise(() => {});
     }
+    const claims = claimsOf(token);
+    // An account's cookie is another person's than a company's login.
+    if (claims.iss !== BUILT_IN && login.purpose !== 'trial') await endSession('/accounts/logout');
     await present(token);
     localStorage.setItem(FINISHED, JSON.stringify([login.state, ...finished()].slice(0, MOST_OPEN)));
-    const claims = claimsOf(token);
     localStorage.setItem(ACCOUNTS, JSON.stringify({ ...accounts(), [login.account]: claims.preferred_username ?? claims.email }));
     return true;
   } catch (error) {

@@ -94,6 +94,9 @@ final class AccountPagesIT extends AdministratorsBrowser {
         call("POST", "sso-providers", "{'name':'team','preset':'built-in','allowsApps':true}");
         call("POST", "people/account", "{'name':'tom','administrator':true}");
         call("PUT", "company", "{'name':'Example Ltd'}");
+        open("provider?name=team", "People with an account");
+        assertThat(browser.sees()).doesNotContain("SCIM");
+        open("account?name=bob", "Give a person an account");
         press("Preview", "They get a link");
         press("Save", "Give them this link");
         browser.run("location.reload()");

@@ -314,7 +314,7 @@ final class PortalIT {
                         .asText())
                 .as("no token outlasts the tab")
                 .matches(
-                        "ziti-pekko-accounts,\\{},ziti-pekko-finished,\\[\"portal\\.\\.[\\w-]{43}\"],ziti-pekko-logins,\\[],ziti-pekko-person,lena");
+                        "ziti-pekko-accounts,\\{},ziti-pekko-finished,\\[\"portal\\.\\.[\\w-]{43}\"],ziti-pekko-logins,\\[],ziti-pekko-person,lena,ziti-pekko-visitor,lena");
         assertThat(browser.run("return fetch('.').then(answer => answer.headers.get('content-security-policy'))")
                         .asText())
                 .contains("frame-ancestors 'none'");
@@ -689,6 +689,26 @@ final class PortalIT {
             browser.open(portal);
             browser.sees("Acme <b>", "Log in with company");
         });
+    }
+
+    @Test
+    void aLoginAtThePortalOrTheDashboardEndsAnotherPersonsSessionAtTheOther() {
+        logIn(portal, "lena", "nobody");
+        browser.sees("Services");
+
+        browser.inNewTab(() -> {
+            logIn(dashboard, "boss", "admins");
+            browser.sees("Routers online");
+        });
+        browser.sees("You are logged out");
+
+        logIn(dashboard, "boss", "admins");
+        browser.sees("Routers online");
+        browser.inNewTab(() -> {
+            logIn(portal, "lena", "nobody");
+            browser.sees("Services");
+        });
+        browser.sees("Somebody else has used this browser");
     }
 
     private Map<String, String> lastAuthorization() {

@@ -102,7 +102,7 @@ final class SettingsPageIT extends AdministratorsBrowser {
             assertThat(browser.sees()).doesNotContain("Never", "Last contact –");
             press("Change groups", "come from the company login, and stay: admins, staff");
             open("revoke?who=person:erin", "'erin' stops being an administrator", "This ends your own login");
-            open("settings", "erin Company login", "The members of admins");
+            open("settings", "erin Company login or account", "The members of admins");
             assertThat(browser.sees()).doesNotContain("Change your password");
             press("Change the admin group of company", "Client ID");
             browser.fill("[name=joinGroups]", "sales");
