@@ -10,6 +10,7 @@ import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.people.DefaultPassword;
+import io.zitipekko.actors.model.type.people.Leavers;
 import io.zitipekko.actors.model.type.people.LocalGroups;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.ScimTokens;
@@ -82,6 +83,7 @@ record Settings(ModelView view, Instant now) {
     /** Whether the person can log in as an administrator now. A local group counts like one of their provider's. */
     boolean administers(Person person) {
         return Verdicts.of(person).holds()
+                && !Leavers.isOfOtherDomain(view, person)
                 && SsoProviders.of(view, person)
                         .filter(provider -> SsoAdministrators.includes(view, provider, person)
                                 && SsoProviders.mayJoin(view, provider, person))

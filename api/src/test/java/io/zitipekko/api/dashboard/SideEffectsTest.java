@@ -100,6 +100,17 @@ final class SideEffectsTest {
     }
 
     @Test
+    void anotherDomainTakesAllRights() {
+        moveAliceTo("staff", "admins");
+
+        assertThat(changeAlice(person -> person.withEmail("alice@other.example")))
+                .contains("'alice' stops being an administrator.");
+        ModelView view = network.model.view();
+        assertThat(Subject.of(view, view.get(People.TYPE, ALICE).orElseThrow()).newDevice(view))
+                .isEmpty();
+    }
+
+    @Test
     void aRevokedPersonIsNoAdministratorUntilThatIsUndone() {
         moveAliceTo("staff", "admins");
         assertThat(isShownAsAdministrator()).isTrue();

@@ -185,6 +185,33 @@ final class AccountChangesTest {
     }
 
     @Test
+    void anInvitationMakesNoAdministrator() {
+        alice.setUp();
+
+        assertThat(refusal(network.administer("POST", "people/invite", invitation("team:admins"))))
+                .contains("would make 'alice' an administrator");
+        assertThat(alice.person().localGroups()).isEmpty();
+    }
+
+    @Test
+    void aNewProvidersTrialNamesWhatEverybodyGets() {
+        ObjectNode policy =
+                Json.object().put("name", "wiki").put("type", "Dial").put("semantic", "AnyOf");
+        policy.putArray("identityRoles").add("#all");
+        assertThat(refusal(network.administer("POST", "service-policies", policy)))
+                .isEmpty();
+
+        assertThat(network.administer(
+                                "POST",
+                                "sso-providers/trial",
+                                network.settings().put("anyone", true))
+                        .json()
+                        .at("/data/caution")
+                        .asText())
+                .contains("give to #all: 'wiki'");
+    }
+
+    @Test
     void aDeletedPersonsNameNeedsForce() {
         alice.setUp();
         network.administer("DELETE", "people/" + alice.person().id(), Json.object());

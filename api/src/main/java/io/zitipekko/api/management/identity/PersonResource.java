@@ -29,6 +29,7 @@ import io.zitipekko.actors.model.type.people.PreparedPeople;
 import io.zitipekko.actors.model.type.people.ReportedHost;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.actors.model.type.people.RevokedAccounts;
+import io.zitipekko.actors.model.type.people.SsoAdministrators;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.people.TotpApps;
 import io.zitipekko.actors.model.type.people.Twins;
@@ -260,6 +261,12 @@ public final class PersonResource extends EntityResource<Person> {
     }
 
     /** Creates a device with an enrollment token, and its person if there is none of this name. */
+    private static boolean administersByAccount(ModelView view, Person person) {
+        return SsoProviders.of(view, person)
+                .filter(provider -> provider.hasAccounts() && SsoAdministrators.includes(view, provider, person))
+                .isPresent();
+    }
+
     private CompletionStage<ApiResponse> invite(RequestContext request) {
         InvitationBody.Request body = request.body(InvitationBody.Request.class);
         String name = body.name();
@@ -275,6 +282,13 @@ public final class PersonResource extends EntityResource<Person> {
                             before != null ? before : added(view, name, body.provider(), body.force(), request),
                             body.localGroups(),
                             request.now());
+                    if (before != null && administersByAccount(view, person) && !administersByAccount(view, before)) {
+                        throw ApiErrors.couldNotValidate(
+                                "localGroups",
+                                "these groups would make '" + PlainText.of(person.name())
+                                        + "' an administrator, which an invitation does not do: leave that group out, and change their account",
+                                null);
+                    }
                     List<Change> changes = new ArrayList<>(lapsed(view, person, request.now()));
                     // A change would end the person's session in the portal.
                     if (before == null || !before.localGroups().equals(person.localGroups())) {

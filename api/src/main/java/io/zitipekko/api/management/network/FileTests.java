@@ -145,7 +145,7 @@ final class FileTests {
             } else if (identities.isEmpty() && !blocked.isEmpty()) {
                 fail(test, state(blocked.getFirst()));
             } else if (keptOut.isPresent()) {
-                fail(test, keptOut.get().name() + " is in no group that may join this network");
+                fail(test, keptOut.get().name() + " is in no group or domain that may join this network");
             } else {
                 conditions
                         .of(services, RoaringBitmap.intersects(services, joint.checked()))

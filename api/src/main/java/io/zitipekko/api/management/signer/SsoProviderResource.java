@@ -122,6 +122,7 @@ public final class SsoProviderResource extends EntityResource<SsoProvider> {
                         SsoProviders.misspelling(provider),
                         LocalGroups.decisions(view, view.findAll(People.TYPE, People.BY_PROVIDER, provider.id()))
                                 .map(what -> "Local groups alone decide " + what + "."),
+                        SsoProviders.openToAll(view, provider),
                         DefaultPassword.notice(view, provider)))
                 .groupsClaim(provider.groupsClaim())
                 .groupPrefix(provider.groupPrefix())

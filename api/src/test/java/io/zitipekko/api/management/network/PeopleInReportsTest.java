@@ -174,7 +174,7 @@ class PeopleInReportsTest {
         assertThat(failures("group:contractors", "person:cat may dial payroll"))
                 .singleElement()
                 .asString()
-                .endsWith("cat is in no group that may join this network");
+                .endsWith("cat is in no group or domain that may join this network");
     }
 
     @Test
@@ -230,7 +230,7 @@ class PeopleInReportsTest {
         assertThat(failures("group:finance", "person:hal may dial payroll"))
                 .singleElement()
                 .asString()
-                .endsWith("fails: hal is in no group that may join this network");
+                .endsWith("fails: hal is in no group or domain that may join this network");
         assertThat(failures("group:finance", "person:hal may not dial payroll")).hasSize(1);
         assertThat(planned("gains", payroll("group:finance"))).containsExactly("ben");
         assertThat(failures("group:finance", "person:ben may dial payroll"))

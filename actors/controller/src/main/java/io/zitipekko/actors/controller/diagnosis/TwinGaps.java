@@ -75,7 +75,7 @@ final class TwinGaps {
         }
         return isNamesake(view, pair)
                 ? Optional.of(name + " may also be " + shown(view, known)
-                        + ", which does not own that name: ask them, and if the invited one is not needed, run 'revoke person:"
+                        + ", which does not own that name: ask them, and if the first one is not needed, run 'revoke person:"
                         + invited.id() + "'")
                 : Optional.empty();
     }

@@ -96,7 +96,7 @@ public final class GroupPrefixes {
         return true;
     }
 
-    private static String listed(List<String> rules) {
+    static String listed(List<String> rules) {
         return String.join(", ", rules.subList(0, Math.min(rules.size(), MAX_LISTED)))
                 + (rules.size() > MAX_LISTED ? " and " + (rules.size() - MAX_LISTED) + " more" : "");
     }

@@ -37,10 +37,19 @@ public final class Leavers {
                 && entities.get(ScimTokens.TYPE, provider.id())
                         .filter(scim -> !now.isBefore(scim.meta().createdAt().plus(TIME_TO_LINK)))
                         .isPresent();
-        // Google's rule is about the Workspace, which an address need not show.
-        return unlinked
-                || !SsoProviders.mayJoin(entities, provider, person)
-                || (provider.preset() != SsoProvider.Preset.GOOGLE && !hasDomain(provider, person));
+        return unlinked || !SsoProviders.mayJoin(entities, provider, person) || isOfOtherDomain(provider, person);
+    }
+
+    /** Whether their provider no longer admits the domain of their address. */
+    public static boolean isOfOtherDomain(Entities entities, Person person) {
+        return SsoProviders.of(entities, person)
+                .filter(provider -> !person.isPrepared() && isOfOtherDomain(provider, person))
+                .isPresent();
+    }
+
+    /** Google's rule is about the Workspace, which an address need not show. */
+    private static boolean isOfOtherDomain(SsoProvider provider, Person person) {
+        return provider.preset() != SsoProvider.Preset.GOOGLE && !hasDomain(provider, person);
     }
 
     /** True also if the address is unknown. */

@@ -7,6 +7,7 @@ import io.zitipekko.actors.model.EntityType.Key;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.entity.ExternalJwtSigner;
 import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.entity.RoleExpression;
 import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.entity.SsoProvider.Preset;
 import io.zitipekko.actors.model.id.ExternalJwtSignerId;
@@ -14,6 +15,7 @@ import io.zitipekko.actors.model.id.SsoProviderId;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.FieldRules;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.transport.refusal.PlainText;
 import java.time.Duration;
 import java.time.Instant;
@@ -80,6 +82,23 @@ public final class SsoProviders {
                 && of(entities, person)
                         .filter(provider -> !mayJoin(entities, provider, person))
                         .isPresent();
+    }
+
+    /** What the people of a company's provider will get without a rule of their own; empty once one of them has joined. */
+    public static Optional<String> openToAll(Entities entities, SsoProvider provider) {
+        if (provider.hasAccounts()
+                || entities.count(People.TYPE, People.BY_PROVIDER, provider.id().value()) > 0) {
+            return Optional.empty();
+        }
+        List<String> policies = entities.all(ServicePolicies.TYPE).stream()
+                .filter(policy -> policy.identityRoles().contains(RoleExpression.ALL))
+                .map(policy -> "'" + PlainText.of(policy.name()) + "'")
+                .sorted()
+                .toList();
+        return policies.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Whoever may join gets what these policies give to #all: "
+                        + GroupPrefixes.listed(policies) + ".");
     }
 
     /** Refuses a group for the settings if it could be either of two. */

@@ -127,9 +127,9 @@ public record Subject(String id, String name, @Nullable Person person, List<Iden
         return newDevice().filter(_ -> !isKeptOut(entities));
     }
 
-    /** Whether the provider has put the person in no group that may join. All their devices are logged out then. */
+    /** Whether the person is in no group that may join, or of a domain that may not. All their devices are logged out then. */
     public boolean isKeptOut(Entities entities) {
-        return person != null && SsoProviders.keepsOut(entities, person);
+        return person != null && (SsoProviders.keepsOut(entities, person) || Leavers.isOfOtherDomain(entities, person));
     }
 
     /** Whether only their first login will show their groups. */
