@@ -268,10 +268,7 @@ final class VerifiedConnectionsIT {
 
     @Test
     void endsAreVerifiedByTheirRenewedCertificatesAndKeepTheirConnections() {
-        ActorSystem system = ActorSystem.create(
-                "renewing",
-                ConfigFactory.parseString("ziti.certificates.look-every = 200ms")
-                        .withFallback(overlay.applications().settings().config()));
+        ActorSystem system = renewingAtOnce();
         ZitiContext server = renewing(system, overlay.network().enrollIdentity("renewed-host", "hosts"));
         ZitiContext heidi = renewing(system, overlay.client("heidi"));
         String echo = overlay.service(MiniOverlay.ECHO);
@@ -302,10 +299,10 @@ final class VerifiedConnectionsIT {
     @Test
     void aConnectionResumesAfterBothEndsHaveRenewedTheirCertificates() {
         ZitiOptions resuming = ZitiOptions.DEFAULTS.withResumeTimeout(Duration.ofHours(1));
-        ZitiContext server = MiniOverlay.await(ZitiContext.connect(
-                overlay.applications(), overlay.network().enrollIdentity("keeper", "hosts"), resuming, _ -> {}));
-        ZitiContext client = MiniOverlay.await(
-                ZitiContext.connect(overlay.applications(), overlay.client("rita"), resuming, _ -> {}));
+        ActorSystem system = renewingAtOnce();
+        ZitiContext server = MiniOverlay.await(
+                ZitiContext.connect(system, overlay.network().enrollIdentity("keeper", "hosts"), resuming, _ -> {}));
+        ZitiContext client = MiniOverlay.await(ZitiContext.connect(system, overlay.client("rita"), resuming, _ -> {}));
         try {
             overlay.service("lasting");
             overlay.hostEcho(server, "lasting");
@@ -324,8 +321,17 @@ final class VerifiedConnectionsIT {
         } finally {
             MiniOverlay.await(client.close());
             MiniOverlay.await(server.close());
+            system.terminate();
             overlay.network().awaitMesh();
         }
+    }
+
+    /** By default, an SDK learns of a requested renewal only at its next look, which may be minutes away. */
+    private static ActorSystem renewingAtOnce() {
+        return ActorSystem.create(
+                "renewing",
+                ConfigFactory.parseString("ziti.certificates.look-every = 200ms")
+                        .withFallback(overlay.applications().settings().config()));
     }
 
     private static ZitiContext renewing(ActorSystem system, ZitiIdentityFile file) {
