@@ -13,6 +13,7 @@ import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PersonId;
+import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.people.Devices;
@@ -195,7 +196,7 @@ final class Previews {
         boolean isOwn = holder.equals(caller) || holder.value().equals(NetworkUse.user(view, caller));
         if (isOwn
                 && (next.get(Identities.TYPE, caller)
-                                .filter(own -> own.admin() && !own.disabled(request.now()))
+                                .filter(own -> own.admin() && !Verdicts.isDisabled(next, own, request.now()))
                                 .isEmpty()
                         || is.filter(changed -> effects.administers(next, changed))
                                 .isEmpty())) {

@@ -228,7 +228,8 @@ final class AccessEndsIT {
                 victim -> {
                     net.cli.run("edge", "create", "revocation", "api-session", victim.oidc.id());
                     delete("api-sessions", victim.legacy.id());
-                    net.data(victim.browser, "POST", "logout", "{}", victim.portal);
+                    // With the portal's token, it would end that session too.
+                    net.data(victim.browser, "POST", "logout", "{}", "Accept: application/json");
                 });
         row(
                 "An administrator deletes a service session",

@@ -98,6 +98,7 @@ final class ArchitectureIT {
             "PeopleTables",
             "Settings",
             "SideEffects",
+            "ChangeNotes",
             "ChangeList",
             "FileTests",
             "Warnings");

@@ -470,7 +470,8 @@ class ServerIT {
         run("delete", "service", "ledger");
         run("delete", "person", "hana");
         assertThat(history("--service books --person hana --kind connection")).contains("hana-laptop-");
-        assertThat(history("-i " + up("hana3", invite("--person hana")))).doesNotContain("hana-laptop-");
+        assertThat(history("-i " + up("hana3", invite("--person hana --force"))))
+                .doesNotContain("hana-laptop-");
         assertThat(history("--person hana")).contains("created person 'hana'").doesNotContain("hana-laptop-");
         run("delete", "person", "hana");
         assertThat(cli.refusal("history", "--person", "hana")).contains("'hana' fits 2 deleted people: ask for id:");
