@@ -11,7 +11,6 @@ import io.zitipekko.transport.control.OwnerLimit;
 import io.zitipekko.transport.dial.TcpDialer;
 import io.zitipekko.transport.text.Cause;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -54,11 +53,6 @@ public final class AllowedTargets {
     /** A dialer for this port that finds only allowed addresses, and otherwise fails with the missing option. */
     public TcpDialer dialer(int port) {
         return withoutOwnPorts(limited(port), Protocol.TCP, port);
-    }
-
-    /** Whether a TCP connection to this address would enter the tunneler itself. */
-    public boolean isOwnPort(InetSocketAddress server) {
-        return own.includes(Protocol.TCP, server.getAddress(), server.getPort());
     }
 
     private TcpDialer withoutOwnPorts(TcpDialer dialer, Protocol protocol, int port) {

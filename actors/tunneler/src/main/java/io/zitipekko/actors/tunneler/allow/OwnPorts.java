@@ -13,7 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * them would act for that user in each of the machine's networks. Thread-safe.
  */
 public final class OwnPorts {
-    public static final String REFUSAL =
+    static final String REFUSAL =
             "the target is the host's own proxy, local port or name server: choose another target";
 
     private record Listener(Protocol protocol, InetSocketAddress at) {}

@@ -1,7 +1,6 @@
 package io.zitipekko.actors.tunneler.health;
 
 import io.zitipekko.actors.tunneler.allow.AllowedTargets;
-import io.zitipekko.actors.tunneler.allow.OwnPorts;
 import io.zitipekko.actors.tunneler.config.HealthCheck;
 import io.zitipekko.actors.tunneler.config.HostTerminator;
 import io.zitipekko.transport.address.TransportAddress;
@@ -13,12 +12,11 @@ import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.SystemRoots;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -30,7 +28,8 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.X509TrustManager;
 import okhttp3.Call;
 import okhttp3.ConnectionPool;
-import okhttp3.Interceptor;
+import okhttp3.Credentials;
+import okhttp3.HttpUrl;
 import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
 import okhttp3.Request;
@@ -43,6 +42,7 @@ import org.slf4j.LoggerFactory;
 /** Looks at servers once. Thread-safe. */
 public final class ServerProbes {
     private static final int LARGEST_ANSWER = 256 << 10;
+    private static final int MAX_REDIRECTS = 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerProbes.class);
 
@@ -89,11 +89,10 @@ public final class ServerProbes {
             X509TrustManager trusted = trust.get();
             known = new OkHttpClient.Builder()
                     .proxy(Proxy.NO_PROXY)
-                    // A redirect could lead to a target that the machine's limits do not allow.
-                    .followRedirects(targets.isOpen())
+                    // Each redirect must pass the machine's limits, so they are followed below.
+                    .followRedirects(false)
                     // A check must reach the server itself, even if this process intercepts its name or address.
                     .socketFactory(new ExemptSockets())
-                    .addNetworkInterceptor(this::unlessOwnPort)
                     .connectionPool(new ConnectionPool(0, 1, TimeUnit.SECONDS))
                     .sslSocketFactory(SystemRoots.tls(trusted).getSocketFactory(), trusted)
                     // The time-out of the check limits the whole call.
@@ -104,16 +103,6 @@ public final class ServerProbes {
             http = known;
         }
         return known;
-    }
-
-    /** A redirect, or an IP address in the URL, passes no lookup. */
-    private Response unlessOwnPort(Interceptor.Chain chain) throws IOException {
-        InetSocketAddress server =
-                Objects.requireNonNull(chain.connection()).route().socketAddress();
-        if (targets.isOwnPort(server)) {
-            throw new IOException(OwnPorts.REFUSAL);
-        }
-        return chain.proceed(chain.request());
     }
 
     private List<InetAddress> addresses(String host, int port) throws UnknownHostException {
@@ -175,39 +164,73 @@ public final class ServerProbes {
                 });
     }
 
+    /** A check has no field for headers, so its URL is where people put a secret. The reason leaves out the user and the query. */
     private Optional<String> look(HealthCheck.Http wanted, Duration timeout) {
-        try {
-            RequestBody body =
-                    wanted.method().equals("GET") ? null : RequestBody.create(wanted.body(), (MediaType) null);
-            Request request = new Request.Builder()
-                    .url(wanted.url())
-                    .method(wanted.method(), body)
-                    .build();
-            int port = request.url().port();
-            if (!targets.isOpen()) {
-                // OkHttp does not look up an IP address, so that would pass unchecked.
-                addresses(request.url().host(), port);
+        HttpUrl url = HttpUrl.parse(wanted.url());
+        if (url == null) {
+            return Optional.of("its URL is malformed (expected: http://HOST/PATH or https://HOST/PATH)");
+        }
+        HttpUrl shown = url.newBuilder()
+                .username("")
+                .password("")
+                .query(null)
+                .fragment(null)
+                .build();
+        return failure(wanted, url, timeout).map(reason -> shown + ": " + reason);
+    }
+
+    private Optional<String> failure(HealthCheck.Http wanted, HttpUrl url, Duration timeout) {
+        try (Response response = follow(wanted, url, System.nanoTime() + timeout.toNanos())) {
+            if (response.code() != wanted.expectedStatus()) {
+                return Optional.of("status " + response.code() + " (expected: " + wanted.expectedStatus() + ")");
             }
-            Call call = http().newBuilder()
-                    .dns(host -> addresses(host, port))
-                    .build()
-                    .newCall(request);
-            call.timeout().timeout(Math.max(1, timeout.toMillis()), TimeUnit.MILLISECONDS);
-            try (Response response = call.execute()) {
-                if (response.code() != wanted.expectedStatus()) {
-                    return Optional.of(wanted.url() + ": status " + response.code() + " (expected: "
-                            + wanted.expectedStatus() + ")");
-                }
-                return wanted.expectedText().isEmpty()
-                                || response.peekBody(LARGEST_ANSWER).string().contains(wanted.expectedText())
-                        ? Optional.empty()
-                        : Optional.of(wanted.url() + ": the response lacks the expected text");
-            }
+            return wanted.expectedText().isEmpty()
+                            || response.peekBody(LARGEST_ANSWER).string().contains(wanted.expectedText())
+                    ? Optional.empty()
+                    : Optional.of("the response lacks the expected text");
         } catch (SSLException e) {
             http = null;
-            return Optional.of(wanted.url() + ": " + SystemRoots.explained(e));
+            return Optional.of(SystemRoots.explained(e));
         } catch (IOException | IllegalArgumentException e) {
-            return Optional.of(wanted.url() + ": " + Cause.text(e));
+            return Optional.of(Cause.text(e));
         }
+    }
+
+    /** Follows redirects as a browser does, unless the check expects one. The URL's password goes only to its own origin. */
+    private Response follow(HealthCheck.Http wanted, HttpUrl first, long deadline) throws IOException {
+        HttpUrl url = first;
+        String method = wanted.method();
+        for (int redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
+            Request.Builder request = new Request.Builder()
+                    .url(url)
+                    .method(method, method.equals("GET") ? null : RequestBody.create(wanted.body(), (MediaType) null));
+            if (!(first.username() + first.password()).isEmpty() && isSameOrigin(first, url)) {
+                request.header(
+                        "Authorization", Credentials.basic(first.username(), first.password(), StandardCharsets.UTF_8));
+            }
+            Response response = send(request.build(), deadline);
+            String location = response.isRedirect() ? response.header("Location") : null;
+            HttpUrl next = location == null ? null : url.resolve(location);
+            if (next == null || response.code() == wanted.expectedStatus()) {
+                return response;
+            }
+            response.close();
+            method = response.code() == 307 || response.code() == 308 ? method : "GET";
+            url = next;
+        }
+        throw new IOException("it redirects more than " + MAX_REDIRECTS + " times");
+    }
+
+    private static boolean isSameOrigin(HttpUrl one, HttpUrl other) {
+        return one.scheme().equals(other.scheme()) && one.host().equals(other.host()) && one.port() == other.port();
+    }
+
+    private Response send(Request request, long deadline) throws IOException {
+        // OkHttp does not look up an IP address, so that would pass unchecked.
+        List<InetAddress> allowed =
+                addresses(request.url().host(), request.url().port());
+        Call call = http().newBuilder().dns(_ -> allowed).build().newCall(request);
+        call.timeout().timeout(Math.max(1, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
+        return call.execute();
     }
 }

@@ -110,6 +110,50 @@ final class ServerProbesTest {
         assertThat(quiet.look(automatic).toCompletableFuture().join()).isPresent();
     }
 
+    private Optional<String> failureWithinLimits(String user, String path) {
+        int port = server.getAddress().getPort();
+        server.createContext("/moved", exchange -> {
+            exchange.getResponseHeaders()
+                    .add("Location", exchange.getRequestURI().getQuery());
+            exchange.sendResponseHeaders(302, -1);
+            exchange.close();
+        });
+        server.createContext("/private", exchange -> {
+            boolean known = "Basic bW9uaXRvcjpzZWNyZXQ="
+                    .equals(exchange.getRequestHeaders().getFirst("Authorization"));
+            exchange.sendResponseHeaders(known ? 200 : 401, -1);
+            exchange.close();
+        });
+        ServerProbes limited = new ServerProbes(
+                new AllowedTargets(AllowList.parse("--allow-target=localhost:" + port), TcpDialer.get(system)),
+                Runnable::run,
+                () -> SystemRoots.under(List.of(company.certificate())));
+        String url = "https://" + user + "localhost:" + port + path;
+        return limited.look(new HealthCheck(new HealthCheck.Http(url, "GET", "", 200, ""), DAY, PATIENT, List.of()))
+                .toCompletableFuture()
+                .join();
+    }
+
+    @Test
+    void aCheckFollowsARedirectWithThePasswordOfItsUrl() {
+        assertThat(failureWithinLimits("monitor:secret@", "/moved?/private")).isEmpty();
+    }
+
+    @Test
+    void aRedirectBeyondTheLimitsIsNamed() {
+        assertThat(failureWithinLimits("", "/moved?http://127.0.0.1:1/"))
+                .get()
+                .asString()
+                .contains("--allow-target 127.0.0.1:1");
+    }
+
+    @Test
+    void aFailureRepeatsNoSecretOfTheUrl() {
+        assertThat(failureWithinLimits("monitor:hunter2@", "/private?token=hunter2"))
+                .hasValue(
+                        "https://localhost:" + server.getAddress().getPort() + "/private: status 401 (expected: 200)");
+    }
+
     @Test
     void aServerUnderATrustedAuthorityIsHealthy() {
         assertThat(failure()).isEmpty();
