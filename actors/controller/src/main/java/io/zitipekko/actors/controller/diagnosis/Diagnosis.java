@@ -264,10 +264,10 @@ public final class Diagnosis {
     public CompletionStage<Condition> condition() {
         ModelView view = model.view();
         return new SpareServers(view, fabric, trials, dials)
-                .retry(new Lookout(view, fabric, dials, clock.instant()).suspects())
+                .retry(new Lookout(view, fabric, servers, dials, clock.instant()).suspects())
                 .thenCombine(servers.askNowAndThen(view, false), (tried, _) -> tried)
                 .thenApplyAsync(
-                        _ -> new Lookout(model.view(), fabric, dials, clock.instant())
+                        _ -> new Lookout(model.view(), fabric, servers, dials, clock.instant())
                                 .condition(
                                         health(Integer.MAX_VALUE, false),
                                         cluster.members().stream()

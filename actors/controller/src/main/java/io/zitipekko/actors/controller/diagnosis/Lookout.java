@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** One look at what is down. A failed dial stays a server's last result until somebody dials again, so it tries such servers itself. */
-record Lookout(ModelView view, FabricDirectory fabric, DialResults dials, Instant now) {
+record Lookout(ModelView view, FabricDirectory fabric, ServerHealth hosts, DialResults dials, Instant now) {
     /** A firewall that limits new connections must get a quiet minute, or the trials would keep its block. */
     private static final Duration BETWEEN_TRIALS = Duration.ofSeconds(61);
 
@@ -45,7 +45,15 @@ record Lookout(ModelView view, FabricDirectory fabric, DialResults dials, Instan
                                 .isPresent())
                 .filter(service -> !hasFailedSince(service, now.minus(BETWEEN_TRIALS)))
                 // Hosts whose own checks fail will say when that ends.
-                .filter(service -> Troubles.isOffered(ServerHealth.servers(view, fabric, service)));
+                .filter(service -> grouping().isOffered(ServerHealth.servers(view, fabric, service)));
+    }
+
+    private Troubles grouping() {
+        return new Troubles(view, fabric, this::isDown);
+    }
+
+    private boolean isDown(List<Terminator> server) {
+        return hosts.isDown(view, server);
     }
 
     private boolean hasFailedSince(Service service, Instant since) {
@@ -53,7 +61,7 @@ record Lookout(ModelView view, FabricDirectory fabric, DialResults dials, Instan
         return !servers.isEmpty()
                 // Dials avoid a host whose check fails.
                 && servers.stream()
-                        .allMatch(server -> ServerHealth.hasFailed(server)
+                        .allMatch(server -> isDown(server)
                                 || dials.last(server)
                                         .filter(last -> last.failures() > 0
                                                 && last.failed().isAfter(since))
@@ -62,7 +70,7 @@ record Lookout(ModelView view, FabricDirectory fabric, DialResults dials, Instan
     }
 
     Condition condition(HealthBody health, Set<String> members) {
-        Troubles grouping = new Troubles(view, fabric);
+        Troubles grouping = grouping();
         List<Trouble> troubles = grouping.of(
                 health.controllers(),
                 health.routers(),
@@ -102,16 +110,16 @@ record Lookout(ModelView view, FabricDirectory fabric, DialResults dials, Instan
                 .anyMatch(server -> dials.last(server)
                         .filter(last -> last.failures() == 0 && last.succeeded().isAfter(began))
                         .isPresent());
-        if (!Troubles.isOffered(servers) || outage.failing() || connects) {
-            return upIf(Troubles.isOffered(servers) && connects);
+        if (!grouping().isOffered(servers) || outage.failing() || connects) {
+            return upIf(grouping().isOffered(servers) && connects);
         }
         if (hasLostItsCheck(service, began)) {
             return Condition.State.REMOVED;
         }
         // A terminator from before the outage was failing then, so it has a check.
-        boolean recovered = servers.stream().noneMatch(ServerHealth::hasFailed)
+        boolean recovered = servers.stream().noneMatch(this::isDown)
                 || servers.stream()
-                        .anyMatch(server -> !ServerHealth.hasFailed(server)
+                        .anyMatch(server -> !isDown(server)
                                 && server.getFirst().meta().createdAt().isBefore(began));
         return upIf(recovered && !hasFailedSince(service, Instant.MIN));
     }

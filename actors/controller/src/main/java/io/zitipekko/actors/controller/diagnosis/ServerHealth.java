@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.diagnosis;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.actors.controller.event.fabric.TerminatorEvent;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.controller.identity.LiveIdentities;
@@ -13,6 +14,7 @@ import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.transport.control.LimitQuestion;
 import io.zitipekko.transport.text.RefusalCode;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,8 +61,16 @@ final class ServerHealth {
     /** By the id of a server's first terminator, or that of a service without one. */
     private final Map<EntityId, Report> reports = new ConcurrentHashMap<>();
 
-    /** @param urgency the latest is asked first */
-    private record Suspect(EntityId id, boolean failed, Instant urgency, Supplier<CompletionStage<String>> question) {}
+    /**
+     * @param watched whether it must have a report all the time
+     * @param urgency of the others, the latest is asked first
+     */
+    private record Suspect(
+            EntityId id,
+            boolean failed,
+            boolean watched,
+            Instant urgency,
+            Supplier<CompletionStage<String>> question) {}
 
     private record Round(Instant began, CompletableFuture<Void> answers) {}
 
@@ -110,7 +120,7 @@ final class ServerHealth {
                 : last.answers();
     }
 
-    /** Asks the hosts that have marked themselves as failed, those that do not bind, and those that were dialed last. Never fails. */
+    /** Asks the hosts that have checks of their own or have marked themselves as failed, those that do not bind, and those that were dialed last. Never fails. */
     synchronized CompletionStage<Void> ask(ModelView view, boolean mayConnect) {
         Round last = rounds.get(mayConnect);
         if (last != null && !last.answers().isDone()) {
@@ -121,16 +131,16 @@ final class ServerHealth {
                 .flatMap(service -> suspects(view, service, mayConnect))
                 .toList();
         reports.keySet().retainAll(suspects.stream().map(Suspect::id).collect(Collectors.toSet()));
-        // Those that have failed take turns, so that each has a reason even if there are more than a round asks.
+        // The watched ones take turns, so that each has a reason even if there are more than a round asks.
         Map<EntityId, Report> known = Map.copyOf(reports);
-        Comparator<Suspect> order = Comparator.comparing((Suspect each) -> !each.failed())
+        Comparator<Suspect> order = Comparator.comparing((Suspect each) -> !each.watched())
                 .thenComparing(each -> Optional.ofNullable(known.get(each.id()))
-                        .filter(report -> each.failed() && report.failed())
+                        .filter(report -> each.watched() && each.failed() == report.failed())
                         .map(Report::at)
                         .orElse(Instant.MIN))
                 .thenComparing(Suspect::urgency, Comparator.reverseOrder());
         List<Suspect> sorted = suspects.stream().sorted(order).toList();
-        sorted.stream().skip(MOST_ASKED).filter(each -> !each.failed()).forEach(each -> reports.remove(each.id()));
+        sorted.stream().skip(MOST_ASKED).filter(each -> !each.watched()).forEach(each -> reports.remove(each.id()));
         CompletableFuture<Void> round = CompletableFuture.allOf(sorted.stream()
                 .limit(MOST_ASKED)
                 .map(each -> each.question()
@@ -149,6 +159,7 @@ final class ServerHealth {
             return Stream.of(new Suspect(
                             service.id(),
                             true,
+                            true,
                             Instant.MIN,
                             () -> limits.against(service)
                                     .thenApply(refusals -> refusals.stream()
@@ -158,15 +169,18 @@ final class ServerHealth {
                     .filter(_ -> limits.canAsk(service));
         }
         return servers.stream()
-                .flatMap(server -> suspected(server)
-                        .filter(_ -> hasFailed(server) || !ServiceTargets.isChosenByClients(view, service))
-                        .map(since -> new Suspect(
-                                server.getFirst().id(),
-                                hasFailed(server),
-                                since,
-                                () -> LimitSteps.askHost(view, fabric, server.getFirst(), "", mayConnect)
-                                        .thenApply(reason -> RefusalCode.NEVER_RESPONDED.isIn(reason) ? "" : reason)))
-                        .stream());
+                .flatMap(server -> (isWatched(view, server)
+                                ? Optional.of(Instant.MAX)
+                                : succeeded(server).filter(_ -> !ServiceTargets.isChosenByClients(view, service)))
+                                .map(since -> new Suspect(
+                                        server.getFirst().id(),
+                                        hasFailed(server),
+                                        isWatched(view, server),
+                                        since,
+                                        () -> LimitSteps.askHost(view, fabric, server.getFirst(), "", mayConnect)
+                                                .thenApply(reason ->
+                                                        RefusalCode.NEVER_RESPONDED.isIn(reason) ? "" : reason)))
+                                .stream());
     }
 
     private void note(Suspect suspect, String text) {
@@ -174,8 +188,8 @@ final class ServerHealth {
         reports.merge(suspect.id(), new Report(text, suspect.failed(), now), (former, next) -> {
             boolean doubtful = text.isEmpty()
                     && !former.text().isEmpty()
-                    && former.failed()
-                    && next.failed()
+                    && former.failed() == next.failed()
+                    && (former.failed() || former.text().startsWith(LimitQuestion.CHECK_FAILS))
                     && former.at().isAfter(now.minus(DOUBT));
             return doubtful ? former : next;
         });
@@ -185,10 +199,30 @@ final class ServerHealth {
         return server.getFirst().precedence() == Precedence.FAILED;
     }
 
-    private Optional<Instant> suspected(List<Terminator> server) {
-        return hasFailed(server)
-                ? Optional.of(Instant.MAX)
-                : dials.last(server).filter(last -> last.failures() == 0).map(DialResults.Last::time);
+    private boolean isWatched(ModelView view, List<Terminator> server) {
+        return hasFailed(server) || reportsChecks(view, server);
+    }
+
+    /** A host with several servers does not tell which of them it means, so their precedences must do. */
+    private boolean reportsChecks(ModelView view, List<Terminator> server) {
+        Terminator first = server.getFirst();
+        return hasOwnChecks(view, first)
+                && canTell(view, first)
+                && hostConfig(view, first)
+                        .filter(config -> config.path("terminators").size() <= 1)
+                        .isPresent();
+    }
+
+    /** By the results of its checks, if its host tells them. A check's actions may never mark it, or never take the mark away. */
+    boolean isDown(ModelView view, List<Terminator> server) {
+        return Optional.ofNullable(reports.get(server.getFirst().id()))
+                .filter(report -> report.failed() == hasFailed(server) && reportsChecks(view, server))
+                .map(report -> report.text().startsWith(LimitQuestion.CHECK_FAILS))
+                .orElseGet(() -> hasFailed(server));
+    }
+
+    private Optional<Instant> succeeded(List<Terminator> server) {
+        return dials.last(server).filter(last -> last.failures() == 0).map(DialResults.Last::time);
     }
 
     private Optional<String> reported(EntityId id, boolean failed) {
@@ -208,7 +242,7 @@ final class ServerHealth {
         if (servers.isEmpty()) {
             return refusal(service).isPresent() ? Availability.BLOCKED : Availability.DOWN;
         }
-        if (!servers.stream().allMatch(ServerHealth::hasFailed)) {
+        if (!servers.stream().allMatch(server -> isDown(view, server))) {
             return problem(view, service).isPresent() ? Availability.FAILING : Availability.ONLINE;
         }
         // An administrator can give a working host that precedence too.
@@ -227,7 +261,7 @@ final class ServerHealth {
                 .filter(server ->
                         counted.add(Optional.ofNullable(server.getFirst().hostId()))
                                 || failure(server).isPresent())
-                .filter(server -> hasFailed(server)
+                .filter(server -> isDown(view, server)
                         || !dials.hasSucceeded(server)
                         || !ServiceTargets.isChosenByClients(view, service))
                 .toList();
@@ -242,7 +276,7 @@ final class ServerHealth {
 
     /** A failing check is newer than the last dial, and names the target. */
     private Optional<String> problem(ModelView view, List<Terminator> server) {
-        return hasFailed(server)
+        return isDown(view, server)
                 ? told(view, server).or(() -> failure(server))
                 : failure(server).or(() -> told(view, server));
     }
@@ -251,7 +285,7 @@ final class ServerHealth {
     private Optional<String> told(ModelView view, List<Terminator> server) {
         Terminator first = server.getFirst();
         return reported(first.id(), hasFailed(server))
-                .or(() -> Optional.of("its health check fails")
+                .or(() -> Optional.of(LimitQuestion.CHECK_FAILS)
                         .filter(_ -> hasFailed(server) && !canTell(view, first) && hasOwnChecks(view, first)));
     }
 
@@ -262,11 +296,16 @@ final class ServerHealth {
                         .isPresent();
     }
 
-    private static boolean hasOwnChecks(ModelView view, Terminator terminator) {
+    private static Optional<JsonNode> hostConfig(ModelView view, Terminator terminator) {
         return view.get(Services.TYPE, terminator.serviceId())
-                .flatMap(service -> ServiceTargets.hostConfig(view, service, Optional.empty()))
-                .filter(config -> !config.path("portChecks").isEmpty()
-                        || !config.path("httpChecks").isEmpty())
+                .flatMap(service -> ServiceTargets.hostConfig(view, service, Optional.empty()));
+    }
+
+    private static boolean hasOwnChecks(ModelView view, Terminator terminator) {
+        return hostConfig(view, terminator)
+                .filter(config -> Stream.of("portChecks", "httpChecks")
+                        .flatMap(kind -> config.findValues(kind).stream())
+                        .anyMatch(checks -> !checks.isEmpty()))
                 .isPresent();
     }
 

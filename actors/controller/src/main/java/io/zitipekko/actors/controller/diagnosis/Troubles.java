@@ -27,7 +27,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Groups the problems of controllers, routers and services by their cause. A host or router that is away stands for its services. */
-public record Troubles(ModelView view, FabricDirectory fabric) {
+public record Troubles(ModelView view, FabricDirectory fabric, Predicate<List<Terminator>> isDown) {
+    /** For the grouping alone, to which the hosts' reports do not matter. */
+    public Troubles(ModelView view, FabricDirectory fabric) {
+        this(view, fabric, ServerHealth::hasFailed);
+    }
 
     /** @param failing whether a service's servers all fail */
     public List<Trouble> of(
@@ -91,8 +95,8 @@ public record Troubles(ModelView view, FabricDirectory fabric) {
     }
 
     /** Whether a host's own health check has not failed. */
-    static boolean isOffered(List<List<Terminator>> servers) {
-        return servers.stream().anyMatch(server -> !ServerHealth.hasFailed(server));
+    boolean isOffered(List<List<Terminator>> servers) {
+        return !servers.stream().allMatch(isDown);
     }
 
     /** Those that could host it today. */

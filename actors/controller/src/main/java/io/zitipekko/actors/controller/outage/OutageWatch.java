@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -37,7 +38,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores an outage for what has been down for two minutes, and deletes it once that has been back for half a minute. The commits become
+ * Stores an outage for what has been down for two minutes, and deletes it once that has been back for half a minute. A service
+ * that keeps failing is one outage, until it has worked for three minutes. The commits become
  * the events, so a cluster announces each once. Every controller counts, so that a new leader need not begin again. Only the leader
  * writes, except about failing dials, which each controller sees for itself. After a failure it restarts, and counts from zero.
  */
@@ -50,6 +52,9 @@ public final class OutageWatch extends AbstractBehavior<OutageWatch.Command> {
     static final int LOOKS_UNTIL_SERVICE_DOWN = 9;
 
     static final int LOOKS_UNTIL_UP = 3;
+
+    /** Three minutes, and so more than two restarts take. */
+    static final int LOOKS_OF_A_LOOP = 18;
 
     private static final Logger LOG = LoggerFactory.getLogger(OutageWatch.class);
     private static final int MOST_NAMES = 20;
@@ -73,6 +78,21 @@ public final class OutageWatch extends AbstractBehavior<OutageWatch.Command> {
 
     private record Streak(int looks, Instant since) {}
 
+    /** Whether a service was down at each look of the last ten minutes. The lowest bit is the latest. */
+    private record Recent(long looks) {
+        private static final long WINDOW = (1L << 60) - 1;
+        private static final int MIN_FAILURES = 3;
+
+        Recent then(boolean down) {
+            return new Recent(((looks << 1) | (down ? 1 : 0)) & WINDOW);
+        }
+
+        boolean keepsFailing() {
+            return Long.bitCount(looks & ~(looks >>> 1)) >= MIN_FAILURES && Long.bitCount(looks) >= LOOKS_OF_A_LOOP;
+        }
+    }
+
+    private final Map<OutageId, Recent> recent = new HashMap<>();
     private final TimerScheduler<Command> timers;
     private final Parts parts;
     private Instant lookedAt = Instant.EPOCH;
@@ -123,6 +143,7 @@ public final class OutageWatch extends AbstractBehavior<OutageWatch.Command> {
         ModelView view = parts.model().view();
         Instant now = parts.clock().instant();
         boolean leads = parts.leads().getAsBoolean();
+        remember(condition);
         Map<OutageId, Streak> stillDown = new HashMap<>();
         List<Outage> opened = new ArrayList<>();
         condition.troubles().stream().filter(Trouble::unexpected).forEach(trouble -> {
@@ -133,8 +154,13 @@ public final class OutageWatch extends AbstractBehavior<OutageWatch.Command> {
                 int needed = trouble.kind() == Outage.Kind.SERVICE && !trouble.failing()
                         ? LOOKS_UNTIL_SERVICE_DOWN
                         : LOOKS_UNTIL_DOWN;
-                if (before.looks() + 1 >= needed && (leads || trouble.failing())) {
-                    opened.add(outage(id, trouble, before.since()));
+                boolean lasts = before.looks() + 1 >= needed;
+                if ((lasts || keepsFailing(id)) && (leads || trouble.failing())) {
+                    opened.add(outage(
+                            id,
+                            trouble,
+                            lasts ? trouble.text() : "keeps failing, and now " + trouble.text(),
+                            before.since()));
                 }
             }
         });
@@ -147,7 +173,8 @@ public final class OutageWatch extends AbstractBehavior<OutageWatch.Command> {
                     if (state == Condition.State.UP) {
                         stillUp.put(id, up.getOrDefault(id, 0) + 1);
                     }
-                    if (stillUp.getOrDefault(id, 0) >= LOOKS_UNTIL_UP && (leads || outage.failing())) {
+                    if (stillUp.getOrDefault(id, 0) >= (keepsFailing(id) ? LOOKS_OF_A_LOOP : LOOKS_UNTIL_UP)
+                            && (leads || outage.failing())) {
                         back.add(new Change.Delete(Outages.TYPE, id));
                     } else if (state == Condition.State.REMOVED && leads) {
                         removed.add(new Change.Delete(Outages.TYPE, id));
@@ -165,14 +192,28 @@ public final class OutageWatch extends AbstractBehavior<OutageWatch.Command> {
         return this;
     }
 
-    private static Outage outage(OutageId id, Trouble trouble, Instant since) {
+    private void remember(Condition condition) {
+        Set<OutageId> failing = condition.troubles().stream()
+                .filter(trouble -> trouble.unexpected() && trouble.kind() == Outage.Kind.SERVICE)
+                .map(trouble -> Outages.id(trouble.kind(), trouble.id()))
+                .collect(Collectors.toSet());
+        failing.forEach(id -> recent.putIfAbsent(id, new Recent(0)));
+        recent.replaceAll((id, before) -> before.then(failing.contains(id)));
+        recent.values().removeIf(each -> each.looks() == 0);
+    }
+
+    private boolean keepsFailing(OutageId id) {
+        return recent.getOrDefault(id, new Recent(0)).keepsFailing();
+    }
+
+    private static Outage outage(OutageId id, Trouble trouble, String reason, Instant since) {
         return new Outage(
                 id,
                 Entity.Meta.created(since, Map.of()),
                 trouble.kind(),
                 trouble.id(),
                 trouble.name(),
-                trouble.text(),
+                reason,
                 trouble.services().stream().limit(MOST_NAMES).toList(),
                 trouble.services().size(),
                 trouble.failing());

@@ -146,6 +146,26 @@ final class ServerHealthTest {
     }
 
     @Test
+    void aChecksResultCountsWhateverItsActionsAre() {
+        Service service =
+                withConfig(", \"portChecks\": [{\"address\": \"db:5432\", \"interval\": \"1s\", \"timeout\": \"1s\"}]");
+        precedence = Precedence.DEFAULT;
+        ask();
+        assertThat(health.availability(model.view(), service))
+                .as("never marked")
+                .isEqualTo(Availability.SERVER_DOWN);
+        assertThat(outageOf(service)).isEqualTo(Condition.State.DOWN);
+
+        precedence = Precedence.FAILED;
+        answer = "";
+        ask();
+        assertThat(health.availability(model.view(), service))
+                .as("still marked")
+                .isEqualTo(Availability.ONLINE);
+        assertThat(outageOf(service)).isEqualTo(Condition.State.UP);
+    }
+
+    @Test
     void turningACheckOffEndsItsOutageWithoutARecovery() {
         Service service = withConfig("");
         precedence = Precedence.DEFAULT;
@@ -170,9 +190,9 @@ final class ServerHealthTest {
         further = List.of(terminator(db.id(), "old", Precedence.DEFAULT));
         dials.tried(further.get(0).terminator(), Optional.of(new TrialDials.Failure(ROUTER, "timed out")));
 
-        assertThat(new Lookout(model.view(), fabric, dials, now.plusSeconds(60)).suspects())
+        assertThat(new Lookout(model.view(), fabric, health, dials, now.plusSeconds(60)).suspects())
                 .isEmpty();
-        assertThat(new Lookout(model.view(), fabric, dials, now.plusSeconds(70)).suspects())
+        assertThat(new Lookout(model.view(), fabric, health, dials, now.plusSeconds(70)).suspects())
                 .containsExactly(db);
     }
 
@@ -207,7 +227,7 @@ final class ServerHealthTest {
         if (model.view().get(Outages.TYPE, outage.id()).isEmpty()) {
             commit(new Change.Put<>(Outages.TYPE, outage, null));
         }
-        return new Lookout(model.view(), fabric, dials, now).state(service, outage);
+        return new Lookout(model.view(), fabric, health, dials, now).state(service, outage);
     }
 
     private Availability ask() {

@@ -53,6 +53,22 @@ class OutageWatchTest {
     }
 
     @Test
+    void aServiceInACrashLoopIsAnnouncedOnceAndSoIsItsReturn() {
+        Trouble crashed = new Trouble(Outage.Kind.SERVICE, "db", "db", "has no host", List.of(), true, false);
+        for (int crash = 0; crash < 8; crash++) {
+            look(crashed, 8);
+            look(null, 4);
+        }
+        assertThat(announced).containsExactly("down");
+        assertThat(model.view().all(Outages.TYPE))
+                .extracting(Outage::reason)
+                .containsExactly("keeps failing, and now has no host");
+
+        look(null, OutageWatch.LOOKS_OF_A_LOOP);
+        assertThat(announced).containsExactly("down", "up");
+    }
+
+    @Test
     void aBriefRestartAndAClosedLaptopAreNotAnnounced() {
         for (int restart = 0; restart < 3; restart++) {
             look(host(true), OutageWatch.LOOKS_UNTIL_DOWN - 1);

@@ -10,6 +10,7 @@ import io.zitipekko.actors.tunneler.overlay.Rank;
 import io.zitipekko.actors.tunneler.overlay.Terminator;
 import io.zitipekko.actors.tunneler.status.LastDials;
 import io.zitipekko.actors.tunneler.status.TunnelStatus;
+import io.zitipekko.transport.control.LimitQuestion;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -102,7 +103,7 @@ public final class HostedTerminators {
                 .map(Map.Entry::getValue)
                 .flatMap(hosted -> hosted
                         .failedCheck()
-                        .map(reason -> "its health check fails: " + reason)
+                        .map(reason -> LimitQuestion.CHECK_FAILS + ": " + reason)
                         .or(() -> dials.problemOrDoubt(hosted.now().key()))
                         .stream())
                 .findFirst();
