@@ -17,10 +17,13 @@ import io.zitipekko.actors.model.type.FieldRules;
 import io.zitipekko.actors.model.type.holdings.Holdings;
 import io.zitipekko.actors.model.type.people.Accounts;
 import io.zitipekko.actors.model.type.people.People;
-import java.text.Normalizer;
+import io.zitipekko.transport.text.TypedText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -95,9 +98,8 @@ public final class AccountLogins {
 
     private CompletionStage<Optional<Account>> check(String name, Credentials given) {
         ModelView view = model.view();
-        // Some keyboards send an accent as a character of its own.
         Person person = People.byName(view, name)
-                .or(() -> People.byName(view, Normalizer.normalize(name, Normalizer.Form.NFC)))
+                .or(() -> People.byName(view, TypedText.normalized(name)))
                 .orElse(null);
         Account account = person == null
                 ? null
@@ -127,7 +129,10 @@ public final class AccountLogins {
                         return refuse(person, "the password is right, but there were too many wrong TOTP codes", given);
                     }
                     if (step.isEmpty()) {
-                        return refuse(person, "the password is right, but the TOTP code is wrong", given);
+                        return refuse(
+                                person,
+                                "the password is right, but the TOTP code is wrong" + clockHint(secret, given.code()),
+                                given);
                     }
                     codes.giveBack(account);
                     return spend(secret, step.getAsLong())
@@ -140,6 +145,15 @@ public final class AccountLogins {
     private CompletionStage<Optional<Account>> refuse(@Nullable Person person, String reason, Credentials given) {
         reports.refusedAccount(person, reason, given.from());
         return CompletableFuture.completedStage(Optional.empty());
+    }
+
+    /** Empty unless the code is that of a time nearby. */
+    private String clockHint(String secret, String code) {
+        return TotpCode.offset(secret, code.replace(" ", ""), clock.instant())
+                .map(offset -> ". It is that of " + offset.abs().toSeconds() + " s "
+                        + (offset.isNegative() ? "ago" : "from now")
+                        + ": check the clocks of the server and of the app's device")
+                .orElse("");
     }
 
     /** Apps show a code in two halves. */
@@ -193,9 +207,11 @@ public final class AccountLogins {
 
     private long firstStep(NewApp app) {
         return (NewCredentials.isTotpSecret(app.secret()) ? step(app.secret(), app.code()) : OptionalLong.empty())
-                .orElseThrow(
-                        () -> new AccountRefusal(
-                                "The code of the new app is wrong. Check the clock of its device, and enter the code that it shows now."));
+                .orElseThrow(() -> new AccountRefusal(
+                        "The code of the new app is wrong. Enter the code that it shows now. The server's clock shows "
+                                + LocalTime.ofInstant(clock.instant(), ZoneOffset.UTC)
+                                        .truncatedTo(ChronoUnit.MINUTES)
+                                + " UTC. If the minutes differ on your device, one of the two clocks is wrong."));
     }
 
     /** Fails if the account has changed since it was read, so a link works once, and an old password changes nothing. */

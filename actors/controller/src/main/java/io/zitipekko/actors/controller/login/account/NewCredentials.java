@@ -1,7 +1,6 @@
 package io.zitipekko.actors.controller.login.account;
 
 import io.zitipekko.actors.controller.login.password.PasswordHashing;
-import io.zitipekko.actors.model.type.AuthPolicies;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
@@ -11,7 +10,8 @@ import org.bouncycastle.util.encoders.Base32;
 
 /** The rules for a password or a TOTP app that a person chooses. Its checks refuse with {@link AccountRefusal}. Thread-safe. */
 public final class NewCredentials {
-    public static final int SHORTEST = AuthPolicies.DEFAULT_PASSWORD_LENGTH;
+    /** One less than for a password alone, because each login needs a code too, and Bitwarden proposes 14. */
+    public static final int SHORTEST = 14;
 
     private static final int LEAST_VARIETY = 6;
     private static final Pattern SECRET = Pattern.compile("[A-Z2-7]{32}");

@@ -2,6 +2,7 @@ package io.zitipekko.actors.controller.login.password;
 
 import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.transport.secret.Argon2id;
+import io.zitipekko.transport.text.TypedText;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
@@ -43,7 +44,7 @@ final class PasswordHash {
         return new Authenticator.Password(
                 username,
                 base64.encodeToString(salt),
-                base64.encodeToString(hash(password, salt, true)),
+                base64.encodeToString(hash(TypedText.normalized(password), salt, true)),
                 0,
                 true,
                 null);
@@ -52,14 +53,21 @@ final class PasswordHash {
     /** The strong hash of the same password. It has the same salt, because a new one would end the user's other logins. */
     static String strengthened(Authenticator.Password stored, String password) {
         return Base64.getEncoder()
-                .encodeToString(hash(password, Base64.getDecoder().decode(stored.salt()), true));
+                .encodeToString(
+                        hash(TypedText.normalized(password), Base64.getDecoder().decode(stored.salt()), true));
     }
 
+    /** A hash from OpenZiti or an earlier release is of the password as it was typed. */
     static boolean matches(Authenticator.Password stored, String password) {
+        String normalized = TypedText.normalized(password);
+        return matchesExactly(stored, normalized) || (!normalized.equals(password) && matchesExactly(stored, password));
+    }
+
+    private static boolean matchesExactly(Authenticator.Password stored, String password) {
         byte[] expected = Base64.getDecoder().decode(stored.hash());
         byte[] actual = hash(password, Base64.getDecoder().decode(stored.salt()), stored.strong());
         // A quick refusal would tell that the user exists.
-        return MessageDigest.isEqual(expected, actual) || (!stored.strong() && matchesNobody(password));
+        return MessageDigest.isEqual(expected, actual) || (!stored.strong() && matchesExactly(NOBODY, password));
     }
 
     /** Does the work of {@link #matches} for an unknown user. */

@@ -8,7 +8,9 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.LongStream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.bouncycastle.util.encoders.Base32;
@@ -23,6 +25,7 @@ public final class TotpCode {
     /** Number of earlier and later steps whose codes are accepted, because the clocks of phones are not exact. */
     private static final int TOLERANCE = 1;
 
+    private static final int MAX_OFFSET_STEPS = 20;
     private static final int DIGITS = 6;
     private static final int MODULUS = 1_000_000;
 
@@ -47,6 +50,14 @@ public final class TotpCode {
             }
         }
         return found;
+    }
+
+    /** How far from now the time is whose code this is, if that is within ten minutes. It explains a refusal, and admits nobody. */
+    public static Optional<Duration> offset(String secret, String code, Instant now) {
+        return LongStream.rangeClosed(-MAX_OFFSET_STEPS, MAX_OFFSET_STEPS)
+                .mapToObj(STEP::multipliedBy)
+                .filter(offset -> at(secret, now.plus(offset)).equals(code))
+                .findFirst();
     }
 
     /** The address that an authenticator app reads as text or as a QR code. */

@@ -221,7 +221,8 @@ final class AccountLoginsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "fourteen chars, must have",
+        "thirteen char, must have",
+        "fourteen chars, ''",
         "Password1234567890, too easy",
         "annbcdefannbcdef-, ''",
         "xyzuv-xyzuv-xyzuv, ''",
@@ -272,6 +273,23 @@ final class AccountLoginsTest {
         assertRefused(given("ann", PASSWORD, code), "used already");
         commit(List.of(replace(People.TYPE, ann(), ann().withRevokedAt(now))));
         assertRefused(given("ann", PASSWORD, nextCode()), "revoked");
+    }
+
+    @Test
+    void aPasswordWorksWithEitherSpellingOfAnAccent() {
+        done(setUp("cre\u0300me and many other words"));
+
+        for (String password : List.of("cr\u00e8me and many other words", "cre\u0300me and many other words")) {
+            assertThat(done(logins.logIn(given("ann", password, nextCode()))).at())
+                    .isEqualTo(now);
+        }
+    }
+
+    @Test
+    void theLogNamesAWrongClock() {
+        setUp();
+
+        assertRefused(given("ann", PASSWORD, app.code(now.plusSeconds(120))), "120 s from now: check the clocks");
     }
 
     @Test
