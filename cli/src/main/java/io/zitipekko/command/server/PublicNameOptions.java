@@ -7,8 +7,11 @@ import io.zitipekko.config.ConfigException;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.config.section.PublicSection;
+import io.zitipekko.gateway.publicname.FileCertificate;
 import io.zitipekko.local.ServerHome;
 import io.zitipekko.transport.address.HostPort;
+import io.zitipekko.transport.identity.InvalidIdentityException;
+import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -132,8 +135,17 @@ final class PublicNameOptions {
         if (!known.equals(Optional.of(files))) {
             requireReadable("--public-cert", cert);
             requireReadable("--public-key", key);
+            requireUsable(files);
         }
         return files;
+    }
+
+    private void requireUsable(PublicName.Files files) {
+        try {
+            FileCertificate.load(address().orElseThrow().host(), files.cert(), files.key());
+        } catch (InvalidIdentityException e) {
+            throw new CommandFailure("--public-cert " + cert + " cannot serve this name: " + Explanation.of(e), e);
+        }
     }
 
     private static void requireReadable(String option, Path file) {

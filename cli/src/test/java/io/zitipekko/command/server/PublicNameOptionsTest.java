@@ -7,10 +7,19 @@ import io.zitipekko.actors.controller.settings.PublicName;
 import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.local.ServerHome;
 import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.identity.Identity;
+import io.zitipekko.transport.identity.TestPki;
+import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.pki.CertificateAuthority;
+import io.zitipekko.transport.pki.CertificateSubject;
+import io.zitipekko.transport.pki.KeyPairs;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPair;
+import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -42,6 +51,33 @@ final class PublicNameOptionsTest {
                 .orElseThrow();
     }
 
+    private String files(X509Certificate certificate, KeyPair keys) throws IOException {
+        return "--public-name net.example.com --public-cert "
+                + Files.writeString(folder.resolve("public.pem"), Pem.write(certificate)) + " --public-key "
+                + Files.writeString(folder.resolve("public.key"), Pem.write(keys.getPrivate()));
+    }
+
+    private String ownCertificate(String host) throws IOException {
+        KeyPair keys = KeyPairs.p256();
+        Identity server = new TestPki("public").node("server", keys, List.of(host));
+        return files(server.serverChains().getFirst().chain().getFirst(), keys);
+    }
+
+    @Test
+    void aCertificateThatCannotServeTheNameIsRefused() throws IOException {
+        ServerHome home = home(443, 443);
+        String forAnother = ownCertificate("other.example.com");
+        assertThatThrownBy(() -> apply(home, forAnother)).hasMessageContaining("(expected: net.example.com)");
+
+        KeyPair keys = KeyPairs.p256();
+        String ofCa = files(
+                CertificateAuthority.selfSignedRoot(
+                                CertificateSubject.commonName("net.example.com"), keys, "test", TestPki.YEAR)
+                        .certificate(),
+                keys);
+        assertThatThrownBy(() -> apply(home, ofCa)).hasMessageContaining("one that is not a CA");
+    }
+
     @Test
     void laterRunsKeepWhatTheirOptionsLeaveOut() throws IOException {
         ServerHome home = home(1280, 3022);
@@ -66,9 +102,9 @@ final class PublicNameOptionsTest {
     @Test
     void anOwnCertificateReplacesAcmeAndItsLossStopsNoLaterStart() throws IOException {
         ServerHome home = home(443, 443);
-        Path cert = Files.createFile(folder.resolve("public.pem"));
-        Path key = Files.createFile(folder.resolve("public.key"));
-        String own = "--public-name net.example.com --public-cert " + cert + " --public-key " + key;
+        Path cert = folder.resolve("public.pem");
+        Path key = folder.resolve("public.key");
+        String own = ownCertificate("net.example.com");
         apply(home, "--acme net.example.com");
 
         PublicName name = apply(home, own);

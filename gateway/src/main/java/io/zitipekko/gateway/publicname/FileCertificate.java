@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A certificate in files that another program renews. Unusable files leave the last usable ones in force. */
-final class FileCertificate implements PublicCertificate {
+public final class FileCertificate implements PublicCertificate {
     private static final Duration LOOK_EVERY = Duration.ofSeconds(30);
 
     private final String host;
@@ -26,7 +26,7 @@ final class FileCertificate implements PublicCertificate {
     }
 
     /** @throws InvalidIdentityException unless the values hold a certificate for this host, and its key */
-    static Identity load(String host, String cert, String key) {
+    public static Identity load(String host, String cert, String key) {
         Identity identity =
                 Identity.load(new IdentityConfig(cert, key, null, null, null, List.of()).withClientCertAsServerCert());
         if (!identity.coversHost(host)) {
