@@ -19,8 +19,10 @@ import io.zitipekko.actors.model.type.people.DeviceNames;
 import io.zitipekko.actors.model.type.people.LocalGroups;
 import io.zitipekko.actors.model.type.people.Subject;
 import io.zitipekko.actors.model.writer.Draft;
+import io.zitipekko.api.http.answer.ApiErrors;
 import io.zitipekko.bodies.LocalRights;
 import io.zitipekko.bodies.json.DateText;
+import io.zitipekko.transport.refusal.PlainText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,6 +41,9 @@ import java.util.stream.Stream;
 /** Who may reach what, with a row for each person or machine and each service. A page ends with a whole person, so the next needs no state. */
 record AccessExport(Snapshot network, Instant now) {
     private static final int ROWS = 5000;
+
+    /** Of one person or machine. Services with the same target give a row for each pair. */
+    private static final int MAX_OWN_ROWS = 100_000;
 
     /** @param next the {@code after} of the next page; empty at the end */
     public record Page(List<Row> rows, String next) {}
@@ -64,7 +69,8 @@ record AccessExport(Snapshot network, Instant now) {
             String localRights) {}
 
     Page after(String after) {
-        Map<ServiceId, List<Overlap>> byWider = new HashMap<>();
+        // People with the same groups have the same services.
+        Map<Set<ServiceId>, Map<ServiceId, List<Overlap>>> overlaps = new HashMap<>();
         NavigableMap<String, Subject> subjects = new TreeMap<>();
         Subject.all(network.view)
                 .filter(subject -> !subject.blocked())
@@ -72,7 +78,7 @@ record AccessExport(Snapshot network, Instant now) {
                         subject -> subjects.put(subject.name().toLowerCase(Locale.ROOT) + " " + subject.id(), subject));
         List<Row> rows = new ArrayList<>();
         for (Map.Entry<String, Subject> next : subjects.tailMap(after, false).entrySet()) {
-            add(next.getValue(), byWider, rows);
+            add(next.getValue(), overlaps, rows);
             if (rows.size() >= ROWS) {
                 return new Page(rows, next.getKey());
             }
@@ -80,7 +86,7 @@ record AccessExport(Snapshot network, Instant now) {
         return new Page(rows, "");
     }
 
-    private void add(Subject subject, Map<ServiceId, List<Overlap>> byWider, List<Row> rows) {
+    private void add(Subject subject, Map<Set<ServiceId>, Map<ServiceId, List<Overlap>>> overlaps, List<Row> rows) {
         Map<ServiceId, List<Identity>> devices = new HashMap<>();
         Map<ServiceId, Set<ServicePolicyId>> policies = new HashMap<>();
         for (Identity device : Stream.concat(
@@ -97,8 +103,16 @@ record AccessExport(Snapshot network, Instant now) {
                         .addAll(index.grants(device.id(), service, PolicyType.DIAL));
             }
         }
+        Map<ServiceId, List<Overlap>> byWider = overlaps.computeIfAbsent(devices.keySet(), _ -> new HashMap<>());
         List<Row> own = new ArrayList<>();
         devices.forEach((id, allowed) -> {
+            if (own.size() > MAX_OWN_ROWS) {
+                throw ApiErrors.couldNotValidate(
+                        "after",
+                        "'" + PlainText.of(subject.name()) + "' would have more than " + MAX_OWN_ROWS
+                                + " rows, because many services have the same target: remove those that are not needed",
+                        null);
+            }
             Set<ServicePolicyId> by = policies.getOrDefault(id, Set.of());
             network.view
                     .get(Services.TYPE, id)
@@ -109,15 +123,13 @@ record AccessExport(Snapshot network, Instant now) {
                             service,
                             network.addresses(service).targets(),
                             "")));
-            byWider
-                    .computeIfAbsent(
+            byWider.computeIfAbsent(
                             id,
                             _ -> network.view
                                     .get(Services.TYPE, id)
-                                    .map(service -> network.overlaps.within(service, _ -> true))
+                                    .map(service ->
+                                            network.overlaps.within(service, other -> !devices.containsKey(other.id())))
                                     .orElse(List.of()))
-                    .stream()
-                    .filter(overlap -> !devices.containsKey(overlap.narrower().id()))
                     .forEach(overlap -> own.add(row(
                             subject,
                             allowed,

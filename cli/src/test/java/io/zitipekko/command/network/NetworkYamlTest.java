@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -47,6 +48,16 @@ class NetworkYamlTest {
                 FILE.replace(": ", ":\t").replace("\n", "\t\n").getBytes(StandardCharsets.UTF_8),
                 ("---\n" + FILE + "---\n").getBytes(StandardCharsets.UTF_8),
                 JSON.replace("{", "{\n\t").getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    @Timeout(20)
+    void aVeryLongValueIsRefusedAtOnce() throws IOException {
+        Path file =
+                Files.writeString(folder.resolve("long.yml"), "name:\toffice\nidentities: " + "x".repeat(10_000_000));
+
+        assertThatThrownBy(() -> NetworkYaml.read(file))
+                .hasMessageContaining("line 2 has a value or comment of more than 100000");
     }
 
     @ParameterizedTest

@@ -2,7 +2,6 @@ package io.zitipekko.config;
 
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.error.YAMLException;
-import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.scanner.Scanner;
 import org.yaml.snakeyaml.scanner.ScannerException;
 import org.yaml.snakeyaml.scanner.ScannerImpl;
@@ -33,7 +32,7 @@ final class YamlDialect {
 
     private static boolean repairFirst(StringBuilder text) {
         try {
-            Scanner scanner = new ScannerImpl(new StreamReader(text.toString()), new LoaderOptions());
+            Scanner scanner = new ScannerImpl(new BoundedYamlReader(text.toString()), new LoaderOptions());
             while (!scanner.checkToken(Token.ID.StreamEnd)) {
                 scanner.getToken();
             }

@@ -7,7 +7,6 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.parser.Parser;
 import org.yaml.snakeyaml.parser.ParserImpl;
-import org.yaml.snakeyaml.reader.StreamReader;
 
 /**
  * A YAML or JSON file that is too long for a tree with positions, and is read event by event instead. Accepts what config
@@ -29,7 +28,7 @@ public record YamlText(Path file, String text) {
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(Integer.MAX_VALUE);
         try {
-            return reader.apply(new ParserImpl(new StreamReader(text), options));
+            return reader.apply(new ParserImpl(new BoundedYamlReader(text), options));
         } catch (YAMLException e) {
             throw YamlFile.invalid(file, text, e);
         }

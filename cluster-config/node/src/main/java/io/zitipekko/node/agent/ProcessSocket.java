@@ -18,16 +18,20 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import jdk.net.ExtendedSocketOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,7 +72,9 @@ public final class ProcessSocket implements AutoCloseable {
     static final String LOG_LEVEL_SET = "log level set";
 
     static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rwx------");
-    private static final int MOST_REQUESTS = 16;
+    /** Of each user, so that nobody can keep the others out. */
+    static final int MAX_REQUESTS = 64;
+
     private static final long ACCEPT_AGAIN_NANOS = 1_000_000_000;
     /** A new member may take some minutes to get the whole log. */
     private static final Duration LONGEST_REQUEST = Duration.ofMinutes(10);
@@ -85,7 +91,7 @@ public final class ProcessSocket implements AutoCloseable {
     private final Duration longest;
     private final Timers.Timer keeping;
     private final Runnable closed;
-    private final Semaphore places = new Semaphore(MOST_REQUESTS);
+    private final Map<Optional<UserPrincipal>, Semaphore> places = new ConcurrentHashMap<>();
 
     /** Reads and answers the request of one connection. Blocks. */
     interface Requests {
@@ -222,8 +228,9 @@ public final class ProcessSocket implements AutoCloseable {
         while (socket.isOpen()) {
             try {
                 SocketChannel request = socket.accept();
-                if (places.tryAcquire()) {
-                    thread(() -> answer(request), "ziti-agent-request").start();
+                Semaphore own = places.computeIfAbsent(user(request), _ -> new Semaphore(MAX_REQUESTS));
+                if (own.tryAcquire()) {
+                    thread(() -> answer(request, own), "ziti-agent-request").start();
                 } else {
                     request.close();
                 }
@@ -237,7 +244,17 @@ public final class ProcessSocket implements AutoCloseable {
         }
     }
 
-    private void answer(SocketChannel request) {
+    /** Empty where the system does not tell, and for a client that has gone. */
+    private static Optional<UserPrincipal> user(SocketChannel request) {
+        try {
+            return Optional.of(
+                    request.getOption(ExtendedSocketOptions.SO_PEERCRED).user());
+        } catch (IOException | UnsupportedOperationException unknown) {
+            return Optional.empty();
+        }
+    }
+
+    private void answer(SocketChannel request, Semaphore own) {
         Timers.Timer tooLate = TIMERS.once(longest, () -> close(request));
         try (request) {
             requests.answer(request);
@@ -245,7 +262,7 @@ public final class ProcessSocket implements AutoCloseable {
             LOG.debug("a 'ziti agent' request was aborted: {}", Explanation.of(e));
         } finally {
             tooLate.cancel();
-            places.release();
+            own.release();
         }
     }
 

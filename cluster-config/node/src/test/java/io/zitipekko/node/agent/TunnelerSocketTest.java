@@ -4,13 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.transport.system.InstalledFiles;
 import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 @EnabledOnOs(OS.LINUX)
 final class TunnelerSocketTest {
@@ -46,6 +52,31 @@ final class TunnelerSocketTest {
         } finally {
             other.close();
             own.close();
+        }
+    }
+
+    @Test
+    void idleConnectionsLeaveRoomForARequest(@TempDir Path folder) throws IOException {
+        Path file = folder.resolve("socket");
+        List<SocketChannel> idle = new ArrayList<>();
+        ProcessSocket socket = ProcessSocket.listen(
+                file,
+                ProcessSocket.OWNER_ONLY,
+                request -> ProcessSocket.write(request, ProcessRequests.read(request, 1)),
+                Duration.ofSeconds(30),
+                () -> {});
+        try {
+            while (idle.size() < 20) {
+                idle.add(SocketChannel.open(UnixDomainSocketAddress.of(file)));
+            }
+            ProcessSocket.write(idle.getLast(), ByteBuffer.wrap(new byte[] {7}));
+
+            assertThat(ProcessRequests.read(idle.getLast(), 1).get()).isEqualTo((byte) 7);
+        } finally {
+            socket.close();
+            for (SocketChannel each : idle) {
+                each.close();
+            }
         }
     }
 
