@@ -27,10 +27,10 @@ const PRESETS = {
   gitea: ['Gitea', 'https://git.example.com', FORGE],
   forgejo: ['Forgejo', 'https://git.example.com', FORGE],
   gitlab: ['GitLab', 'https://gitlab.example.com', 'Give it the scopes openid, email and profile. Anybody can sign up there, so name groups as GROUP/SUBGROUP, and no domain.'],
-  zitadel: ['Zitadel', 'https://login.example.com', 'Turn on Assert Roles on Authentication. Anybody can sign up there, so name roles as groups, and no domain.'],
+  zitadel: ['Zitadel', 'https://login.example.com', 'Turn on “Return user roles during authentication”, formerly “Assert Roles on Authentication”. Anybody can sign up there, so name roles as groups, and no domain.'],
   dex: ['Dex', 'https://login.example.com/dex', 'Limit each connector to your own organization.'],
   authelia: ['Authelia', 'https://login.example.com', 'Give it the scopes openid, email, profile and groups.'],
-  'pocket-id': ['Pocket ID', 'https://login.example.com', 'Let people join by group, unless you have turned on e-mail verification.'],
+  'pocket-id': ['Pocket ID', 'https://login.example.com', 'Allow the client’s user groups, because a new client admits nobody. Let people join by group, unless you have turned on e-mail verification.'],
   kanidm: ['Kanidm', 'https://login.example.com/oauth2/openid/CLIENT', 'Map the scopes openid, email, profile and groups_name.'],
 };
 

@@ -21,7 +21,7 @@ runs:
     - uses: actions/setup-node@v6
       with:
         node-version-file: .node-version
-    - uses: mamba-org/setup-micromamba@v2
+    - uses: mamba-org/setup-micromamba@v3
       with:
         init-shell: none
     - run: sudo sysctl -e -w kernel.apparmor_restrict_unprivileged_userns=0

@@ -160,7 +160,7 @@ public record SsoProduct(Predicate<Urls> sign, Addresses addresses, GroupClaim g
                         new GroupClaim(
                                 "urn:zitadel:iam:org:project:roles",
                                 List.of(),
-                                "turn on 'Assert Roles on Authentication' in the project",
+                                "turn on 'Return user roles during authentication' (formerly 'Assert Roles on Authentication') in the project",
                                 Optional.empty()),
                         "");
             case DEX ->
