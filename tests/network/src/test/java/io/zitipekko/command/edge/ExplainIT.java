@@ -277,15 +277,15 @@ final class ExplainIT {
 
         CompletableFuture<Done> laptop = connectNewDevice("ann", "eng");
         CompletableFuture<Done> phone = connectNewDevice("ann", "eng");
-        CompletableFuture<Done> mover = connectNewDevice("bob", "eng");
+        CompletableFuture<Done> mover = connectNewDevice("ben", "eng");
         assertThat(say("explain", "group:eng", "db").text())
                 .contains("has 2 members; this checks the device '", "accepted a trial connection")
                 .as("the verdict is about that device alone")
                 .containsPattern("(?s)this checks the device ('[^']+').*\\n\\1 can dial 'db'");
 
-        run("update", "person", "bob", "--group", "");
+        run("update", "person", "ben", "--group", "");
         LocalNetwork.awaitUntil("the connection of the former member closes", mover::isDone);
-        assertThat(say("explain", "bob", "db").text()).contains("is in no group", "#person:");
+        assertThat(say("explain", "ben", "db").text()).contains("is in no group", "#person:");
         assertThat(laptop).isNotDone();
 
         Said receipt = say("revoke", "group:eng");
@@ -297,7 +297,7 @@ final class ExplainIT {
         LocalNetwork.awaitUntil("both connections close", () -> laptop.isDone() && phone.isDone());
         assertThat(lastCommand(say("explain", "person:ann", "db"))).containsExactly("revoke", "--undo", "person:ann");
 
-        run("delete", "person", "ann", "bob");
+        run("delete", "person", "ann", "ben");
         run("edge", "delete", "service-policy", "where", "name contains \"group-eng\"");
         run("edge", "delete", "edge-router-policy", "where", "name contains \"group-eng\"");
     }
