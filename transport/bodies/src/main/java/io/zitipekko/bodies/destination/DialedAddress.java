@@ -46,6 +46,15 @@ public record DialedAddress(Map<String, String> values) {
         }
     }
 
+    /** Empty if the client has named none, or the bytes are no JSON. */
+    public static String port(byte[] appData) {
+        try {
+            return read(appData).values.getOrDefault(PORT, "");
+        } catch (RouteException noJson) {
+            return "";
+        }
+    }
+
     public boolean isTrial() {
         return values.containsKey(TRIAL);
     }

@@ -7,6 +7,7 @@ import io.zitipekko.actors.controller.fabric.circuit.CircuitTable;
 import io.zitipekko.actors.controller.fabric.circuit.OwnOutages;
 import io.zitipekko.actors.controller.fabric.circuit.RemoteCircuits;
 import io.zitipekko.actors.controller.fabric.circuit.Unroutes;
+import io.zitipekko.actors.controller.fabric.circuit.dial.FtpHosts;
 import io.zitipekko.actors.controller.fabric.control.ConnectedRouters;
 import io.zitipekko.actors.controller.fabric.control.ControlContext;
 import io.zitipekko.actors.controller.fabric.control.SshDigest;
@@ -68,6 +69,7 @@ final class FabricState implements LinkContext, CircuitContext, ControlContext, 
     private final OwnOutages outages = new OwnOutages(System::nanoTime);
     private final IdentitySnapshots identities;
     private final Vouchers vouchers;
+    private final FtpHosts ftpHosts = new FtpHosts();
 
     FabricState(
             ControllerSettings settings,
@@ -202,6 +204,11 @@ final class FabricState implements LinkContext, CircuitContext, ControlContext, 
     @Override
     public RemoteCircuits remoteCircuits() {
         return others.circuits();
+    }
+
+    @Override
+    public FtpHosts ftpHosts() {
+        return ftpHosts;
     }
 
     @Override

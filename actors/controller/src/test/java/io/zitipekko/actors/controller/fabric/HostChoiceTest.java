@@ -272,6 +272,42 @@ class HostChoiceTest {
         assertThat(chosen("", PeerData.EMPTY)).isEqualTo("unknown");
     }
 
+    private String chosenFor(String client, int port, TerminatorId... failed) {
+        PeerData data = PeerData.EMPTY.with(EdgeHeader.APP_DATA, "{\"dst_port\":\"" + port + "\"}");
+        CircuitDial dial = new CircuitDial(
+                service, "", data, "", "", Optional.of(new IdentityId(client)), Optional.empty(), Optional.empty());
+        var outcome = network.fabric.trials().select(new RouterId("r1"), dial, Set.of(failed));
+        return ((TerminatorSelection.Chosen) outcome).terminator().id().value();
+    }
+
+    @Test
+    void theDataOfFtpGoesToTheHostOfItsControlConnection() {
+        makeTheFarRouterExpensive();
+        network.change(Samples.put(Samples.terminator("far", "web", "r3")));
+        assertThat(chosenFor("ann", 21)).isEqualTo("far");
+        assertThat(chosenFor("bob", 443)).isEqualTo("far");
+
+        network.change(Samples.put(Samples.terminator("near", "web", "r2")));
+
+        assertThat(chosenFor("ann", 30_000)).isEqualTo("far");
+        assertThat(chosenFor("bob", 30_000)).isEqualTo("near");
+        network.clock.setForward(Duration.ofHours(25));
+        assertThat(chosenFor("ann", 30_001)).isEqualTo("near");
+    }
+
+    @Test
+    void aClientOfFtpStaysWithTheNextHostOnceItsOwnHasFailed() {
+        makeTheFarRouterExpensive();
+        network.change(
+                Samples.put(Samples.terminator("near", "web", "r2")),
+                Samples.put(Samples.terminator("far", "web", "r3")));
+        assertThat(chosenFor("ann", 21)).isEqualTo("near");
+
+        assertThat(chosenFor("ann", 21, new TerminatorId("near"))).isEqualTo("far");
+
+        assertThat(chosenFor("ann", 30_000)).isEqualTo("far");
+    }
+
     private void allowHost() {
         network.change(
                 Samples.put(Samples.identity("host")),

@@ -3,6 +3,7 @@ package io.zitipekko.actors.controller.fabric.circuit;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.fabric.FabricContext;
 import io.zitipekko.actors.controller.fabric.PeerView;
+import io.zitipekko.actors.controller.fabric.circuit.dial.FtpHosts;
 import io.zitipekko.actors.controller.fabric.link.LinkTable;
 import io.zitipekko.actors.controller.fabric.path.Topology;
 import io.zitipekko.actors.controller.fabric.terminator.DialCosts;
@@ -19,6 +20,8 @@ public interface CircuitContext extends FabricContext {
     CircuitTable circuits();
 
     DialCosts dialCosts();
+
+    FtpHosts ftpHosts();
 
     Unroutes unroutes();
 

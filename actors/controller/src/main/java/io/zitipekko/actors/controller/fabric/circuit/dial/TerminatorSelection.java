@@ -135,9 +135,18 @@ public final class TerminatorSelection {
                             && !Vouching.isSafe(view, host, terminator.routerId())
                             && AutoVerification.isOwn(view, host));
         }
-        TerminatorStrategy.Choice choice =
-                strategy.get().choose(candidates, dial.clientData().toBytes(), ThreadLocalRandom.current());
+        FtpHosts ftp = state.ftpHosts();
+        List<TerminatorStrategy.Candidate> atFtpHost = candidates.stream()
+                .filter(each ->
+                        each.precedence() != Precedence.FAILED && ftp.isAt(dial, each.terminator(), state.now()))
+                .toList();
+        TerminatorStrategy.Choice choice = strategy.get()
+                .choose(
+                        atFtpHost.isEmpty() ? candidates : atFtpHost,
+                        dial.clientData().toBytes(),
+                        ThreadLocalRandom.current());
         Terminator chosen = choice.candidate().terminator();
+        ftp.chosen(dial, chosen, state.now());
         return new Chosen(
                 chosen,
                 paths.getOrDefault(chosen.routerId(), Optional.empty()).orElseThrow(),
