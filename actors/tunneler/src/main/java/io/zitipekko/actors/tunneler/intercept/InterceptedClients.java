@@ -41,6 +41,7 @@ final class InterceptedClients {
     private final PathProbes probes;
     private final Function<Client, Flow<ByteString, ByteString, ?>> circuits;
     private final DatagramFlows flows;
+    private final QueryQueue queries;
     private final Semaphore dnsConnections = new Semaphore(MAX_DNS_CONNECTIONS);
 
     /** Of the datagram that is being offered. Only the stream of datagrams uses it. */
@@ -59,6 +60,7 @@ final class InterceptedClients {
         this.pool = pool;
         this.nameServerAt = nameServerAt;
         this.probes = probes;
+        this.queries = new QueryQueue(system.classicSystem().dispatcher());
         this.circuits = circuits;
         this.flows = new DatagramFlows(
                 system,
@@ -118,11 +120,10 @@ final class InterceptedClients {
             return true;
         }
         Optional<NameServer> names = nameServerAt.apply(datagram.destination());
-        if (names.isPresent()) {
-            var _ = names.get()
-                    .answer(datagram.data(), NameServer.Transport.UDP)
+        names.ifPresent(server -> queries.offer(() -> {
+            var _ = server.answer(datagram.data(), NameServer.Transport.UDP)
                     .thenAccept(reply -> reply.ifPresent(datagram::reply));
-        }
+        }));
         return names.isPresent();
     }
 
