@@ -251,12 +251,12 @@ final class LimitedEngineTest {
     }
 
     @Test
-    void healthChecksReachOnlyAllowedServersAndFollowNoRedirect() {
+    void healthChecksReachOnlyAllowedServersAlsoByARedirect() {
         DNS.put("health.test", LOOPBACK);
 
         assertThat(http("health.test:" + good)).isEmpty();
-        assertThat(http("127.0.0.1:" + good + "/moved")).contains("status 302");
         for (String failure : List.of(
+                http("127.0.0.1:" + good + "/moved"),
                 http("127.0.0.1:" + bad),
                 http("health.test:" + bad),
                 check(new HealthCheck.Port(new TransportAddress("tcp", "health.test", bad))))) {
