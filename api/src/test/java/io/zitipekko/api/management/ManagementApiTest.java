@@ -628,7 +628,6 @@ class ManagementApiTest {
                         "{\"identityId\":\"admin\",\"method\":\"ott\",\"expiresAt\":\"2100-01-01T00:00:00Z\"}",
                         keeper)
                 .refused(401, "UNAUTHORIZED");
-        enrollmentOfAnAdministratorIsHidden(keeper, base);
         world.send("GET", base + "edge-routers", "", keeper).refused(401, "UNAUTHORIZED");
         world.send("GET", base + "authenticators", "", keeper).refused(401, "UNAUTHORIZED");
         world.send("GET", base + "services", "", "").refused(401, "UNAUTHORIZED");
@@ -641,15 +640,22 @@ class ManagementApiTest {
         world.delete("identities/admin").refused(400, "ENTITY_CAN_NOT_BE_DELETED");
     }
 
-    private static void enrollmentOfAnAdministratorIsHidden(String keeper, String base) {
+    @Test
+    @DisplayName("GHSA-p6gx-g438-rjc8: the routes of identities showed an administrator's enrollment token")
+    void theEnrollmentOfAnAdministratorIsHidden() {
+        String keeper = world.token("keeper");
+        String base = "/edge/management/v1/";
         String other = world.post(
                         "identities",
                         "{\"name\":\"boss\",\"type\":\"Default\",\"isAdmin\":true,\"enrollment\":{\"ott\":true}}")
                 .id();
         JsonNode ott = world.get("identities/" + other).data().at("/enrollment/ott");
         String token = ott.get("token").asText();
-        for (String path :
-                List.of("enrollments?limit=500", "identities/" + other + "/enrollments", "identities/" + other)) {
+        for (String path : List.of(
+                "enrollments?limit=500",
+                "identities?limit=500",
+                "identities/" + other + "/enrollments",
+                "identities/" + other)) {
             assertThat(world.send("GET", base + path, "", keeper).ok().text())
                     .as(path)
                     .doesNotContain(token);

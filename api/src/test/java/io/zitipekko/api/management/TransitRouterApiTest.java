@@ -7,6 +7,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Routers without an edge. protocol/06 section 6.5. */
 class TransitRouterApiTest {
@@ -45,6 +47,39 @@ class TransitRouterApiTest {
             world.delete(path + "/" + id).ok();
             world.get("enrollments/" + enrollment.get("id").asText()).refused(404, "NOT_FOUND");
         }
+    }
+
+    @Test
+    void eachKindOfRouterIsDeletedOnlyAsThatKind() {
+        String edge = world.post("edge-routers", "{\"name\":\"has-edge\"}").id();
+        String transit =
+                world.post("transit-routers", "{\"name\":\"without-edge\"}").id();
+
+        world.delete("transit-routers/" + edge).refused(404, "NOT_FOUND");
+        world.delete("edge-routers/" + transit).refused(404, "NOT_FOUND");
+
+        world.delete("edge-routers/" + edge).ok();
+        world.delete("transit-routers/" + transit).ok();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "closeUnresponsiveTimeout, 9s, closeUnresponsiveTimeout",
+        "closeUnresponsiveTimeout, 11s, closeUnresponsiveTimeout",
+        "sendInterval, 1m, closeUnresponsiveTimeout",
+        "checkInterval, 0s, checkInterval",
+        "sendInterval, 99999999999999h, sendInterval"
+    })
+    void heartbeatsThatWouldCloseHealthyLinksAreRefused(String key, String value, String blamed) {
+        String config =
+                "{\"name\":\"links\",\"configTypeId\":\"router.link.v1\",\"data\":{\"heartbeats\":{\"%s\":\"%s\"}}}";
+
+        world.post("configs", config.formatted(key, value))
+                .refused(400, "COULD_NOT_VALIDATE")
+                .blaming("data.heartbeats." + blamed);
+        world.delete("configs/"
+                        + world.post("configs", config.formatted(key, "30s")).id())
+                .ok();
     }
 
     @Test

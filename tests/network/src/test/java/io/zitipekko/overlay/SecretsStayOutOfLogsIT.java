@@ -24,6 +24,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -86,6 +87,7 @@ final class SecretsStayOutOfLogsIT {
     }
 
     @Test
+    @DisplayName("GHSA-ccq6-vc5v-4ghh: the tokens of service sessions were written to the log")
     void noLoggerWritesASecretAtAnyLevel() throws IOException {
         IssuedSecrets secrets;
         try (MiniOverlay overlay = MiniOverlay.start()) {

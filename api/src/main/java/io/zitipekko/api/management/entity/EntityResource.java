@@ -327,7 +327,7 @@ public abstract class EntityResource<E extends Entity> {
         return id(request.variable("id")).orElseThrow(() -> missing(request));
     }
 
-    private ApiError missing(RequestContext request) {
+    protected final ApiError missing(RequestContext request) {
         return ApiErrors.notFound("nothing in " + collection + " has id '" + request.variable("id") + "'");
     }
 

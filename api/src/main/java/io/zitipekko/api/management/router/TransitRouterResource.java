@@ -2,6 +2,7 @@ package io.zitipekko.api.management.router;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.EdgeRouterBuilder;
 import io.zitipekko.actors.model.id.RouterId;
@@ -84,6 +85,14 @@ public final class TransitRouterResource extends EntityResource<EdgeRouter> {
                 .allowedNames(RouterFields.allowedNames(fields))
                 .ctrlChanListeners(RouterFields.ctrlChanListeners(fields))
                 .build();
+    }
+
+    @Override
+    protected List<Change> deletion(EdgeRouter router, ModelView view, RequestContext request) {
+        if (!router.transit()) {
+            throw missing(request);
+        }
+        return super.deletion(router, view, request);
     }
 
     @Override

@@ -39,18 +39,18 @@ public final class CertificateRequests {
     }
 
     /**
-     * The names that a router may have: all requested names except {@code spiffe://} names. A {@code spiffe://} name
-     * identifies its owner in this network, so a router must not choose it.
+     * The names that a router asks for.
+     *
+     * @throws EnrollmentException for a SPIFFE ID, which identifies its owner in this network
      */
     static AlternativeNames routerNames(Csr csr) {
         AlternativeNames asked = csr.requestedNames();
-        return new AlternativeNames(
-                asked.dns(),
-                asked.ips(),
-                asked.uris().stream()
-                        .filter(uri -> !uri.toLowerCase(Locale.ROOT).startsWith("spiffe:"))
-                        .toList(),
-                asked.emails());
+        if (asked.uris().stream().anyMatch(uri -> uri.toLowerCase(Locale.ROOT).startsWith("spiffe:"))) {
+            throw new EnrollmentException(
+                    Code.ROUTER_CSR_SPIFFE_ID_NOT_ALLOWED,
+                    "a router may not request a SPIFFE ID: remove it from csr.sans.uri in its config file");
+        }
+        return asked;
     }
 
     private static void checkKey(PublicKey key) {

@@ -17,6 +17,7 @@ public final class EnrollmentException extends RuntimeException {
         INVALID_ENROLL_METHOD(400),
         COULD_NOT_PROCESS_CSR(400),
         MISSING_OR_INVALID_CSR(400),
+        ROUTER_CSR_SPIFFE_ID_NOT_ALLOWED(400),
         COULD_NOT_VALIDATE(400),
         INVALID_CLIENT_CERT(400),
         ENROLLMENT_CA_NOT_VALID(400),

@@ -301,13 +301,23 @@ class EnrollmentsTest {
     }
 
     @Test
-    void erottBindsTheRouterToItsLeafAndKeepsTheNamesButNoRequestedSpiffeId() throws Exception {
+    @DisplayName("GHSA-5m4x-r6jg-v3wq: a router got the SPIFFE ID that its CSR requested")
+    void erottBindsTheRouterToItsLeafAndKeepsTheNamesButRefusesASpiffeId() throws Exception {
         Enrollment enrollment = erott("router-a");
-        AlternativeNames names = new AlternativeNames(
-                List.of("er.example"),
-                List.of("10.1.2.3"),
-                List.of("spiffe://test/controller/ctrl", "urn:x:y"),
-                List.of());
+        AlternativeNames names =
+                new AlternativeNames(List.of("er.example"), List.of("10.1.2.3"), List.of("urn:x:y"), List.of());
+        AlternativeNames forged =
+                new AlternativeNames(List.of(), List.of(), List.of("SPIFFE://test/controller/ctrl"), List.of());
+        for (List<AlternativeNames> asked : List.of(List.of(forged, names), List.of(names, forged))) {
+            assertRefused(
+                    () -> get(enrollments.enrollRouter(
+                            enrollment.token(),
+                            "",
+                            csr("router-a", asked.getFirst()),
+                            csr("any", asked.getLast()),
+                            SOURCE)),
+                    Code.ROUTER_CSR_SPIFFE_ID_NOT_ALLOWED);
+        }
 
         EnrolledRouter enrolled = get(
                 enrollments.enrollRouter(enrollment.token(), "", csr("router-a", names), csr("any", names), SOURCE));

@@ -44,6 +44,9 @@ public final class Configs {
                 .map(ConfigType::schema)
                 .filter(schema -> !schema.isNull())
                 .ifPresent(schema -> ConfigSchemas.compile(schema).check(config.data()));
+        if (config.configTypeId().value().equals(LinkHeartbeats.CONFIG_TYPE)) {
+            LinkHeartbeats.check(config.data());
+        }
         return List.of(new EntityType.Place(ConfigTypes.TYPE, config.configTypeId()));
     }
 
