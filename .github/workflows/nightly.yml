@@ -20,7 +20,7 @@ jobs:
           - sick
           - checks
           - soak sessions direct lines benches
-          - openziti apps names
+          - openziti apps lifetimes names
           # The independent router is no part of this repository, so only a runner with ZITI_PEKKO_PEERS has it.
           - probe --may-skip probe
           - races
