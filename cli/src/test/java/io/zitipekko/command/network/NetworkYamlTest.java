@@ -50,11 +50,12 @@ class NetworkYamlTest {
                 JSON.replace("{", "{\n\t").getBytes(StandardCharsets.UTF_8));
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"xxxxx", "x yz ", "x\n   "})
     @Timeout(20)
-    void aVeryLongValueIsRefusedAtOnce() throws IOException {
+    void aVeryLongValueIsRefusedAtOnce(String part) throws IOException {
         Path file =
-                Files.writeString(folder.resolve("long.yml"), "name:\toffice\nidentities: " + "x".repeat(10_000_000));
+                Files.writeString(folder.resolve("long.yml"), "name:\toffice\nidentities: " + part.repeat(2_000_000));
 
         assertThatThrownBy(() -> NetworkYaml.read(file))
                 .hasMessageContaining("line 2 has a value or comment of more than 100000");

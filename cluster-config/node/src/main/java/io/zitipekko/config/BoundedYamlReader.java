@@ -14,9 +14,14 @@ final class BoundedYamlReader extends StreamReader {
     @Override
     public int peek(int ahead) {
         if (ahead > MAX_AHEAD) {
-            throw new YAMLException("line " + (getLine() + 1) + " has a value or comment of more than " + MAX_AHEAD
-                    + " characters: shorten it");
+            throw tooLong(getLine());
         }
         return super.peek(ahead);
+    }
+
+    /** @param line from 0 */
+    static YAMLException tooLong(int line) {
+        return new YAMLException(
+                "line " + (line + 1) + " has a value or comment of more than " + MAX_AHEAD + " characters: shorten it");
     }
 }

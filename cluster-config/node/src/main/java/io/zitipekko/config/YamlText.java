@@ -5,6 +5,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.events.Event;
+import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.parser.Parser;
 import org.yaml.snakeyaml.parser.ParserImpl;
 
@@ -28,7 +30,18 @@ public record YamlText(Path file, String text) {
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(Integer.MAX_VALUE);
         try {
-            return reader.apply(new ParserImpl(new BoundedYamlReader(text), options));
+            return reader.apply(new ParserImpl(new BoundedYamlReader(text), options) {
+                /** The reader does not notice a value of many words or lines. */
+                @Override
+                public Event getEvent() {
+                    Event event = super.getEvent();
+                    if (event instanceof ScalarEvent scalar
+                            && scalar.getValue().length() > BoundedYamlReader.MAX_AHEAD) {
+                        throw BoundedYamlReader.tooLong(event.getStartMark().getLine());
+                    }
+                    return event;
+                }
+            });
         } catch (YAMLException e) {
             throw YamlFile.invalid(file, text, e);
         }
