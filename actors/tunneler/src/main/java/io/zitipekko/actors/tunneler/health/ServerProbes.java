@@ -12,6 +12,7 @@ import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.SystemRoots;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.ProtocolException;
 import java.net.Proxy;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
@@ -191,6 +192,9 @@ public final class ServerProbes {
         } catch (SSLException e) {
             http = null;
             return Optional.of(SystemRoots.explained(e));
+        } catch (ProtocolException e) {
+            // Its message quotes the server, which may have echoed the query.
+            return Optional.of("the response is not valid HTTP");
         } catch (IOException | IllegalArgumentException e) {
             return Optional.of(Cause.text(e));
         }

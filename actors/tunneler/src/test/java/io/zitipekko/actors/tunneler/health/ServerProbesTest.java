@@ -14,9 +14,14 @@ import io.zitipekko.transport.pki.CertificateAuthority;
 import io.zitipekko.transport.pki.CertificateSubject;
 import io.zitipekko.transport.pki.KeyPairs;
 import io.zitipekko.transport.tls.SystemRoots;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyStore;
@@ -145,6 +150,26 @@ final class ServerProbesTest {
                 .get()
                 .asString()
                 .contains("--allow-target 127.0.0.1:1");
+    }
+
+    @Test
+    void aServerThatEchoesTheRequestIsNotQuoted() throws IOException {
+        ServerProbes open = new ServerProbes(
+                new AllowedTargets(AllowList.OPEN, TcpDialer.get(system)),
+                system.classicSystem().dispatcher(),
+                () -> SystemRoots.under(List.of(company.certificate())));
+        try (ServerSocket echo = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String url = "http://127.0.0.1:" + echo.getLocalPort() + "/";
+            var failure = open.look(new HealthCheck(
+                    new HealthCheck.Http(url + "?token=hunter2", "GET", "", 200, ""), DAY, PATIENT, List.of()));
+            try (Socket asked = echo.accept()) {
+                String line = new BufferedReader(new InputStreamReader(asked.getInputStream(), StandardCharsets.UTF_8))
+                        .readLine();
+                asked.getOutputStream().write((line + "\r\n").getBytes(StandardCharsets.UTF_8));
+
+                assertThat(failure.toCompletableFuture().join()).hasValue(url + ": the response is not valid HTTP");
+            }
+        }
     }
 
     @Test
