@@ -53,7 +53,7 @@ class TransitRouterApiTest {
     void eachKindOfRouterIsDeletedOnlyAsThatKind() {
         String edge = world.post("edge-routers", "{\"name\":\"has-edge\"}").id();
         String transit =
-                world.post("transit-routers", "{\"name\":\"without-edge\"}").id();
+                world.post("transit-routers", "{\"name\":\"has-no-edge\"}").id();
 
         world.delete("transit-routers/" + edge).refused(404, "NOT_FOUND");
         world.delete("edge-routers/" + transit).refused(404, "NOT_FOUND");
