@@ -35,8 +35,8 @@ start_controller() {
   await "the controller" test -f state.json
 }
 start_app() { start app "$tunneler" run --identity app.json --refresh 10; }
-authenticator() { "$program" edge list authenticators "identity.name = \"$1\"" -j | jq -r ".data[0].$2"; } # CLIENT FIELD
-has_renewed() { [ "$(authenticator "$1" fingerprint)" != "$2" ]; }                                          # CLIENT FORMER
+authenticator() { "$program" api GET "identities/${ids[$1]}/authenticators" | jq -er ".data[0].$2"; } # CLIENT FIELD
+has_renewed() { authenticator "$1" fingerprint | grep -vx "$2"; }                                    # CLIENT FORMER
 
 say "a network whose access tokens last three seconds"
 start network "$program" quickstart --home net --port-base 1280 -p ci-admin
@@ -45,7 +45,8 @@ stop network
 start_controller
 start_router
 "$program" edge login localhost:1280 --no-oidc -u admin -p ci-admin --ca net/pki/root-ca/certs/root-ca.chain.pem
-for name in app go ours web1; do "$program" edge create identity $name -o $name.jwt; done
+declare -A ids=()
+for name in app go ours web1; do ids[$name]=$("$program" edge create identity $name -o $name.jwt | sed -n 's/^created .* with id //p'); done
 "$program" expose web --on web1 --to 127.0.0.1:8000 --name 192.0.2.80 --port 80 --allow app,go,ours
 "$tunneler" enroll --jwt app.jwt --identity app.json
 "$ziti" edge enroll go.jwt -o go.json
