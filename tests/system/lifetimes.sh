@@ -65,8 +65,9 @@ patience=$((wanted * 2)) await "the first half" have_refreshed $((wanted / 2))
 early=$(jq -c .stored state.json)
 patience=$((wanted * 2)) await "the second half" have_refreshed "$wanted"
 jq -c .refreshes state.json
-jq -e --argjson early "$early" '.stored | with_entries(select(.value > $early[.key])) | debug == {}' state.json \
-  || fail "the controller stores more of these types than after the first half"
+# A login has one record of its replaced tokens until they expire, and a client that misses a refresh logs in again.
+jq -e --argjson early "$early" '.stored | with_entries(select(.value > $early[.key] + 4)) | debug == {}' state.json \
+  || fail "these types have grown by more than one record for each client"
 # Only a new handshake shows a chain that has grown.
 stop router
 stop controller
