@@ -125,7 +125,7 @@ public final class SampleCompany {
     private List<String> tour() {
         return List.of(
                 "In the dashboard, click 'Log in with example', and choose alice. A request from dave is waiting.",
-                "In a second tab, log in to " + url + "/portal/ as bob, and ask for the wiki.",
+                "In a private window, log in to " + url + "/portal/ as bob, and ask for the wiki.",
                 "In the dashboard, approve bob's request under 'Requests and grants'.",
                 "In the portal, open the wiki under 'Services'. It holds a live connection.",
                 "In the dashboard, end bob's grant, and watch that connection close.",

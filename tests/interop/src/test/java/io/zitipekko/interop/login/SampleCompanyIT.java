@@ -24,7 +24,9 @@ final class SampleCompanyIT {
     void aVisitorAsksApprovesOpensTheAppEndsTheAccessAndFindsAllThatInTheActivity() {
         int port = FreePorts.neighbors(1);
         String url = "https://company.localhost:" + port;
+        // A browser is one person's.
         try (Browser browser = Browser.start("--no-proxy-server");
+                Browser alice = Browser.start("--no-proxy-server");
                 Commands.Background company = new Commands(folder)
                         .start("quickstart", "--company", "--port-base", "" + port)
                         .awaitOutput("Ctrl-C")) {
@@ -34,34 +36,29 @@ final class SampleCompanyIT {
             browser.fill("[name=reason]", "the tour" + Browser.ENTER);
             browser.sees("Pending");
 
-            browser.inNewTab(() -> {
-                logIn(browser, url + "/dashboard/", "alice", "last month's figures");
-                assertThat(browser.sees("Routers online", "2 of 2")).doesNotContain("Security");
-                click(browser, "Approve: bob@example.com, wiki", "Approve a request");
-                browser.fill("[name=comment]", Browser.ENTER);
-                confirm(browser, "Approve");
-            });
+            logIn(alice, url + "/dashboard/", "alice", "last month's figures");
+            assertThat(alice.sees("Routers online", "2 of 2")).doesNotContain("Security");
+            click(alice, "Approve: bob@example.com, wiki", "Approve a request");
+            alice.fill("[name=comment]", Browser.ENTER);
+            confirm(alice, "Approve");
             browser.open(url + "/portal/");
             browser.sees("Granted by alice@example.com");
             browser.open(browser.run("return document.querySelector('[aria-label=\"Open wiki\"]').href")
                     .asText());
             browser.sees("The live connection has been open");
 
-            browser.inNewTab(() -> {
-                logIn(browser, url + "/dashboard/", "alice", "Routers online");
-                browser.run("location.hash = '#/grants'");
-                browser.sees("the tour");
-                browser.click("a[href^='#/end']");
-                confirm(browser, "End");
-                browser.run("location.hash = '#/activity'");
-                browser.sees(
-                        "bob@example.com joined by SSO",
-                        "bob@example.com asked for wiki",
-                        "alice@example.com approved the request of bob@example.com",
-                        "bob@example.com on browser connected to wiki",
-                        "alice@example.com ended the access of bob@example.com to wiki",
-                        "monitor connected to reports");
-            });
+            alice.run("location.hash = '#/grants'");
+            alice.sees("the tour");
+            alice.click("a[href^='#/end']");
+            confirm(alice, "End");
+            alice.run("location.hash = '#/activity'");
+            alice.sees(
+                    "bob@example.com joined by SSO",
+                    "bob@example.com asked for wiki",
+                    "alice@example.com approved the request of bob@example.com",
+                    "bob@example.com on browser connected to wiki",
+                    "alice@example.com ended the access of bob@example.com to wiki",
+                    "monitor connected to reports");
             browser.sees("The live connection has closed.");
         }
     }
