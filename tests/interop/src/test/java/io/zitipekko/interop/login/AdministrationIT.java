@@ -337,7 +337,7 @@ final class AdministrationIT extends AdministratorsBrowser {
         await().until(connection::isDone);
 
         open("revoke?who=name:db1", "Then no machine may host db");
-        open("revoke?who=name:Default Admin", "The default administrator cannot be revoked");
+        open("revoke?who=name:Default Admin", "The default administrator cannot be disabled");
         byOther("{'file': {'expose': {'nas': {'on': 'db1', 'to': 445, 'allow': 'group:support'}}}}");
         open("service?name=nas", "Need not prove who they are: ");
         open("explain?identity=person:bob&service=db", "is revoked", "Undo the revocation");
