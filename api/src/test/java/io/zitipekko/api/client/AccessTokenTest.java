@@ -9,16 +9,19 @@ import io.zitipekko.actors.controller.session.token.TokenRevocations;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.AuthPolicy;
+import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.ExternalJwtSigner;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Revocation;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.AuthPolicyId;
+import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RevocationId;
 import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.AuthPolicies;
+import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Revocations;
@@ -239,6 +242,35 @@ class AccessTokenTest {
                                 session)
                         .status())
                 .isEqualTo(401);
+    }
+
+    @Test
+    void aRunningAppLearnsOfARenewalThatWasRequestedAfterItsLogin() {
+        String identity = identity();
+        world.enrolled(identity);
+        String token = tokens.sign(access(identity).withAuthenticatorId("cert-" + identity));
+        assertThat(get(token, "/current-api-session")
+                        .data()
+                        .get("isCertExtendRequested")
+                        .asBoolean())
+                .isFalse();
+        Authenticator before = world.model
+                .view()
+                .get(Authenticators.TYPE, new AuthenticatorId("cert-" + identity))
+                .orElseThrow();
+        Authenticator.Certificate requested = ((Authenticator.Certificate) before.credential())
+                .withExtendRequest(new Authenticator.ExtendRequest(Instant.now(), false));
+
+        world.put(new Change.Put<>(
+                Authenticators.TYPE,
+                new Authenticator(before.id(), before.meta(), before.identityId(), requested),
+                before));
+
+        assertThat(get(token, "/current-api-session")
+                        .data()
+                        .get("isCertExtendRequested")
+                        .asBoolean())
+                .isTrue();
     }
 
     @Test

@@ -49,15 +49,14 @@ public final class ApiSessionJson {
         Optional<OidcClaims> access = authenticated.access();
         // If there is an access token, its claims count until the next token is issued.
         out.put("isCertExtendable", access.map(OidcClaims::certExtendable).orElseGet(() -> extendable(session, view)));
-        if (access.isEmpty()) {
-            certificate(session, view)
-                    .filter(certificate -> certificate.extendRequest() != null)
-                    .ifPresent(certificate -> out.put("isCertExtendRequested", true)
-                            .put("isCertKeyRollRequested", certificate.keyRollRequested()));
-        }
-        access.ifPresent(claims -> out.put("isMfaRequired", false)
-                .put("isCertExtendRequested", claims.certExtendRequested())
-                .put("isCertKeyRollRequested", claims.certKeyRollRequested()));
+        access.ifPresent(_ -> out.put("isMfaRequired", false)
+                .put("isCertExtendRequested", false)
+                .put("isCertKeyRollRequested", false));
+        // A token's claims are those of its login, which an app keeps for as long as it runs.
+        certificate(session, view)
+                .filter(certificate -> certificate.extendRequest() != null)
+                .ifPresent(certificate -> out.put("isCertExtendRequested", true)
+                        .put("isCertKeyRollRequested", certificate.keyRollRequested()));
         if (session.improperClientCertChain()) {
             out.put("improperClientCertChain", true);
         }
