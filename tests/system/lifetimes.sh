@@ -45,6 +45,8 @@ stop network
 start_controller
 start_router
 "$program" edge login localhost:1280 --no-oidc -u admin -p ci-admin --ca net/pki/root-ca/certs/root-ca.chain.pem
+"$program" edge delete edge-router router-b
+"$program" edge dismiss router-b
 declare -A ids=()
 for name in app go ours web1; do ids[$name]=$("$program" edge create identity $name -o $name.jwt | sed -n 's/^created .* with id //p'); done
 "$program" expose web --on web1 --to 127.0.0.1:8000 --name 192.0.2.80 --port 80 --allow app,go,ours
