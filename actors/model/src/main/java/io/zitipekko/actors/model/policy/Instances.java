@@ -3,7 +3,6 @@ package io.zitipekko.actors.model.policy;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PolicyType;
-import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.Identities;
@@ -11,12 +10,7 @@ import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.ssh.SshService;
 import io.zitipekko.transport.ssh.SshNames;
 import java.time.Instant;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Tells whose an instance of a service is. Instance names need not be identity names. */
 public final class Instances {
@@ -40,28 +34,6 @@ public final class Instances {
                 : view.find(Identities.TYPE, Identities.BY_NAME, instance)
                         .map(Identity::id)
                         .filter(id -> view.policies().allows(id, service, PolicyType.BIND));
-    }
-
-    /** The same for all instances that differ only in case. */
-    public static String key(String instance) {
-        return instance.toLowerCase(Locale.ROOT);
-    }
-
-    /**
-     * The terminators of exactly this instance. If it has no owner either, those of the only instance that differs in case, because
-     * a tunneler may take it from a host name, whose capitals DNS does not keep.
-     */
-    public static List<Terminator> meant(
-            ModelView view, ServiceId service, String instance, Stream<Terminator> terminators) {
-        Map<String, List<Terminator>> alike = terminators
-                .filter(each -> key(each.instanceId()).equals(key(instance)))
-                .collect(Collectors.groupingBy(Terminator::instanceId));
-        if (alike.containsKey(instance)) {
-            return alike.get(instance);
-        }
-        return alike.size() == 1 && owner(view, service, instance).isEmpty()
-                ? alike.values().iterator().next()
-                : List.of();
     }
 
     /** Whether the instance is this host's own, or nobody's. */

@@ -2,13 +2,11 @@ package io.zitipekko.actors.controller.fabric.terminator;
 
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.TerminatorId;
-import io.zitipekko.actors.model.policy.Instances;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /**
  * The soft terminators of one service, also indexed by instance. A host may announce very many, so neither
@@ -27,13 +25,8 @@ final class ServiceTerminators {
     }
 
     Collection<Terminator> ofInstance(String instanceId) {
-        return ignoringCase(instanceId)
-                .filter(terminator -> terminator.instanceId().equals(instanceId))
-                .toList();
-    }
-
-    Stream<Terminator> ignoringCase(String instanceId) {
-        return byInstance.getOrDefault(Instances.key(instanceId), Map.of()).values().stream();
+        return Collections.unmodifiableCollection(
+                byInstance.getOrDefault(instanceId, Map.of()).values());
     }
 
     boolean isEmpty() {
@@ -46,7 +39,7 @@ final class ServiceTerminators {
             leaveInstance(before);
         }
         byInstance
-                .computeIfAbsent(Instances.key(terminator.instanceId()), _ -> new ConcurrentHashMap<>(1))
+                .computeIfAbsent(terminator.instanceId(), _ -> new ConcurrentHashMap<>(1))
                 .put(terminator.id(), terminator);
     }
 
@@ -60,7 +53,7 @@ final class ServiceTerminators {
     }
 
     private void leaveInstance(Terminator terminator) {
-        byInstance.computeIfPresent(Instances.key(terminator.instanceId()), (_, same) -> {
+        byInstance.computeIfPresent(terminator.instanceId(), (_, same) -> {
             same.remove(terminator.id());
             return same.isEmpty() ? null : same;
         });
