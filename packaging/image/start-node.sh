@@ -80,6 +80,8 @@ link_root_key() {
   [ ! -L $key ] || rm $key
   if [ -n "$given" ] && [ -f "$given/tls.key" ] && is_same "$given/tls.crt" $root/certs/root-ca.cert; then
     rm -f $key
+    # A backup has neither the key nor its folder.
+    mkdir -p $root/keys
     cp -s "$(cd "$given" && pwd)/tls.key" $key
   fi
 }
