@@ -105,8 +105,9 @@ end_processes "${processes[@]}"
 enter server 'mv -T /var/lib/ziti-pekko-server /var/lib/ziti-pekko-server.old'
 enter server 'ziti-pekko controller restore backup.zip /var/lib/ziti-pekko-server'
 enter server 'ziti-pekko server --home /var/lib/ziti-pekko-server'
-enter server "ziti-pekko edge update identity 'Default Admin' --auth-policy default"
-# That identity may now log in by password, but its form must not attract an account's password.
+enter server 'ziti-pekko edge create identity operator --admin'
+enter server "ziti-pekko edge create authenticator updb operator operator 'a long password for tests'"
+# That identity may log in by password, but its form must not attract an account's password.
 browse alice https://net.example.com/dashboard/ 'Use an identity'
 browse dave https://net.example.com/ 'Log out'
 browse alice "$reset" 'This link does not work'
