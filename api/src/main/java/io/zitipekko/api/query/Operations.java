@@ -1,5 +1,6 @@
 package io.zitipekko.api.query;
 
+import io.zitipekko.transport.text.TypedText;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -31,14 +32,20 @@ final class Operations {
             return value -> wanted.equals(Boolean.TRUE.equals(value)) == equal;
         }
         return switch (operator) {
-            case "=" -> test(any, as, value -> value != null && Values.compareNullsFirst(value, wanted) == 0);
-            case "!=" -> test(any, as, value -> value == null || Values.compareNullsFirst(value, wanted) != 0);
+            case "=" -> test(any, as, equalTo(wanted));
+            case "!=" -> test(any, as, equalTo(wanted).negate()::test);
             case "<" -> test(any, as, value -> value != null && Values.compareNullsFirst(value, wanted) < 0);
             case "<=" -> test(any, as, value -> value != null && Values.compareNullsFirst(value, wanted) <= 0);
             case ">" -> test(any, as, value -> value != null && Values.compareNullsFirst(value, wanted) > 0);
             case ">=" -> test(any, as, value -> value != null && Values.compareNullsFirst(value, wanted) >= 0);
             default -> throw new IllegalArgumentException("operator " + operator);
         };
+    }
+
+    private static Test equalTo(Object wanted) {
+        return wanted instanceof String text
+                ? new HashSet<Object>(TypedText.spellings(text))::contains
+                : value -> value != null && Values.compareNullsFirst(value, wanted) == 0;
     }
 
     /** {@code = null} and {@code != null}. */
@@ -61,7 +68,7 @@ final class Operations {
         for (Literal literal : literals) {
             Literal right = convert(type, "in", literal);
             if (right.type() == ValueType.STRING) {
-                texts.add(right.value());
+                texts.addAll(TypedText.spellings((String) right.value()));
             } else {
                 equal.add(compare(type, "=", literal));
             }
@@ -91,11 +98,12 @@ final class Operations {
             throw unsupported(operation, type, literal.type());
         }
         String plain = literal.type() == ValueType.STRING ? (String) literal.value() : literal.text();
-        String part = folded ? Values.fold(plain) : plain;
+        List<String> parts = TypedText.spellings(folded ? Values.fold(plain) : plain);
         Test found = test(
                 type == ValueType.ANY,
                 ValueType.STRING,
-                value -> value instanceof String text && (folded ? Values.fold(text) : text).contains(part));
+                value -> value instanceof String text
+                        && parts.stream().anyMatch((folded ? Values.fold(text) : text)::contains));
         return negated ? value -> !found.test(value) : found;
     }
 

@@ -3,6 +3,7 @@ package io.zitipekko.api.query;
 import io.zitipekko.api.query.Query.Filter;
 import io.zitipekko.api.query.Query.SortField;
 import io.zitipekko.api.query.grammar.FilterParser;
+import io.zitipekko.transport.text.TypedText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -159,7 +160,7 @@ final class QueryCompiler<E> {
             if (!(value.value() instanceof String text) || value.type() != ValueType.STRING) {
                 return filter;
             }
-            texts.add(text);
+            texts.addAll(TypedText.spellings(text));
         }
         return new Query.Pinned<>(name(scalar.IDENT()), texts, filter);
     }

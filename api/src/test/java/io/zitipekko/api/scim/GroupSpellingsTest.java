@@ -41,6 +41,17 @@ class GroupSpellingsTest {
     }
 
     @Test
+    void eitherSpellingOfAnAccentFindsAGroupButATwinAtTheProviderGetsNothing() {
+        allow("e\u0301quipe").ok();
+        assertThat(roles()).containsExactly("#group:\u00e9quipe");
+        assertThat(GroupNames.atLogin(view(), settings, "e\u0301quipe")).isEqualTo("e\u0301quipe");
+
+        company.loggedIn("login", GroupNames.atLogin(view(), settings, "cafe\u0301"));
+        allow("caf\u00e9").ok();
+        assertThat(roles()).containsExactly("#group:cafe\u0301");
+    }
+
+    @Test
     void aNameOrItsKeyMeansOneGroupBeforeAndAfterAMembersFirstLogin() {
         List<String> names = List.of(
                 "acme:engineering",

@@ -23,7 +23,8 @@ record DialRequest(ServiceDetail detail, EdgeChannel channel, Message message) {
     /** @param instance the listener's own */
     HostingEnd.Request toVerify(String instance) {
         return new HostingEnd.Request(
-                new DialTerms(detail.id(), instance, appData()),
+                new DialTerms(detail.id(), instance, appData())
+                        .spelledAs(message.headers().string(EdgeHeader.TERMINATOR_IDENTITY)),
                 dialerKey(),
                 message.headers().string(EdgeHeader.CONNECTION_MARKER),
                 channel.router());

@@ -5,6 +5,7 @@ import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.auth.ApiException;
 import io.zitipekko.sdk.auth.ServiceDetail;
 import io.zitipekko.transport.text.FilterText;
+import io.zitipekko.transport.text.TypedText;
 import io.zitipekko.transport.thread.Timers;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -140,7 +141,7 @@ final class ServiceNames {
         if (byName == null) {
             wanted.found().completeExceptionally(ZitiException.unwrapped(Objects.requireNonNull(failure)));
         } else {
-            wanted.found().complete(Optional.ofNullable(byName.get(wanted.name())));
+            wanted.found().complete(TypedText.find(wanted.name(), name -> Optional.ofNullable(byName.get(name))));
         }
     }
 

@@ -24,9 +24,6 @@ public record LimitQuestion(String identity, boolean hosts, String service, Stri
     /** The answer to {@link #ofPorts} where nothing is lacking. It tells such a host from one that gives no value. */
     public static final String ALL_PORTS = "all ports";
 
-    /** Begins the answer of a host whose health check fails, whatever that check's actions are. */
-    public static final String CHECK_FAILS = "its health check fails";
-
     public LimitQuestion(String identity, boolean hosts, String service, String appData) {
         this(identity, hosts, service, appData, true);
     }

@@ -29,6 +29,8 @@ public enum RefusalCode {
     HOST_LOST_ACCESS("the connection's host has lost access"),
     CLOSED_AT_ONCE("the server closed the connection at once, without a response"),
     NEVER_RESPONDED("it may be meant to, because it has never responded"),
+    /** A host tells this whatever the check's actions are. */
+    CHECK_FAILS("its health check fails"),
     // A host tells these two to explain, because the dial itself succeeds.
     LOW_SOURCE_PORT("the server may accept only source ports below 1024, as NFS does"),
     TFTP_PORT("the TFTP server answers from another port"),

@@ -1,10 +1,12 @@
 package io.zitipekko.transport.verified;
 
+import io.zitipekko.transport.text.TypedText;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
+import java.util.Optional;
 import org.apache.pekko.util.ByteString;
 
 /**
@@ -13,6 +15,17 @@ import org.apache.pekko.util.ByteString;
  * @param instance empty for none
  */
 public record DialTerms(String serviceId, String instance, ByteString appData) {
+    /**
+     * A host's terms as the dialer has them, who may have taken the instance from a host name, without its capitals.
+     *
+     * @param dialed the header {@code TERMINATOR_IDENTITY}. It counts only as another spelling of the host's own instance
+     */
+    public DialTerms spelledAs(Optional<String> dialed) {
+        return dialed.filter(text -> TypedText.folded(text).equals(TypedText.folded(instance)))
+                .map(text -> new DialTerms(serviceId, text, appData))
+                .orElse(this);
+    }
+
     /** @param dialerKey new for each dial */
     byte[] digest(byte[] dialerKey, long dialer, long number) {
         MessageDigest sha256;

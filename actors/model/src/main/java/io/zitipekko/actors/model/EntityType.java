@@ -113,7 +113,12 @@ public final class EntityType<E extends Entity> {
      * @param name the name of the field in error answers
      * @param of returns the values under which an entity is found; empty if there are none
      */
-    public record Key<E extends Entity>(String name, Function<E, List<String>> of) {}
+    public record Key<E extends Entity>(String name, Function<E, List<String>> of) {
+        /** People type a name, so either spelling of an accent finds it. Ids and tokens are exact. */
+        public boolean isName() {
+            return name.equals("name");
+        }
+    }
 
     /**
      * A field in which callers choose the number of values.

@@ -181,7 +181,7 @@ public abstract class EntityResource<E extends Entity> {
         Optional<Set<String>> names = query.pinned("name");
         if (names.isPresent()) {
             for (EntityType.Key<E> key : type.uniqueKeys()) {
-                if (key.name().equals("name")) {
+                if (key.isName()) {
                     return inOrder(names.get().stream().flatMap(name -> view.find(type, key, name).stream()));
                 }
             }
@@ -190,7 +190,8 @@ public abstract class EntityResource<E extends Entity> {
     }
 
     private List<E> inOrder(Stream<E> entities) {
-        return entities.sorted(Comparator.comparing(entity -> entity.id().value()))
+        return entities.distinct()
+                .sorted(Comparator.comparing(entity -> entity.id().value()))
                 .toList();
     }
 

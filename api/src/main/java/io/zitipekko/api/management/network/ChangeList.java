@@ -17,6 +17,7 @@ import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.policy.ClientKind;
 import io.zitipekko.actors.model.type.Authenticators;
+import io.zitipekko.actors.model.type.Configs;
 import io.zitipekko.actors.model.type.ExposedParts;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.ServicePolicies;
@@ -193,11 +194,13 @@ final class ChangeList {
             if (from.isObject() && to.isObject()) {
                 compare(fields, prefix + key + ".", from, to);
             } else if (!EntityForms.same(from, to)) {
-                fields.put(
-                        prefix + key,
-                        new PlanBody.Difference(from.isMissingNode() ? null : from, to.isMissingNode() ? null : to));
+                fields.put(prefix + key, new PlanBody.Difference(shown(from), shown(to)));
             }
         }
+    }
+
+    private static @Nullable JsonNode shown(JsonNode value) {
+        return value.isMissingNode() ? null : Configs.withoutSecrets(value);
     }
 
     /** How clients reach a service, and which of its hosts have yet to enroll. */

@@ -107,8 +107,8 @@ final class Planner {
                         .sum());
         request.versions().forEach(exposures::requireVersion);
         List<Exposure> exposed = new ArrayList<>();
-        file.exposed().forEach((service, given) -> expose(service, given).ifPresent(exposed::add));
-        request.unexpose().forEach(this::unexpose);
+        file.exposed().forEach((service, given) -> expose(asStored(service), given).ifPresent(exposed::add));
+        request.unexpose().forEach(service -> unexpose(asStored(service)));
         Kept kept = new Kept(file, sections, reading.view());
         if ((request.prune() || request.adopt()) && file.name() == null) {
             findings.problem(
@@ -189,6 +189,11 @@ final class Planner {
                     "it concerns " + entities + " entities (expected: up to " + Draft.MAX_CHANGES + "): split it",
                     null);
         }
+    }
+
+    /** The parts of an exposed service carry its name in the spelling that created it. */
+    private String asStored(String service) {
+        return reading.view().find(Services.TYPE, Services.BY_NAME, service).map(Service::name).orElse(service);
     }
 
     private Optional<Exposure> expose(String service, JsonNode given) {

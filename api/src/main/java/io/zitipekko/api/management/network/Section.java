@@ -32,7 +32,7 @@ record Section<E extends Entity>(String key, String noun, EntityResource<E> reso
 
     Optional<E> find(Entities entities, String wanted) {
         for (EntityType.Key<E> unique : type().uniqueKeys()) {
-            if (unique.name().equals("name")) {
+            if (unique.isName()) {
                 return entities.find(type(), unique, wanted);
             }
         }

@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.overlay.Commands;
 import io.zitipekko.overlay.MiniOverlay;
+import io.zitipekko.sdk.dial.DialOptions;
+import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.sdk.socket.ZitiSockets;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -96,6 +98,64 @@ class NetworkFileIT {
         }
         assertThat(cli.run("unexpose", "db")).contains("- expose db");
         assertThat(cli.run("export")).doesNotContain("expose:", "db.");
+    }
+
+    @Test
+    void namesRolesAndInstancesWorkInEitherSpelling() throws IOException {
+        network.enrollIdentity("Kiosk");
+        network.enrollIdentity("guest", "e\u0301quipe");
+        cli.run(
+                "expose",
+                "cafe\u0301",
+                "--on",
+                "Kiosk",
+                "--to",
+                "80",
+                "--name",
+                "cafe.ziti",
+                "--allow",
+                "#\u00e9quipe");
+
+        assertThat(cli.attempt("edge", "create", "service", "caf\u00e9").err()).contains("must be unique");
+        try (ZitiSockets host = ZitiSockets.connect(network.home().identityFile("Kiosk"));
+                ZitiSockets client = ZitiSockets.connect(network.home().identityFile("guest"));
+                ServerSocket server = host.listen("caf\u00e9", BindOptions.DEFAULTS.withInstance("Kiosk"));
+                Socket dialed = client.dial(
+                        "caf\u00e9", DialOptions.DEFAULTS.withInstance("kiosk").withHost("Kiosk"));
+                Socket accepted = server.accept()) {
+            dialed.setSoTimeout(30_000);
+            accepted.getOutputStream().write(7);
+            assertThat(dialed.getInputStream().read()).isEqualTo(7);
+        }
+        assertThat(cli.run("unexpose", "caf\u00e9")).contains("- expose caf");
+    }
+
+    @Test
+    void aPlanHidesTheSecretsOfAChecksUrlAndIgnoresTheSpellingOfARole() throws IOException {
+        String checked = file("""
+                name: checked
+                configs:
+                  checked:
+                    configType: host.v1
+                    data:
+                      protocol: tcp
+                      address: wiki
+                      port: 80
+                      httpChecks:
+                        - url: http://me:private@wiki/health?key=private
+                          interval: 5s
+                          timeout: 1s
+                          actions: [{trigger: fail, action: mark unhealthy}]
+                services:
+                  checked:
+                    roleAttributes: [e\u0301quipe]
+                """);
+
+        assertThat(cli.run("apply", checked))
+                .contains("http://***@wiki/health?***")
+                .doesNotContain("private");
+        assertThat(cli.run("apply", checked)).isEqualTo("No changes.\n");
+        cli.run("apply", "--prune", file("name: checked\n"));
     }
 
     @Test

@@ -241,9 +241,7 @@ record PolicySteps(ModelView view, FabricDirectory fabric, Service service, Opti
         List<Terminator> lawful = terminators().stream()
                 .filter(each -> fabric.refusal(each).isEmpty())
                 .toList();
-        List<Terminator> wanted = lawful.stream()
-                .filter(each -> each.instanceId().equals(instance))
-                .toList();
+        List<Terminator> wanted = Instances.meant(view, service.id(), instance, lawful.stream());
         List<Terminator> online = wanted.stream()
                 .filter(each -> fabric.router(each.routerId()).isPresent())
                 .toList();

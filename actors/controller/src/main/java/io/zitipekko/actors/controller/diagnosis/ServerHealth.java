@@ -14,7 +14,6 @@ import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.Services;
-import io.zitipekko.transport.control.LimitQuestion;
 import io.zitipekko.transport.text.RefusalCode;
 import java.time.Duration;
 import java.time.Instant;
@@ -189,7 +188,7 @@ final class ServerHealth {
             boolean doubtful = text.isEmpty()
                     && !former.text().isEmpty()
                     && former.failed() == next.failed()
-                    && (former.failed() || former.text().startsWith(LimitQuestion.CHECK_FAILS))
+                    && (former.failed() || RefusalCode.CHECK_FAILS.isIn(former.text()))
                     && former.at().isAfter(now.minus(DOUBT));
             return doubtful ? former : next;
         });
@@ -217,7 +216,7 @@ final class ServerHealth {
     boolean isDown(ModelView view, List<Terminator> server) {
         return Optional.ofNullable(reports.get(server.getFirst().id()))
                 .filter(report -> report.failed() == hasFailed(server) && reportsChecks(view, server))
-                .map(report -> report.text().startsWith(LimitQuestion.CHECK_FAILS))
+                .map(report -> RefusalCode.CHECK_FAILS.isIn(report.text()))
                 .orElseGet(() -> hasFailed(server));
     }
 
@@ -285,7 +284,7 @@ final class ServerHealth {
     private Optional<String> told(ModelView view, List<Terminator> server) {
         Terminator first = server.getFirst();
         return reported(first.id(), hasFailed(server))
-                .or(() -> Optional.of(LimitQuestion.CHECK_FAILS)
+                .or(() -> Optional.of(RefusalCode.CHECK_FAILS.phrase())
                         .filter(_ -> hasFailed(server) && !canTell(view, first) && hasOwnChecks(view, first)));
     }
 

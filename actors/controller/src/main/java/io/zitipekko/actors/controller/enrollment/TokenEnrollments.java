@@ -26,6 +26,7 @@ import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.text.TypedText;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -165,7 +166,12 @@ public final class TokenEnrollments {
                                     : "strings at " + signer.enrollAttributeClaimsSelector());
             throw EnrollmentException.invalidToken();
         }
-        return new Claims(signer, externalId.get(), name.get(), attributes.get());
+        // Whoever may create a group at the provider could otherwise spell it to look like another one, and get its
+        // role.
+        List<String> plain = attributes.get().stream()
+                .filter(attribute -> attribute.equals(TypedText.normalized(attribute)))
+                .toList();
+        return new Claims(signer, externalId.get(), name.get(), plain);
     }
 
     private static void checkAllowed(Claims claims, boolean toCertificate, ModelView view) {

@@ -55,7 +55,7 @@ public record Identity(
         serviceConfigs = Immutable.nested(serviceConfigs);
         envInfo = Immutable.map(envInfo);
         sdkInfo = Immutable.map(sdkInfo);
-        permissions = Immutable.attributes(permissions);
+        permissions = Immutable.sorted(permissions);
     }
 
     /** Whether the identity is disabled at this time. */

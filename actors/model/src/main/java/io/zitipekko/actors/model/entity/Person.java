@@ -45,9 +45,9 @@ public record Person(
 
     public Person {
         profile = Immutable.map(profile);
-        loginGroups = Immutable.attributes(loginGroups);
-        scimGroups = Immutable.attributes(scimGroups);
-        localGroups = Immutable.attributes(localGroups);
+        loginGroups = Immutable.sorted(loginGroups);
+        scimGroups = Immutable.sorted(scimGroups);
+        localGroups = Immutable.sorted(localGroups);
     }
 
     /** The groups that count, sorted. */

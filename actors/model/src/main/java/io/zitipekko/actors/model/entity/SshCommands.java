@@ -11,6 +11,6 @@ import java.util.Set;
  */
 public record SshCommands(IdentityId id, Meta meta, Set<String> identities) implements Entity {
     public SshCommands {
-        identities = Immutable.attributes(identities);
+        identities = Immutable.sorted(identities);
     }
 }

@@ -1,5 +1,7 @@
 package io.zitipekko.actors.model.type;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.EntityType.Key;
@@ -26,6 +28,24 @@ public final class Configs {
             .build();
 
     private Configs() {}
+
+    /**
+     * A part of a config as plans and events may show it. A health check has no field for headers, so people put secrets into the
+     * user and the query of its URL.
+     */
+    public static JsonNode withoutSecrets(JsonNode data) {
+        JsonNode copy = data.deepCopy();
+        for (JsonNode holder : copy.findParents("url")) {
+            if (holder.get("url").isTextual()) {
+                String url = holder.get("url").textValue();
+                ((ObjectNode) holder)
+                        .put(
+                                "url",
+                                url.replaceFirst("(?s)([?#]).*", "$1***").replaceFirst("(?s)^([^/]*//)?.*@", "$1***@"));
+            }
+        }
+        return copy;
+    }
 
     private static void check(Config config, @Nullable Config before, Entities entities) {
         FieldRules.name(config.name());

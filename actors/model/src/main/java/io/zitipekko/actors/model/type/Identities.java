@@ -19,6 +19,7 @@ import io.zitipekko.actors.model.entity.Revocation;
 import io.zitipekko.actors.model.id.ConfigId;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.transport.text.TypedText;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,6 +40,14 @@ public final class Identities {
     public static final String TYPE_ROUTER = "Router";
 
     public static final Key<Identity> BY_NAME = new Key<>("name", identity -> FieldRules.optional(identity.name()));
+    /** Finds the identities whose names have capitals by their names in lower case. */
+    public static final Key<Identity> BY_FOLDED_NAME = new Key<>(
+            "foldedName",
+            identity -> FieldRules.optional(identity.name()).stream()
+                    .map(TypedText::folded)
+                    .filter(folded -> !folded.equals(identity.name()))
+                    .toList());
+
     public static final Key<Identity> BY_EXTERNAL_ID =
             new Key<>("externalId", identity -> FieldRules.optional(identity.externalId()));
     public static final Key<Identity> BY_AUTH_POLICY = new Key<>(
@@ -58,6 +67,7 @@ public final class Identities {
     public static final EntityType<Identity> TYPE = EntityType.named("identities", Identity.class, IdentityId::new)
             .unique(BY_NAME)
             .unique(BY_EXTERNAL_ID)
+            .key(BY_FOLDED_NAME)
             .key(BY_ROLE_ATTRIBUTE)
             .key(EPHEMERAL)
             .reference(Reference.restrict(BY_AUTH_POLICY, () -> AuthPolicies.TYPE))

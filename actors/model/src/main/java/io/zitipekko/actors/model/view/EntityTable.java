@@ -7,6 +7,7 @@ import io.zitipekko.actors.model.Difference;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.EntityType.Key;
 import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.transport.text.TypedText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,7 +131,9 @@ final class EntityTable<E extends Entity> {
         if (at < 0) {
             throw new IllegalArgumentException("'" + key.name() + "' is not a unique key of " + type);
         }
-        return unique.get(at).get(value).map(this::get).toJavaOptional();
+        Function<String, Optional<E>> exactly =
+                text -> unique.get(at).get(text).map(this::get).toJavaOptional();
+        return key.isName() ? TypedText.find(value, exactly) : exactly.apply(value);
     }
 
     List<E> findAll(Key<E> key, String value) {

@@ -108,7 +108,8 @@ final class TunnelDialer implements EgressDialer {
                 return;
             }
             HostingEnd.Request request = new HostingEnd.Request(
-                    new DialTerms(binding.service().id(), binding.instance(), appData()),
+                    new DialTerms(binding.service().id(), binding.instance(), appData())
+                            .spelledAs(dial.peerData().string(EdgeHeader.TERMINATOR_IDENTITY)),
                     dial.peerData().bytes(EdgeHeader.PUBLIC_KEY),
                     dial.peerData().string(EdgeHeader.CONNECTION_MARKER),
                     parts.router().value());

@@ -14,6 +14,7 @@ import io.zitipekko.bodies.destination.PortRange;
 import io.zitipekko.transport.address.AddressRange;
 import io.zitipekko.transport.address.IpLiteral;
 import io.zitipekko.transport.refusal.NetworkName;
+import io.zitipekko.transport.text.TypedText;
 import java.net.InetAddress;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -206,6 +207,10 @@ public final class DialTable {
 
     /** The service of this name, of the first identity that may dial one. {@code NAME@NETWORK} names that of one network. */
     public Optional<DialedService> named(String service) {
+        return TypedText.find(service, this::namedExactly);
+    }
+
+    private Optional<DialedService> namedExactly(String service) {
         return Optional.ofNullable(byName.get(service))
                 .or(() -> owners.qualifier(service)
                         .flatMap(network -> Optional.ofNullable(

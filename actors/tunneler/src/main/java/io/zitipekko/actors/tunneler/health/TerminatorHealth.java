@@ -55,6 +55,9 @@ public final class TerminatorHealth extends AbstractBehavior<TerminatorHealth.Co
         /** Whether the last result of each check is a pass. Before the first results, it is not. */
         void onPassing(boolean passing);
 
+        /** What is wrong even while the checks pass has changed. */
+        void onWarning(Optional<String> warning);
+
         /** The controllers must hear of this result. */
         void onEvent(boolean passed);
     }
@@ -77,7 +80,9 @@ public final class TerminatorHealth extends AbstractBehavior<TerminatorHealth.Co
     /** Earlier connections say nothing new. */
     private Instant knownUntil;
 
+    private final Relapses relapses = new Relapses();
     private boolean passing;
+    private Optional<String> warning = Optional.empty();
 
     private TerminatorHealth(
             ActorContext<Command> context,
@@ -103,6 +108,7 @@ public final class TerminatorHealth extends AbstractBehavior<TerminatorHealth.Co
         listener.onRank(configured);
         listener.onHealth(Optional.empty());
         listener.onPassing(false);
+        listener.onWarning(warning);
         for (int i = 0; i < checks.size(); i++) {
             rows.add(new Row());
             if (checks.get(i).automatic()) {
@@ -226,5 +232,19 @@ public final class TerminatorHealth extends AbstractBehavior<TerminatorHealth.Co
             passing = !passing;
             listener.onPassing(passing);
         }
+        Optional<String> latest = warning(relapses.add(!failures.isEmpty(), clock.instant()));
+        if (!latest.equals(warning)) {
+            warning = latest;
+            listener.onWarning(warning);
+        }
+    }
+
+    private Optional<String> warning(boolean keepsFailing) {
+        if (keepsFailing) {
+            return Optional.of("its server keeps failing: its health check found three outages within ten minutes");
+        }
+        return Optional.of("it stays marked as failed although its health check passes:"
+                        + " give the check the action 'mark healthy'")
+                .filter(_ -> verdicts.staysMarked(checks));
     }
 }

@@ -5,6 +5,7 @@ import io.zitipekko.actors.tunneler.overlay.Precedence;
 import io.zitipekko.actors.tunneler.overlay.Rank;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 
 /** Turns the results of one terminator's checks into its rank. Not thread-safe. */
 final class Verdicts {
@@ -58,6 +59,14 @@ final class Verdicts {
 
     Rank rank() {
         return rank;
+    }
+
+    /** Whether a check has marked the terminator as failed, and no action can take that back. */
+    boolean staysMarked(List<HealthCheck> checks) {
+        return rank.precedence() != configured.precedence()
+                && checks.stream()
+                        .flatMap(check -> check.actions().stream())
+                        .noneMatch(action -> action.effect() instanceof HealthCheck.MarkHealthy);
     }
 
     /**

@@ -10,7 +10,7 @@ import io.zitipekko.actors.tunneler.overlay.Rank;
 import io.zitipekko.actors.tunneler.overlay.Terminator;
 import io.zitipekko.actors.tunneler.status.LastDials;
 import io.zitipekko.actors.tunneler.status.TunnelStatus;
-import io.zitipekko.transport.control.LimitQuestion;
+import io.zitipekko.transport.text.RefusalCode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +42,9 @@ public final class HostedTerminators {
     final Map<Place, Hosted> all = new ConcurrentHashMap<>();
     /** Those that have health checks, and pass them. */
     final Set<Place> passing = ConcurrentHashMap.newKeySet();
+
+    /** What is wrong with a terminator although its checks pass. */
+    final Map<Place, String> warnings = new ConcurrentHashMap<>();
 
     volatile List<Unhosted> unhosted = List.of();
 
@@ -100,11 +103,12 @@ public final class HostedTerminators {
         return all.entrySet().stream()
                 .filter(each -> each.getKey().identity().equals(identity)
                         && each.getKey().service().equals(service))
-                .map(Map.Entry::getValue)
-                .flatMap(hosted -> hosted
+                .flatMap(each -> each
+                        .getValue()
                         .failedCheck()
-                        .map(reason -> LimitQuestion.CHECK_FAILS + ": " + reason)
-                        .or(() -> dials.problemOrDoubt(hosted.now().key()))
+                        .map(reason -> RefusalCode.CHECK_FAILS.phrase() + ": " + reason)
+                        .or(() -> Optional.ofNullable(warnings.get(each.getKey())))
+                        .or(() -> dials.problemOrDoubt(each.getValue().now().key()))
                         .stream())
                 .findFirst();
     }

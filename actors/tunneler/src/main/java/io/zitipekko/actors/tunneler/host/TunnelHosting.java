@@ -77,6 +77,8 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
 
     private record Passing(Place place, Object round, boolean passing) implements Command {}
 
+    private record Warned(Place place, Object round, Optional<String> warning) implements Command {}
+
     private record Checked(Place place, Object round, boolean passed) implements Command {}
 
     /**
@@ -134,6 +136,7 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
                 .onMessage(Ranked.class, this::onRanked)
                 .onMessage(Health.class, this::onHealth)
                 .onMessage(Passing.class, this::onPassing)
+                .onMessage(Warned.class, this::onWarned)
                 .onMessage(Checked.class, this::onChecked)
                 .build();
     }
@@ -239,6 +242,7 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
     private void stopChecks(Place place) {
         Checks running = checks.remove(place);
         parts.table().passing.remove(place);
+        parts.table().warnings.remove(place);
         if (running != null) {
             getContext().stop(running.actor());
         }
@@ -266,6 +270,11 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
             @Override
             public void onPassing(boolean passing) {
                 self.tell(new Passing(place, round, passing));
+            }
+
+            @Override
+            public void onWarning(Optional<String> warning) {
+                self.tell(new Warned(place, round, warning));
             }
 
             @Override
@@ -313,6 +322,14 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
                 parts.table().passing.remove(result.place());
             }
         });
+        return this;
+    }
+
+    private Behavior<Command> onWarned(Warned warned) {
+        checked(warned.place(), warned.round())
+                .ifPresent(_ -> parts.table()
+                        .warnings
+                        .compute(warned.place(), (_, _) -> warned.warning().orElse(null)));
         return this;
     }
 

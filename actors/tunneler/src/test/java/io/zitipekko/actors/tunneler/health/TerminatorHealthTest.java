@@ -33,13 +33,18 @@ final class TerminatorHealthTest implements TerminatorHealth.Listener {
     private Instant now = Instant.EPOCH;
     private Optional<Instant> connected = Optional.empty();
     private boolean passing;
+    private Optional<String> warning = Optional.empty();
     private BehaviorTestKit<TerminatorHealth.Command> actor;
 
     @BeforeEach
     void start() {
+        start(HealthCheck.automatic(TransportAddress.parse("tcp:db:5432"), Duration.ofSeconds(5)));
+    }
+
+    private void start(HealthCheck check) {
         actor = BehaviorTestKit.create(TerminatorHealth.create(
                 "db",
-                List.of(HealthCheck.automatic(TransportAddress.parse("tcp:db:5432"), Duration.ofSeconds(5))),
+                List.of(check),
                 new Rank(0, Precedence.REQUIRED),
                 _ -> {
                     syns.add(now);
@@ -127,6 +132,39 @@ final class TerminatorHealthTest implements TerminatorHealth.Listener {
         assertThat(heard).containsExactly("refused", "FAILED", "timed out", "healthy", "REQUIRED");
     }
 
+    @Test
+    void aThirdOutageWithinTenMinutesIsAWarningUntilTheServerHasWorkedForThreeMinutes() {
+        startHealthy();
+        for (int outage = 0; outage < 3; outage++) {
+            assertThat(warning).isEmpty();
+            List.of("refused", "refused", "").forEach(this::look);
+        }
+        List.of("", "", "", "").forEach(this::look);
+        assertThat(warning).get().asString().contains("keeps failing");
+
+        look("");
+        assertThat(warning).isEmpty();
+    }
+
+    @Test
+    void aMarkThatNoActionTakesBackIsAWarning() {
+        HealthCheck usual = HealthCheck.automatic(TransportAddress.parse("tcp:db:5432"), Duration.ofSeconds(5));
+        start(new HealthCheck(
+                usual.probe(),
+                usual.interval(),
+                usual.timeout(),
+                usual.actions().stream()
+                        .filter(action -> action.effect() instanceof HealthCheck.MarkUnhealthy)
+                        .toList(),
+                true));
+        startHealthy();
+        assertThat(warning).isEmpty();
+
+        List.of("refused", "refused", "").forEach(this::look);
+
+        assertThat(warning).get().asString().contains("stays marked", "'mark healthy'");
+    }
+
     /** Returns the seconds that the actor has waited for this look. */
     private long look(String reason) {
         failure = Optional.of(reason).filter(text -> !text.isEmpty());
@@ -156,6 +194,11 @@ final class TerminatorHealthTest implements TerminatorHealth.Listener {
     @Override
     public void onPassing(boolean passes) {
         passing = passes;
+    }
+
+    @Override
+    public void onWarning(Optional<String> text) {
+        warning = text;
     }
 
     @Override

@@ -29,6 +29,7 @@ import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.entity.Terminator;
+import io.zitipekko.actors.model.type.Configs;
 import io.zitipekko.transport.identity.Fingerprint;
 import java.io.IOException;
 import java.io.InputStream;
@@ -148,6 +149,8 @@ final class EntityStates {
             out.put(
                     "maxIdleTime",
                     Duration.ofMillis(service.maxIdleTimeMillis()).toNanos());
+        } else if (entity instanceof Config config) {
+            out.set("data", Configs.withoutSecrets(config.data()));
         } else if (entity instanceof ServicePolicy policy) {
             out.put("policyType", policy.type() == PolicyType.DIAL ? "Dial" : "Bind");
         } else if (entity instanceof Terminator terminator) {

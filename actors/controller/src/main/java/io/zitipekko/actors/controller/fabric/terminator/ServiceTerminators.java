@@ -2,11 +2,13 @@ package io.zitipekko.actors.controller.fabric.terminator;
 
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.TerminatorId;
+import io.zitipekko.transport.text.TypedText;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * The soft terminators of one service, also indexed by instance. A host may announce very many, so neither
@@ -25,8 +27,13 @@ final class ServiceTerminators {
     }
 
     Collection<Terminator> ofInstance(String instanceId) {
-        return Collections.unmodifiableCollection(
-                byInstance.getOrDefault(instanceId, Map.of()).values());
+        return ignoringCase(instanceId)
+                .filter(terminator -> terminator.instanceId().equals(instanceId))
+                .toList();
+    }
+
+    Stream<Terminator> ignoringCase(String instanceId) {
+        return byInstance.getOrDefault(TypedText.folded(instanceId), Map.of()).values().stream();
     }
 
     boolean isEmpty() {
@@ -39,7 +46,7 @@ final class ServiceTerminators {
             leaveInstance(before);
         }
         byInstance
-                .computeIfAbsent(terminator.instanceId(), _ -> new ConcurrentHashMap<>(1))
+                .computeIfAbsent(TypedText.folded(terminator.instanceId()), _ -> new ConcurrentHashMap<>(1))
                 .put(terminator.id(), terminator);
     }
 
@@ -53,7 +60,7 @@ final class ServiceTerminators {
     }
 
     private void leaveInstance(Terminator terminator) {
-        byInstance.computeIfPresent(terminator.instanceId(), (_, same) -> {
+        byInstance.computeIfPresent(TypedText.folded(terminator.instanceId()), (_, same) -> {
             same.remove(terminator.id());
             return same.isEmpty() ? null : same;
         });

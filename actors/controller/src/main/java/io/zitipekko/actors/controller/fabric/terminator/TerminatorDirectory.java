@@ -10,6 +10,7 @@ import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.TerminatorId;
+import io.zitipekko.actors.model.policy.Instances;
 import io.zitipekko.actors.model.policy.verdict.SessionOrigin;
 import io.zitipekko.actors.model.type.Terminators;
 import io.zitipekko.actors.model.type.registry.Orphans;
@@ -22,6 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -81,14 +83,13 @@ public record TerminatorDirectory(Model model, SoftTerminators soft, DialCosts c
 
     @Override
     public List<Terminator> ofInstance(ServiceId service, String instanceId) {
-        List<Terminator> same = new ArrayList<>();
-        for (Terminator terminator : configured(model.view(), service)) {
-            if (terminator.instanceId().equals(instanceId)) {
-                same.add(terminator);
-            }
-        }
-        same.addAll(soft.ofService(service).ofInstance(instanceId));
-        return same;
+        return Instances.meant(
+                model.view(),
+                service,
+                instanceId,
+                Stream.concat(
+                        configured(model.view(), service).stream(),
+                        soft.ofService(service).ignoringCase(instanceId)));
     }
 
     @Override

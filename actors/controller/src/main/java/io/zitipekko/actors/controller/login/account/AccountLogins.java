@@ -17,7 +17,6 @@ import io.zitipekko.actors.model.type.FieldRules;
 import io.zitipekko.actors.model.type.holdings.Holdings;
 import io.zitipekko.actors.model.type.people.Accounts;
 import io.zitipekko.actors.model.type.people.People;
-import io.zitipekko.transport.text.TypedText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -98,9 +97,7 @@ public final class AccountLogins {
 
     private CompletionStage<Optional<Account>> check(String name, Credentials given) {
         ModelView view = model.view();
-        Person person = People.byName(view, name)
-                .or(() -> People.byName(view, TypedText.normalized(name)))
-                .orElse(null);
+        Person person = People.byName(view, name).orElse(null);
         Account account = person == null
                 ? null
                 : view.get(Accounts.TYPE, person.id())

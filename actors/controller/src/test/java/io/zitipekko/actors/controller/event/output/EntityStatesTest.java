@@ -3,11 +3,16 @@ package io.zitipekko.actors.controller.event.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.entity.Config;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.WebKey;
 import io.zitipekko.actors.model.entity.WebSecret;
+import io.zitipekko.actors.model.id.ConfigId;
+import io.zitipekko.actors.model.id.ConfigTypeId;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.registry.EntityTypes;
@@ -48,6 +53,16 @@ class EntityStatesTest {
         WebKey key = new WebKey(new ServiceId("s1"), Samples.META, "private");
 
         assertThat(json(key) + " " + key).contains("s1").doesNotContain("private");
+    }
+
+    @Test
+    void theUserAndTheQueryOfAChecksUrlAreInNoEvent() {
+        ObjectNode data = JsonNodeFactory.instance.objectNode();
+        data.putArray("httpChecks").addObject().put("url", "http://me:pri@vate@wiki:80/health?mail=a@b&key=private");
+        Config config = new Config(new ConfigId("c1"), Samples.META, "wiki", new ConfigTypeId("host"), data);
+
+        assertThat(json(config).at("/data/httpChecks/0/url").asText()).isEqualTo("http://***@wiki:80/health?***");
+        assertThat(config.data().toString()).contains("private");
     }
 
     @Test

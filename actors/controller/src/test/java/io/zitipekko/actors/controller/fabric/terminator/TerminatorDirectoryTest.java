@@ -134,6 +134,35 @@ class TerminatorDirectoryTest {
     }
 
     @Test
+    void aDialFindsTheOnlyInstanceThatDiffersInCase() {
+        soft.announce(terminator("t1", "Shop", "host"), null);
+        assertThat(directory.ofInstance(SERVICE, "shop"))
+                .extracting(Terminator::instanceId)
+                .containsExactly("Shop");
+
+        soft.announce(terminator("t2", "SHOP", "other"), null);
+
+        assertThat(directory.ofInstance(SERVICE, "shop")).isEmpty();
+        assertThat(directory.ofInstance(SERVICE, "SHOP"))
+                .extracting(Terminator::instanceId)
+                .containsExactly("SHOP");
+    }
+
+    @Test
+    void noOtherSpellingStandsInForAnIdentityThatIsAway() {
+        model.propose(Samples.proposal(
+                        Samples.put(Samples.service("web")),
+                        Samples.put(Samples.identity("db1")),
+                        Samples.put(Samples.servicePolicy(
+                                "bind", PolicyType.BIND, Semantic.ANY_OF, List.of("#all"), List.of("#all")))))
+                .toCompletableFuture()
+                .join();
+        soft.announce(terminator("t", "DB1", "other"), null);
+
+        assertThat(directory.ofInstance(SERVICE, "db1")).isEmpty();
+    }
+
+    @Test
     void aTerminatorIsFoundUnderItsLatestInstanceOnly() {
         soft.announce(terminator("t", "first", "host"), null);
         soft.announce(terminator("t", "second", "host"), null);

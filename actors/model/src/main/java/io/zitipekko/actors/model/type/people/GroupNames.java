@@ -11,6 +11,7 @@ import io.zitipekko.actors.model.entity.NameRecord;
 import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.type.PersonRoles;
 import io.zitipekko.transport.refusal.PlainText;
+import io.zitipekko.transport.text.TypedText;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -59,7 +60,7 @@ public final class GroupNames {
                     "group",
                     text);
         }
-        return keys.stream().findFirst().orElseGet(() -> spelled(entities, text));
+        return keys.stream().findFirst().orElseGet(() -> spelled(entities, TypedText.normalized(text)));
     }
 
     /**
@@ -71,7 +72,7 @@ public final class GroupNames {
         if (!candidates(entities, text, Written.NOW).isEmpty()) {
             return find(entities, text, Written.NOW);
         }
-        String key = spelled(entities, text);
+        String key = spelled(entities, TypedText.normalized(text));
         boolean stays = Groups.isKey(text)
                 ? PersonRoles.isNamed(entities, GROUP + text) && !PersonRoles.isNamed(entities, GROUP + key)
                 : !LDAP_NAME.matcher(text).matches();
@@ -89,7 +90,8 @@ public final class GroupNames {
         return Stream.concat(Stream.of(key), byKey(entities, key).map(GroupNames::nameKey).stream())
                 .filter(text -> {
                     Set<String> meant = candidates(entities, text, Written.EARLIER);
-                    return Set.of(key).equals(meant.isEmpty() ? Set.of(spelled(entities, text)) : meant);
+                    return Set.of(key)
+                            .equals(meant.isEmpty() ? Set.of(spelled(entities, TypedText.normalized(text))) : meant);
                 })
                 .map(text -> GROUP + text)
                 .findFirst()
@@ -99,7 +101,11 @@ public final class GroupNames {
     private static Set<String> candidates(Entities entities, String text, Written written) {
         Set<String> present = new LinkedHashSet<>();
         Set<String> former = new LinkedHashSet<>();
-        for (String spelling : List.of(text, spelled(entities, text))) {
+        List<String> spellings = TypedText.spellings(text).stream()
+                .flatMap(typed -> Stream.of(typed, spelled(entities, typed)))
+                .distinct()
+                .toList();
+        for (String spelling : spellings) {
             List<Group> groups = entities.findAll(Groups.TYPE, BY_SPELLING, spelling);
             groups.forEach(group -> present.add(group.key()));
             // People whom SCIM has not linked yet still have a group's id from their last login.

@@ -12,6 +12,7 @@ import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.type.PersonRoles;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.text.Reason;
+import io.zitipekko.transport.text.TypedText;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -156,7 +157,14 @@ public final class PersonNames {
     }
 
     private static List<Person> fitting(Entities entities, Key<Person> key, String text) {
-        String[] parts = People.lower(text).split(":", 2);
+        return TypedText.spellings(People.lower(text)).stream()
+                .flatMap(spelling -> fittingExactly(entities, key, spelling).stream())
+                .distinct()
+                .toList();
+    }
+
+    private static List<Person> fittingExactly(Entities entities, Key<Person> key, String lower) {
+        String[] parts = lower.split(":", 2);
         Optional<SsoProvider> provider =
                 parts.length == 2 ? entities.find(SsoProviders.TYPE, SsoProviders.BY_NAME, parts[0]) : Optional.empty();
         return provider.map(named -> entities.findBoth(
@@ -165,7 +173,7 @@ public final class PersonNames {
                         parts[1],
                         People.BY_PROVIDER,
                         named.id().value()))
-                .orElseGet(() -> entities.findAll(People.TYPE, key, People.lower(text)));
+                .orElseGet(() -> entities.findAll(People.TYPE, key, lower));
     }
 
     private static Optional<String> doubt(Entities entities, String text, List<Person> found, Written written) {

@@ -252,6 +252,7 @@ public final class HostDialer implements EgressDialer {
                         .orElseGet(() -> new byte[0]));
         copy(dial.peerData(), EdgeHeader.APP_DATA, headers, EdgeHeader.APP_DATA);
         copy(dial.peerData(), EdgeHeader.CONNECTION_MARKER, headers, EdgeHeader.CONNECTION_MARKER);
+        copy(dial.peerData(), EdgeHeader.TERMINATOR_IDENTITY, headers, EdgeHeader.TERMINATOR_IDENTITY);
         copy(dial.peerData(), ControlHeader.DIALER_IDENTITY_ID, headers, EdgeHeader.DIALER_IDENTITY_ID);
         copy(dial.peerData(), ControlHeader.DIALER_IDENTITY_NAME, headers, EdgeHeader.DIALER_IDENTITY_NAME);
         copy(dial.peerData(), EdgeHeader.TRACE_CONTEXT, headers, EdgeHeader.TRACE_CONTEXT);

@@ -91,7 +91,7 @@ public record CircuitDial(
                 || !mayAskForVoucher(entities, terminator, host)) {
             return data;
         }
-        DialTerms terms = new DialTerms(service.id().value(), instanceId, ByteString.fromArray(appData()));
+        DialTerms terms = new DialTerms(service.id().value(), terminator.instanceId(), ByteString.fromArray(appData()));
         return data.with(EdgeHeader.CONNECTION_MARKER, vouchers.marker(terms, key, host));
     }
 
@@ -163,9 +163,13 @@ public record CircuitDial(
 
     /** The client's data for the router of this terminator, if the controller does not vouch for the dial. */
     public PeerData toHost(Entities entities, Terminator terminator) {
+        // A verified dial covers the instance as the dialer has spelled it.
+        PeerData data = instance().equals(terminator.instanceId())
+                ? clientData
+                : clientData.with(EdgeHeader.TERMINATOR_IDENTITY, instance());
         return terminator.binding().equals("tunnel") && AutoVerification.isOn(entities, service)
-                ? Verification.autoIn(clientData)
-                : clientData;
+                ? Verification.autoIn(data)
+                : data;
     }
 
     /** Why a host that has answered with this data has left the keys open to a router; empty if it has not. */
