@@ -4,7 +4,7 @@
 # Runs a small network with one process for each role, and writes ROLE.jsa into FOLDER. If that fails, it writes none, and prints why.
 # Its status is 130 or 143 after a signal.
 train() ( # JAVA CLASS-PATH FOLDER [CLASS-PATH-OF-CLIENTS]
-  local java=$1 classpath=$2 folder=$3 roles=(controller router tunneler command quick) role own home pids=() pid status=0
+  local java=$1 classpath=$2 folder=$3 roles=(controller router tunneler command quick) role own home unprivileged=() pids=() pid status=0
   home=$(mktemp -d) || exit
   # shellcheck disable=SC2046,SC2064 # One word for each process. The variable may be gone when the trap runs.
   trap "kill -9 \$(jobs -pr) 2>/dev/null || true; wait 2>/dev/null; rm -rf $(printf %q "$home")" EXIT
@@ -16,6 +16,8 @@ train() ( # JAVA CLASS-PATH FOLDER [CLASS-PATH-OF-CLIENTS]
   export ZITI_PEKKO_HEAP=512m TMPDIR=.
   # Relative paths, because the JVM passes its options on in a list that is separated by spaces.
   local run=(-XX:-UsePerfData -Djava.io.tmpdir=. -Djna.tmpdir=. io.zitipekko.command.training.Training)
+  # The training runs 'up' only where that cannot intercept.
+  if [ "$(id -u)" = 0 ] && setpriv --bounding-set -net_admin true 2>/dev/null; then unprivileged=(setpriv --bounding-set -net_admin); fi
   for role in "${roles[@]}"; do
     jvm_options "$role"
     # Only method profiles need the second compiler.
@@ -23,7 +25,7 @@ train() ( # JAVA CLASS-PATH FOLDER [CLASS-PATH-OF-CLIENTS]
     # This folder has no lib/server, so the program takes it for the client package.
     case ${4:+client}:$role in client:tunneler | client:command | client:quick) own=(-Dziti.package=. -cp "$4") ;; *) own=(-cp "$classpath") ;; esac
     # shellcheck disable=SC2086
-    "$java" $options "-XX:AOTCacheOutput=$role.jsa" "${own[@]}" "${run[@]}" "$role" >"$role.log" 2>&1 </dev/null &
+    ${unprivileged[@]+"${unprivileged[@]}"} "$java" $options "-XX:AOTCacheOutput=$role.jsa" "${own[@]}" "${run[@]}" "$role" >"$role.log" 2>&1 </dev/null &
     pids+=($!)
   done
   jvm_options command

@@ -36,6 +36,7 @@ import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
+import io.zitipekko.transport.tls.SameProcess;
 import io.zitipekko.transport.tls.listener.ListenerLimits;
 import io.zitipekko.transport.tls.listener.SharedPort;
 import java.io.IOException;
@@ -83,6 +84,7 @@ final class RunningServer {
     /** Empty for a server that joins, because the others must reach it before it serves. */
     private final Optional<HostPort> publicAddress;
 
+    private final int controlPort;
     private final ListenerLimits limits;
     private final @Nullable Integer routerPort;
     private final StrictOption strict;
@@ -112,6 +114,7 @@ final class RunningServer {
         this.sharedAddresses = home.sharedAddresses(config);
         this.publicAddress =
                 config.settings().publicName().map(PublicName::bind).filter(_ -> ControllerNode.hasServed(config));
+        this.controlPort = config.settings().control().bindPort();
         this.limits = config.settings().listenerLimits();
         this.strict = strict;
         this.hardened = hardened;
@@ -124,6 +127,7 @@ final class RunningServer {
     /** Blocks until a node ends or this thread is interrupted. Returns the exit code. */
     int run() {
         List<SharedPort> shared = new ArrayList<>();
+        Runnable endPairing = SameProcess.allowAt(controlPort);
         try {
             sharedAddresses.forEach(address -> shared.add(
                     publicAddress.equals(Optional.of(address))
@@ -142,6 +146,7 @@ final class RunningServer {
             Foreground.hasStopped(routerStart.handle((_, _) -> router.stop()).thenCompose(stop -> stop));
             Foreground.hasStopped(controller.stop());
             shared.forEach(SharedPort::close);
+            endPairing.run();
         }
     }
 

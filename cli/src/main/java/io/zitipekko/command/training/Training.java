@@ -22,7 +22,7 @@ import java.util.List;
  * controller                run -------------------------------- with a router ---------- restart
  * command                                   log in, list, create, delete
  * router                                                          run two ---------------
- * tunneler                                                                dial, host, proxy
+ * tunneler                                                                dial, host, proxy, up
  * </pre>
  */
 public final class Training {

@@ -1,5 +1,7 @@
 package io.zitipekko.command.training;
 
+import io.zitipekko.actors.tunneler.tproxy.InterceptionUnavailableException;
+import io.zitipekko.actors.tunneler.tproxy.Preflight;
 import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.logging.ProcessLog;
 import io.zitipekko.sdk.ZitiContext;
@@ -11,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -59,6 +62,7 @@ final class TrainingTraffic {
         int routersPort = Integer.parseInt(Milestone.READY.await());
         useRoutersTunnelers(routersPort);
         useTunnelers();
+        useUp();
         ZitiContext host = await(ZitiContext.connect(system, ZitiIdentityFile.read(identity(HOST))));
         await(host.bind(EMBEDDED, BindOptions.DEFAULTS.withOwnFlowControl(false))
                 .to(Sink.foreach(connection -> connection.handleWith(Flow.create(), system)))
@@ -103,6 +107,19 @@ final class TrainingTraffic {
                     exchange(socket, CHUNKS_PER_ROUND, CHUNK);
                 }
             }
+        }
+    }
+
+    /** Most machines run {@code up}. It runs here only if it cannot intercept, because it must not change this machine's firewall. */
+    private static void useUp() throws IOException, InterruptedException {
+        try {
+            Preflight.check();
+        } catch (InterceptionUnavailableException onlyAsProxy) {
+            Path identities = Files.createDirectories(Path.of("up", "identities"));
+            Files.copy(identity(LAPTOP), identities.resolve(LAPTOP + ".json"));
+            int port = FreePorts.neighbors(1);
+            Training.start("up --home up --port " + port);
+            Milestone.until("the proxy of 'up'", () -> Training.listens(port));
         }
     }
 

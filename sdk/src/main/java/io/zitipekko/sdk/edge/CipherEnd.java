@@ -38,14 +38,19 @@ final class CipherEnd implements Incoming.End {
             return waiting;
         }
         // In data mode the routers' buffers are made for short payloads.
-        if (waiting <= SecretStreamFlow.CHUNK || !takesLong || !(connection instanceof CircuitConnection)) {
+        if (waiting <= SecretStreamFlow.CHUNK || !takesLong || !(connection instanceof CircuitConnection circuit)) {
             return Math.min(waiting, SecretStreamFlow.CHUNK);
         }
         long now = connection.edge.timer().nanoTime();
         if (payloadSize == null) {
             payloadSize = new PayloadSize(connection.edge.sent);
         }
-        return payloadSize.next(waiting, now);
+        return payloadSize.next(waiting, circuit.end().window(), now);
+    }
+
+    @Override
+    public boolean carriesDatagrams() {
+        return framing == Framing.DATAGRAMS;
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.zitipekko.transport.direct.DirectPaths;
 import io.zitipekko.transport.direct.Follower;
 import io.zitipekko.transport.edge.EdgeContentType;
 import io.zitipekko.transport.edge.EdgeHeader;
+import io.zitipekko.transport.memory.Body;
 import io.zitipekko.transport.memory.SharedMemory;
 import io.zitipekko.transport.secret.SessionKeys;
 import io.zitipekko.transport.verified.VerifiedPeer;
@@ -29,7 +30,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -222,7 +222,7 @@ public final class CircuitConnection extends EdgeConnection {
                     return null;
                 }
                 case Delivery.Data data -> {
-                    return new Arrival.Data(data.payload().body());
+                    return new Arrival.Data(data.payload().content());
                 }
                 case Delivery.Closed closed -> {
                     return new Arrival.Closed(failure(closed.how()));
@@ -254,8 +254,8 @@ public final class CircuitConnection extends EdgeConnection {
     }
 
     @Override
-    boolean write(ByteString body) {
-        CircuitEnd.SendResult result = end.send(body);
+    boolean write(Body body) {
+        CircuitEnd.SendResult result = end.send(body, Headers.EMPTY);
         if (result == CircuitEnd.SendResult.CLOSED) {
             dropsWrites = true;
         }

@@ -10,6 +10,7 @@ import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.edge.EdgeContentType;
 import io.zitipekko.transport.edge.EdgeFlags;
 import io.zitipekko.transport.edge.EdgeHeader;
+import io.zitipekko.transport.memory.Body;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.stream.Stream;
@@ -135,9 +136,9 @@ public final class DataConnection extends EdgeConnection {
             if (closedByPeer || closedByUs || finished) {
                 return;
             }
-            if (!message.body().isEmpty() && !discarding) {
-                arrivals.add(new Arrival.Data(message.body()));
-                waitingBytes += message.body().size() + MESSAGE_COST;
+            if (!message.content().isEmpty() && !discarding) {
+                arrivals.add(new Arrival.Data(message.content()));
+                waitingBytes += message.content().size() + MESSAGE_COST;
                 if (waitingBytes > HIGH && !paused) {
                     paused = true;
                     // Pause within the lock, so that a reader on another thread cannot resume first.
@@ -232,7 +233,7 @@ public final class DataConnection extends EdgeConnection {
     }
 
     @Override
-    boolean write(ByteString body) {
+    boolean write(Body body) {
         return send(Message.of(EdgeContentType.DATA, dataHeaders, body));
     }
 

@@ -2,6 +2,7 @@ package io.zitipekko.sdk.edge;
 
 import io.zitipekko.sdk.Internal;
 import io.zitipekko.sdk.ZitiException;
+import io.zitipekko.transport.memory.Body;
 import io.zitipekko.transport.verified.Wire;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ public abstract sealed class EdgeConnection implements MessageSink permits DataC
 
     /** The elements that {@link #poll} returns: data, then the end. */
     sealed interface Arrival {
-        record Data(ByteString body) implements Arrival {}
+        record Data(Body body) implements Arrival {}
 
         /** The peer sends no more data, but may still read. */
         record Finished() implements Arrival {}
@@ -62,8 +63,8 @@ public abstract sealed class EdgeConnection implements MessageSink permits DataC
     /** The reader wants no more data. It polls only for the end. */
     abstract void discard();
 
-    /** Sends data. When it returns false, wait for {@link Listener#onWritable} before further data. */
-    abstract boolean write(ByteString body);
+    /** Takes the body over and sends it. When it returns false, wait for {@link Listener#onWritable} before further data. */
+    abstract boolean write(Body body);
 
     /** The connection for a verification. It is used until the stream attaches. */
     public final Wire wire() {
@@ -75,14 +76,14 @@ public abstract sealed class EdgeConnection implements MessageSink permits DataC
     private final class Steps extends Wire implements Listener {
         @Override
         protected void send(ByteString payload) {
-            write(payload);
+            write(Body.of(payload));
         }
 
         @Override
         protected @Nullable ByteString poll() {
             return switch (EdgeConnection.this.poll()) {
                 case null -> null;
-                case Arrival.Data data -> data.body();
+                case Arrival.Data data -> data.body().toByteString();
                 case Arrival.Closed end when end.failure() != null -> throw end.failure();
                 case Arrival.Closed _, Arrival.Finished _ ->
                     throw new ZitiException("the other end closed the connection");

@@ -2,6 +2,8 @@ package io.zitipekko.sdk.edge;
 
 import io.zitipekko.sdk.Internal;
 import io.zitipekko.sdk.ZitiException;
+import io.zitipekko.transport.memory.Body;
+import io.zitipekko.transport.memory.Loans;
 import io.zitipekko.transport.secret.Incoming;
 import io.zitipekko.transport.secret.SecretStreamException;
 import io.zitipekko.transport.secret.SecretStreamFlow;
@@ -154,7 +156,7 @@ public final class EdgeConnectionFlow<T>
 
         @Override
         public void onPush() {
-            blocked = !Objects.requireNonNull(connection).write(grab(in));
+            blocked = !Objects.requireNonNull(connection).write(Loans.claim(grab(in)));
             considerWrite();
         }
 
@@ -209,7 +211,7 @@ public final class EdgeConnectionFlow<T>
                 push(out, unannounced);
                 unannounced = null;
             } else if (!received.isEmpty() && isAvailable(out)) {
-                push(out, new Incoming.Payload(received));
+                push(out, new Incoming.Payload(Body.of(received)));
                 received = ByteString.emptyByteString();
             }
             // When the outlet is closed, this loop only looks for the end.
@@ -219,7 +221,9 @@ public final class EdgeConnectionFlow<T>
                         return;
                     }
                     case EdgeConnection.Arrival.Data data -> {
-                        if (!isClosed(out)) {
+                        if (isClosed(out)) {
+                            data.body().release();
+                        } else {
                             push(out, new Incoming.Payload(data.body()));
                         }
                     }

@@ -1,6 +1,7 @@
 package io.zitipekko.sdk.edge;
 
 import io.zitipekko.sdk.Internal;
+import io.zitipekko.transport.memory.Body;
 import io.zitipekko.transport.secret.SecretStreamFlow;
 import io.zitipekko.transport.secret.SessionKeys;
 import org.apache.pekko.util.ByteString;
@@ -22,7 +23,7 @@ public record OpenConnection(
     /** Closes a connection that gets no stream, and wipes its keys. Call it once. */
     public void close(String reason) {
         if (keys != null) {
-            SecretStreamFlow.withoutData(keys).forEach(connection::write);
+            SecretStreamFlow.withoutData(keys).forEach(payload -> connection.write(Body.of(payload)));
         }
         connection.close(reason);
     }

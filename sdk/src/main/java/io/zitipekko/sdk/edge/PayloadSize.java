@@ -10,6 +10,15 @@ import io.zitipekko.transport.secret.SecretStreamFlow;
 final class PayloadSize {
     /** 25 MB/s, at which a long payload takes 5 ms. Buffers alone do not take this much at once. */
     private static final long FAST_LINE = 5_000_000;
+
+    private static final int LONG = 128 << 10;
+
+    /** 100 MB/s, at which the longest payload takes less time than a long one on a fast line. */
+    private static final long VERY_FAST_LINE = 4 * FAST_LINE;
+
+    /** The receiver acknowledges two of the longest payloads at once. */
+    private static final long MIN_WINDOW_OF_LONGEST = 4L * SecretStream.LONG_MESSAGE;
+
     /** A connection may take a direct path, which is slower than that of the others. */
     private static final long FAIR_PART = FAST_LINE / 10;
 
@@ -45,10 +54,14 @@ final class PayloadSize {
     }
 
     /** The length of the next payload, which counts as sent. */
-    int next(int waiting, long now) {
+    int next(int waiting, long window, long now) {
         long ofLine = line.at(now);
-        boolean fast = own.at(now) >= FAIR_PART && ofLine >= FAST_LINE;
-        int length = Math.min(waiting, fast ? SecretStream.LONG_MESSAGE : SecretStreamFlow.CHUNK);
+        long ofConnection = own.at(now);
+        int longest = ofConnection >= FAIR_PART && ofLine >= FAST_LINE ? LONG : SecretStreamFlow.CHUNK;
+        if (ofConnection >= FAST_LINE && ofLine >= VERY_FAST_LINE && window >= MIN_WINDOW_OF_LONGEST) {
+            longest = SecretStream.LONG_MESSAGE;
+        }
+        int length = Math.min(waiting, longest);
         line.add(length);
         own.add(length);
         return length;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.transport.channel.Channel;
 import io.zitipekko.transport.channel.message.Headers;
+import io.zitipekko.transport.memory.Body;
 import io.zitipekko.transport.memory.SharedMemory;
 import io.zitipekko.transport.xgress.CircuitId;
 import io.zitipekko.transport.xgress.Payload;
@@ -42,7 +43,7 @@ class CircuitConnectionTest {
         CircuitConnection quick = connect("quick");
         for (int sequence = 0; sequence < CHUNKS; sequence++) {
             quick.onMessage(payload(quick, sequence).toMessage());
-            assertThat(quick.poll()).isEqualTo(new EdgeConnection.Arrival.Data(CHUNK));
+            assertThat(quick.poll()).isEqualTo(new EdgeConnection.Arrival.Data(Body.of(CHUNK)));
             assertThat(quick.poll()).as("the stream asks for more at once").isNull();
         }
     }
@@ -65,7 +66,7 @@ class CircuitConnectionTest {
         connection.onChannelClosed("lost");
         assertThat(connection.dropsWrites).isFalse();
 
-        assertThat(connection.write(CHUNK)).isTrue();
+        assertThat(connection.write(Body.of(CHUNK))).isTrue();
 
         assertThat(connection.dropsWrites).isTrue();
     }

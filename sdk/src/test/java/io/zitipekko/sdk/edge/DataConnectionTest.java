@@ -8,6 +8,7 @@ import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.edge.EdgeContentType;
 import io.zitipekko.transport.edge.EdgeHeader;
+import io.zitipekko.transport.memory.Body;
 import io.zitipekko.transport.xgress.end.CircuitTimer;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -35,7 +36,7 @@ class DataConnectionTest {
     @Test
     void aWriterWaitsWhileMuchOfItsDataIsQueued() {
         connection.attach(listener());
-        while (connection.write(CHUNK)) {
+        while (connection.write(Body.of(CHUNK))) {
             assertThat(queued).hasSizeLessThan(100);
         }
         assertThat(queued.size() * CHUNK.size()).isBetween(LaneShare.MAX_HELD / 2, LaneShare.MAX_HELD);
@@ -47,17 +48,17 @@ class DataConnectionTest {
         queued.remove().run();
         queued.remove().run();
         assertThat(writable).hasValue(1);
-        assertThat(connection.write(CHUNK)).isTrue();
+        assertThat(connection.write(Body.of(CHUNK))).isTrue();
     }
 
     @Test
     void aWriterLearnsThatAClosedConnectionDropsItsData() {
         connection.attach(listener());
-        connection.write(CHUNK);
+        connection.write(Body.of(CHUNK));
         assertThat(connection.dropsWrites).isFalse();
 
         connection.onMessage(Message.of(EdgeContentType.STATE_CLOSED, Headers.EMPTY, ""));
-        connection.write(CHUNK);
+        connection.write(Body.of(CHUNK));
 
         assertThat(connection.dropsWrites).isTrue();
         assertThat(queued).hasSize(1);

@@ -21,18 +21,19 @@ public final class ChannelDialer {
      */
     public static CompletionStage<Channel> dial(
             ClassicActorSystemProvider system, ChannelDial spec, ChannelHandlerFactory factory) {
-        return dial(
+        return dial(system, spec, tls(system, spec), factory);
+    }
+
+    /** TLS connections to the dial's address. */
+    public static UnderlayTransport tls(ClassicActorSystemProvider system, ChannelDial spec) {
+        return () -> TlsDialer.dial(
                 system,
-                spec,
-                () -> TlsDialer.dial(
-                        system,
-                        spec.address(),
-                        spec.identity(),
-                        spec.alpn(),
-                        spec.options().connectTimeout(),
-                        spec.options().helloTimeout(),
-                        spec.from()),
-                factory);
+                spec.address(),
+                spec.identity(),
+                spec.alpn(),
+                spec.options().connectTimeout(),
+                spec.options().helloTimeout(),
+                spec.from());
     }
 
     /**

@@ -50,7 +50,7 @@ public final class LaneShare {
                 return false;
             }
         }
-        int size = message.body().size() + MESSAGE_COST;
+        int size = message.content().size() + MESSAGE_COST;
         held.addAndGet(size);
         if (channel.offer(lane, message, () -> taken(size))) {
             return true;

@@ -1,21 +1,24 @@
 package io.zitipekko.transport.channel;
 
 import io.zitipekko.transport.channel.message.Headers;
-import io.zitipekko.transport.memory.OwnBytes;
+import io.zitipekko.transport.memory.Body;
 import java.util.Objects;
 import org.apache.pekko.util.ByteString;
 
 /**
  * One framed message (protocol/01 section 4). Immutable. A received message has the peer's {@link #sequence}. The
  * channel gives each outgoing message its own when it queues it.
+ *
+ * <p>The body of a circuit's data may be pooled. It then belongs to whoever has taken the message or a copy with other headers: a channel
+ * that has queued it, or the end of a circuit that has received it.
  */
 public final class Message {
     private final int contentType;
     private final int sequence;
     private final Headers headers;
-    private final ByteString body;
+    private final Body body;
 
-    private Message(int contentType, int sequence, Headers headers, ByteString body) {
+    private Message(int contentType, int sequence, Headers headers, Body body) {
         this.contentType = contentType;
         this.sequence = sequence;
         this.headers = Objects.requireNonNull(headers, "headers");
@@ -24,6 +27,10 @@ public final class Message {
 
     /** A message to send. */
     public static Message of(int contentType, Headers headers, ByteString body) {
+        return of(contentType, headers, Body.of(body));
+    }
+
+    public static Message of(int contentType, Headers headers, Body body) {
         return new Message(contentType, 0, headers, body);
     }
 
@@ -37,6 +44,10 @@ public final class Message {
 
     /** A message received from a peer. */
     public static Message received(int contentType, int sequence, Headers headers, ByteString body) {
+        return received(contentType, sequence, headers, Body.of(body));
+    }
+
+    public static Message received(int contentType, int sequence, Headers headers, Body body) {
         return new Message(contentType, sequence, headers, body);
     }
 
@@ -46,10 +57,10 @@ public final class Message {
 
     /**
      * A copy for keeping in a queue: it does not hold on to the larger buffer that it was received in (see
-     * {@link OwnBytes}).
+     * {@link Body#compact}).
      */
     public Message compact() {
-        return new Message(contentType, sequence, headers, OwnBytes.of(body));
+        return new Message(contentType, sequence, headers, body.compact());
     }
 
     public int contentType() {
@@ -64,16 +75,21 @@ public final class Message {
         return headers;
     }
 
+    /** Valid for ever, so a pooled body leaves the pool. The data path uses {@link #content} instead. */
     public ByteString body() {
+        return body.toByteString();
+    }
+
+    public Body content() {
         return body;
     }
 
     public byte[] bodyBytes() {
-        return body.toArray();
+        return body.peek().toArray();
     }
 
     public String bodyText() {
-        return body.utf8String();
+        return body.peek().utf8String();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.zitipekko.transport.dial;
 
 import io.zitipekko.transport.address.AddressText;
+import io.zitipekko.transport.eventloop.EndOfTurn;
 import io.zitipekko.transport.eventloop.Selectors;
 import io.zitipekko.transport.eventloop.Watch;
 import io.zitipekko.transport.linux.OwnSockets;
@@ -52,7 +53,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p><b>Emits when</b> a datagram has arrived
  *
- * <p><b>Back-pressures when</b> the socket has not taken the last datagram. If the reader of {@code out} back-pressures,
+ * <p><b>Back-pressures when</b> 64 datagrams or 64 KiB wait for the socket. If the reader of {@code out} back-pressures,
  * up to 256 KiB wait, and further datagrams are dropped. A datagram that cannot be sent is dropped, too
  *
  * <p><b>Completes when</b> {@code in} completes or {@code out} is cancelled, because UDP has no end of one direction
@@ -65,6 +66,7 @@ public final class UdpSocket
     private static final Logger LOG = LoggerFactory.getLogger(UdpSocket.class);
 
     private static final int MOST_WAITING = 256 << 10;
+    private static final int MAX_GATHERED = 64 << 10;
     /** Memory that a datagram needs beside its data. */
     private static final int OVERHEAD = 256;
 
@@ -165,11 +167,13 @@ public final class UdpSocket
         private final AsyncCallback<Runnable> inStage = createAsyncCallback(Runnable::run);
         private @Nullable UdpServer server = servers.isEmpty() ? null : new UdpServer(servers);
         private final LogOnce drops = new LogOnce();
-        /** At most one datagram, besides those that the server's previous address has refused. */
+        /** The datagrams that have come in a row, besides those that the server's previous address has refused. */
         private final ArrayDeque<Datagram> unsent = new ArrayDeque<>();
 
         private InetSocketAddress address = local;
         private boolean begun;
+
+        private final EndOfTurn endOfTurn = new EndOfTurn(createAsyncCallback(_ -> onEndOfTurn()));
         /** Takes the place of {@link #server}, with a socket that is not connected. */
         private @Nullable TftpTransfer transfer;
         /** Null between two addresses of the server. */
@@ -194,12 +198,18 @@ public final class UdpSocket
                         server.sending(datagram.data());
                     }
                     if (transfer == null) {
-                        unsent.add(datagram);
+                        unsent.add(server == null ? datagram : new Datagram(server.address(), datagram.data()));
                     } else {
                         transfer.destination(datagram.data())
                                 .ifPresent(peer -> unsent.add(new Datagram(peer, datagram.data())));
                     }
+                    gather();
+                }
+
+                @Override
+                public void onUpstreamFinish() {
                     considerSend();
+                    completeStage();
                 }
             });
             setHandler(out, new AbstractOutHandler() {
@@ -245,18 +255,45 @@ public final class UdpSocket
             var _ = released.thenRun(() -> inStage.invoke(this::open));
         }
 
+        /** Datagrams in a row can share a call. None waits for a later one. */
+        private void gather() {
+            if (unsent.size() < UdpSegments.MAX_DATAGRAMS && unsentBytes() < MAX_GATHERED) {
+                endOfTurn.await(materializer());
+                pull(in);
+            } else {
+                considerSend();
+            }
+        }
+
+        private void onEndOfTurn() {
+            endOfTurn.arrived();
+            considerSend();
+        }
+
+        private int unsentBytes() {
+            int bytes = 0;
+            for (Datagram datagram : unsent) {
+                bytes += datagram.data().size();
+            }
+            return bytes;
+        }
+
         private void considerSend() {
             Socket current = socket;
             if (current == null) {
                 return;
             }
             for (; !unsent.isEmpty(); unsent.remove()) {
-                Datagram next = unsent.element();
-                Datagram datagram = server == null ? next : new Datagram(server.address(), next.data());
+                Datagram datagram = unsent.element();
                 try {
                     datagram.checkSize();
-                    if (current.channel.send(datagram.data().asByteBuffer(), datagram.peer())
-                            < datagram.data().size()) {
+                    int together = current.segments.send(unsent);
+                    for (int i = 1; i < together; i++) {
+                        unsent.remove();
+                    }
+                    if (together == 0
+                            && current.channel.send(datagram.data().asByteBuffer(), datagram.peer())
+                                    < datagram.data().size()) {
                         current.watch.await(SelectionKey.OP_WRITE);
                         return;
                     }
@@ -269,7 +306,8 @@ public final class UdpSocket
                     }
                 }
             }
-            if (!hasBeenPulled(in)) {
+
+            if (!hasBeenPulled(in) && !isClosed(in)) {
                 pull(in);
             }
         }
@@ -296,8 +334,9 @@ public final class UdpSocket
             }
             close();
             if (server != null && server.moveOn()) {
+                InetSocketAddress next = server.address();
                 unsent.clear();
-                server.undelivered().forEach(data -> unsent.add(new Datagram(servers.getFirst(), data)));
+                server.undelivered().forEach(data -> unsent.add(new Datagram(next, data)));
                 reopen();
             } else if (server != null && reason instanceof PortUnreachableException) {
                 fail(new PortUnreachableException("nobody listens at UDP port " + AddressText.of(server.address())));
@@ -329,11 +368,13 @@ public final class UdpSocket
         private final class Socket implements UdpReceiver.Listener {
             final DatagramChannel channel;
             final Watch watch;
+            final UdpSegments segments;
             private final ArrayDeque<Datagram> arrived = new ArrayDeque<>();
             private int waiting;
 
             Socket(DatagramChannel channel) throws IOException {
                 this.channel = channel;
+                this.segments = new UdpSegments(channel);
                 this.watch = Selectors.get(system).watch(channel);
             }
 

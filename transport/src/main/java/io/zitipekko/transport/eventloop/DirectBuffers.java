@@ -1,6 +1,6 @@
 package io.zitipekko.transport.eventloop;
 
-import io.zitipekko.transport.memory.SpareArrays;
+import io.zitipekko.transport.memory.BufferPool;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
  */
 public final class DirectBuffers {
     /** The largest read or write. */
-    public static final int SIZE = SpareArrays.SIZE;
+    public static final int SIZE = BufferPool.MAX_LENGTH;
 
     private static final int PAGE = 4096;
     private static final AtomicReferenceArray<ByteBuffer> FREE = new AtomicReferenceArray<>(256);

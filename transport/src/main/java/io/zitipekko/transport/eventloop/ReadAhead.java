@@ -1,5 +1,8 @@
 package io.zitipekko.transport.eventloop;
 
+import io.zitipekko.transport.memory.Body;
+import io.zitipekko.transport.memory.Loans;
+import java.util.Objects;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.FlowShape;
 import org.apache.pekko.stream.Inlet;
@@ -43,7 +46,9 @@ public final class ReadAhead extends GraphStage<FlowShape<ByteString, ByteString
     }
 
     private final class Logic extends GraphStageLogic {
-        private @Nullable ByteString waiting;
+        /** Claimed, because a loan does not last while its element waits. */
+        private @Nullable Body waiting;
+
         private @Nullable Throwable failed;
         /** Whether the reader may still work on an element. */
         private boolean busy;
@@ -53,7 +58,7 @@ public final class ReadAhead extends GraphStage<FlowShape<ByteString, ByteString
             setHandler(in, new AbstractInHandler() {
                 @Override
                 public void onPush() {
-                    waiting = grab(in);
+                    waiting = Loans.claim(grab(in));
                     if (isAvailable(out)) {
                         emitWaiting();
                     }
@@ -94,7 +99,7 @@ public final class ReadAhead extends GraphStage<FlowShape<ByteString, ByteString
         }
 
         private void emitWaiting() {
-            push(out, waiting);
+            push(out, Loans.lend(Objects.requireNonNull(waiting)));
             waiting = null;
             busy = true;
             if (!isClosed(in)) {

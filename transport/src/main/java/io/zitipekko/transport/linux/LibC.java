@@ -102,7 +102,8 @@ public final class LibC {
 
     static native int getsockname(int socket, Pointer address, int[] length) throws LastErrorException;
 
-    static native long recvmsg(int socket, Pointer message, int flags) throws LastErrorException;
+    /** Throws nothing, because a socket without a message is no exception. */
+    static native long recvmsg(int socket, Pointer message, int flags);
 
     static native long sendmsg(int socket, Pointer message, int flags) throws LastErrorException;
 

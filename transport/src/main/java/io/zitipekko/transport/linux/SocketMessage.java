@@ -8,6 +8,7 @@ import static io.zitipekko.transport.linux.LibC.SOL_SOCKET;
 
 import com.sun.jna.LastErrorException;
 import com.sun.jna.Memory;
+import com.sun.jna.Native;
 import com.sun.jna.Pointer;
 import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
@@ -64,18 +65,18 @@ public final class SocketMessage implements AutoCloseable {
         return port(NAME);
     }
 
-    /** Waits for a message, and returns its data. Null if the wait has ended without one. */
+    /** The data of the next message, for which a blocking socket waits. Null if there is none. */
     public byte @Nullable [] receive(int socket) throws IOException {
         lengths(CONTROL - NAME, DATA - CONTROL, MAX_BYTES);
-        try {
-            int length = (int) LibC.recvmsg(socket, memory, MSG_CMSG_CLOEXEC);
+        int length = (int) LibC.recvmsg(socket, memory, MSG_CMSG_CLOEXEC);
+        if (length >= 0) {
             return length == 0 && fields.getInt(NAME_LENGTH) == 0 ? null : bytes(DATA, length);
-        } catch (LastErrorException e) {
-            if (e.getErrorCode() == EAGAIN || e.getErrorCode() == EINTR) {
-                return null;
-            }
-            throw new IOException(Cause.text(e), e);
         }
+        int error = Native.getLastError();
+        if (error == EAGAIN || error == EINTR) {
+            return null;
+        }
+        throw new IOException("cannot receive from a socket: errno " + error);
     }
 
     /** The sender of the received datagram. */

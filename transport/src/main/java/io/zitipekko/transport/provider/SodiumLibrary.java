@@ -4,12 +4,20 @@ import com.goterl.lazysodium.utils.LibraryLoader;
 import com.goterl.lazysodium.utils.LibraryLoadingException;
 import com.sun.jna.Native;
 import com.sun.jna.NativeLibrary;
+import com.sun.jna.Pointer;
 import io.zitipekko.transport.container.LinkedClasses;
 import io.zitipekko.transport.text.Cause;
 import java.io.File;
 import java.io.IOException;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemoryLayout;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +53,32 @@ public final class SodiumLibrary {
                 throw e;
             }
         }
+    }
+
+    /** Whether the linked library has this function. */
+    public static boolean has(String name) {
+        try {
+            address(name);
+            return true;
+        } catch (UnsatisfiedLinkError older) {
+            LOG.debug("this libsodium has no function {}: {}", name, Cause.text(older));
+            return false;
+        }
+    }
+
+    /** A function of the linked library that returns an int. It takes arrays without a copy, and so holds up collections while it runs. */
+    @SuppressWarnings("restricted") // The library is native code anyway.
+    public static MethodHandle function(String name, MemoryLayout... parameters) {
+        return Linker.nativeLinker()
+                .downcallHandle(
+                        address(name),
+                        FunctionDescriptor.of(ValueLayout.JAVA_INT, parameters),
+                        Linker.Option.critical(true));
+    }
+
+    private static synchronized MemorySegment address(String name) {
+        return MemorySegment.ofAddress(
+                Pointer.nativeValue(Objects.requireNonNull(library).getFunction(name)));
     }
 
     private static void linkResource(Class<?> functions, String name) throws IOException {

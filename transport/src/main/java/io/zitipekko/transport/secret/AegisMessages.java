@@ -1,15 +1,10 @@
 package io.zitipekko.transport.secret;
 
 import com.sun.jna.Memory;
-import com.sun.jna.Pointer;
 import io.zitipekko.transport.provider.SodiumLibrary;
-import io.zitipekko.transport.text.Cause;
-import java.io.IOException;
+import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The messages of a secret stream after its change to libsodium's AEGIS-256 (protocol/02 section 15.9). The nonce is the message's number.
@@ -20,10 +15,9 @@ final class AegisMessages implements AutoCloseable {
     static final int TAG_BYTES = 32;
     private static final int NONCE_BYTES = 32;
 
-    private static final Logger LOG = LoggerFactory.getLogger(AegisMessages.class);
-    private static final boolean LINKED = link();
+    private static final boolean AVAILABLE = Libsodium.isUsable() && SodiumLibrary.has(StreamCiphers.Aegis.ENCRYPTION);
     /** libsodium has its AES-GCM only where it uses the processor's instructions for AES, which AEGIS needs too. */
-    private static final boolean FAST = LINKED && Libsodium.LAZYSODIUM.crypto_aead_aes256gcm_is_available() == 1;
+    private static final boolean FAST = AVAILABLE && Libsodium.LAZYSODIUM.crypto_aead_aes256gcm_is_available() == 1;
 
     /** In native memory, because each call would leave a copy of an array behind. */
     private final Memory key = new Memory(KEY_BYTES);
@@ -44,7 +38,7 @@ final class AegisMessages implements AutoCloseable {
 
     /** Whether libsodium has the cipher, as from 1.0.19. */
     static boolean isAvailable() {
-        return LINKED;
+        return AVAILABLE;
     }
 
     /** Whether it is faster than the secret stream on this machine. */
@@ -52,35 +46,22 @@ final class AegisMessages implements AutoCloseable {
         return FAST;
     }
 
-    private static boolean link() {
-        if (!Libsodium.isUsable()) {
-            return false;
-        }
-        try {
-            SodiumLibrary.link(Functions.class);
-            return true;
-        } catch (IOException | UnsatisfiedLinkError older) {
-            LOG.debug("this libsodium has no AEGIS-256, so bulk data keeps the secret stream: {}", Cause.text(older));
-            return false;
-        }
-    }
-
-    /** Writes {@code length} bytes and the tag. Returns false if libsodium refuses. */
-    boolean seal(Pointer plain, int length, Pointer sealed) {
+    /** Writes the cipher text and the tag. Returns false if libsodium refuses. */
+    boolean seal(MemorySegment plain, MemorySegment sealed) {
         return advanced(
-                Functions.crypto_aead_aegis256_encrypt(sealed, null, plain, length, null, 0, null, nonce.array(), key));
+                StreamCiphers.Aegis.encrypt(Libsodium.address(key), MemorySegment.ofBuffer(nonce), plain, sealed));
     }
 
     /** Returns false if this is not the next genuine message. */
-    boolean open(Pointer sealed, int length, Pointer plain) {
+    boolean open(MemorySegment sealed, MemorySegment plain) {
         return advanced(
-                Functions.crypto_aead_aegis256_decrypt(plain, null, null, sealed, length, null, 0, nonce.array(), key));
+                StreamCiphers.Aegis.decrypt(Libsodium.address(key), MemorySegment.ofBuffer(nonce), sealed, plain));
     }
 
-    private boolean advanced(int result) {
+    private boolean advanced(boolean result) {
         int number = NONCE_BYTES - Long.BYTES;
         nonce.putLong(number, nonce.getLong(number) + 1);
-        return result == 0;
+        return result;
     }
 
     /** Wipes the key. */
@@ -88,30 +69,5 @@ final class AegisMessages implements AutoCloseable {
     public void close() {
         key.clear();
         key.close();
-    }
-
-    /** They have a class of their own, because linking a class fails as a whole. */
-    private static final class Functions {
-        static native int crypto_aead_aegis256_encrypt(
-                Pointer cipher,
-                @Nullable Pointer cipherLength,
-                Pointer message,
-                long messageLength,
-                @Nullable Pointer additional,
-                long additionalLength,
-                @Nullable Pointer unused,
-                byte[] nonce,
-                Pointer key);
-
-        static native int crypto_aead_aegis256_decrypt(
-                Pointer message,
-                @Nullable Pointer messageLength,
-                @Nullable Pointer unused,
-                Pointer cipher,
-                long cipherLength,
-                @Nullable Pointer additional,
-                long additionalLength,
-                byte[] nonce,
-                Pointer key);
     }
 }

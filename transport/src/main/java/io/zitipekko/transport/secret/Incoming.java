@@ -1,11 +1,12 @@
 package io.zitipekko.transport.secret;
 
-import org.apache.pekko.util.ByteString;
+import io.zitipekko.transport.memory.Body;
 import org.jspecify.annotations.Nullable;
 
 /** What an end of a connection passes to its {@link SecretStreamFlow}: itself once it is open, and then the peer's payloads. */
 public sealed interface Incoming {
-    record Payload(ByteString bytes) implements Incoming {}
+    /** The stage takes the body over. */
+    record Payload(Body body) implements Incoming {}
 
     /** All methods are called by the stage. */
     non-sealed interface End extends Incoming {
@@ -20,6 +21,9 @@ public sealed interface Incoming {
          * @param takesLong whether the peer takes {@link SecretStream#LONG_MESSAGE} bytes
          */
         int nextLength(int waiting, boolean takesLong);
+
+        /** Whether each element is a datagram. */
+        boolean carriesDatagrams();
 
         /** Whether the peer is gone. Nothing back-pressures then, so encrypting would keep the event loop from other work. */
         boolean dropsPayloads();

@@ -7,12 +7,13 @@ import io.zitipekko.transport.system.NativeCode;
 import io.zitipekko.transport.system.OperatingSystem;
 import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
+import java.lang.foreign.MemorySegment;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * libsodium for the end-to-end encryption. Key exchange and Noise call lazysodium's API. Only the secret stream is mapped
- * here, because lazysodium copies state and data in and out for each message. Lengths are {@code unsigned long long}.
+ * here, so that its state stays in native memory.
  * Functions return 0 for success.
  */
 final class Libsodium {
@@ -46,6 +47,10 @@ final class Libsodium {
         return PROBLEM == null;
     }
 
+    static MemorySegment address(Pointer memory) {
+        return MemorySegment.ofAddress(Pointer.nativeValue(memory));
+    }
+
     private static @Nullable String load() {
         try {
             SodiumLibrary.link(Sodium.class);
@@ -71,9 +76,9 @@ final class Libsodium {
 
     static native int crypto_secretstream_xchacha20poly1305_push(
             Pointer state,
-            Pointer cipher,
+            byte[] cipher,
             @Nullable Pointer cipherLength,
-            Pointer message,
+            byte[] message,
             long messageLength,
             @Nullable Pointer additional,
             long additionalLength,
@@ -81,10 +86,10 @@ final class Libsodium {
 
     static native int crypto_secretstream_xchacha20poly1305_pull(
             Pointer state,
-            Pointer message,
+            byte[] message,
             @Nullable Pointer messageLength,
             byte[] tag,
-            Pointer cipher,
+            byte[] cipher,
             long cipherLength,
             @Nullable Pointer additional,
             long additionalLength);

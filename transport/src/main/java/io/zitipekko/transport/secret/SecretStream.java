@@ -2,7 +2,8 @@ package io.zitipekko.transport.secret;
 
 import com.sun.jna.Memory;
 import com.sun.jna.Pointer;
-import java.nio.ByteBuffer;
+import io.zitipekko.transport.memory.Body;
+import java.lang.foreign.MemorySegment;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import org.apache.pekko.util.ByteString;
@@ -22,25 +23,22 @@ public abstract sealed class SecretStream implements AutoCloseable {
     public static final int OVERHEAD = Libsodium.OVERHEAD;
 
     /** The longest plain text that suits a peer who has offered AEGIS-256. */
-    public static final int LONG_MESSAGE = 128 << 10;
+    public static final int LONG_MESSAGE = 256 << 10;
 
     /** A shorter stream would gain nothing by the change. */
     static final int AEGIS_FROM = 64 << 10;
 
     private static final ByteString AEGIS_OFFER = ByteString.fromString("aegis256");
+
+    /** Comes before the other offer. After the change, the messages of two such ends are {@link DatagramBatches}. */
+    private static final ByteString BATCHES_OFFER = ByteString.fromString("datagram");
+
     private static final SecureRandom RANDOM = new SecureRandom();
 
     /** The message starts with the key of AEGIS-256, which all later ones use. */
     private static final byte TAG_PUSH = 1;
 
     private static final byte TAG_FINAL = 3;
-    /** The change to AEGIS-256 is the longest usual message. */
-    private static final int SCRATCH_BYTES = LONG_MESSAGE + AegisMessages.KEY_BYTES + OVERHEAD;
-
-    // Native memory for input and output. It belongs to the thread, not to the connection, so thousands of idle
-    // connections share a few buffers.
-    private static final ThreadLocal<Scratch> SCRATCH = ThreadLocal.withInitial(() -> new Scratch(SCRATCH_BYTES));
-
     private final Memory state = new Memory(Libsodium.STATE_BYTES);
     private boolean closed;
     private boolean failed;
@@ -66,6 +64,11 @@ public abstract sealed class SecretStream implements AutoCloseable {
 
     int overhead() {
         return aegis == null ? OVERHEAD : AegisMessages.TAG_BYTES;
+    }
+
+    /** The part of the overhead that comes before the cipher text. */
+    int prefix() {
+        return aegis == null ? 1 : 0;
     }
 
     void fail(String reason) {
@@ -96,25 +99,35 @@ public abstract sealed class SecretStream implements AutoCloseable {
         return getClass().getSimpleName() + "[hidden]";
     }
 
-    private static Scratch scratch(int bytes) {
-        return bytes <= SCRATCH_BYTES ? SCRATCH.get() : new Scratch(bytes);
+    private static MemorySegment input(Body body) {
+        return MemorySegment.ofBuffer(body.peek().asByteBuffer());
+    }
+
+    private static MemorySegment output(Body body) {
+        return MemorySegment.ofBuffer(body.writable());
     }
 
     /** The sending direction. */
     public static final class Encryptor extends SecretStream {
         private final ByteString header;
         private boolean peerTakesAegis;
+        private boolean peerTakesBatches;
         private long sent;
 
         /** Starts with a fresh random header and the sending key of {@code keys}. */
         public Encryptor(SessionKeys keys) {
+            this(keys, false);
+        }
+
+        Encryptor(SessionKeys keys, boolean datagrams) {
             byte[] fresh = new byte[HEADER_BYTES];
             if (Libsodium.crypto_secretstream_xchacha20poly1305_init_push(state(), fresh, keys.send()) != 0) {
                 fail("the encryption cannot be started");
             }
             if (offersAegis(keys)) {
-                // The first 16 bytes, which make the subkey, stay random. These keys serve no other stream anyway.
-                AEGIS_OFFER.copyToArray(fresh, HEADER_BYTES - AEGIS_OFFER.size(), AEGIS_OFFER.size());
+                // These keys serve no other stream, so the header need not be random.
+                ByteString offers = datagrams ? BATCHES_OFFER.concat(AEGIS_OFFER) : AEGIS_OFFER;
+                offers.copyToArray(fresh, HEADER_BYTES - offers.size(), offers.size());
                 Libsodium.crypto_secretstream_xchacha20poly1305_init_pull(state(), fresh, keys.send());
             }
             this.header = ByteString.fromArrayUnsafe(fresh);
@@ -135,6 +148,12 @@ public abstract sealed class SecretStream implements AutoCloseable {
         /** Learns from the other direction whether the ends have agreed on AEGIS-256. */
         public void follow(Decryptor opposite) {
             peerTakesAegis = opposite.agreed;
+            peerTakesBatches = opposite.agreedOnBatches;
+        }
+
+        /** Whether the next message must be a batch of datagrams. */
+        boolean sendsBatches() {
+            return aegis != null && peerTakesBatches;
         }
 
         /** Whether the peer takes {@link SecretStream#LONG_MESSAGE} bytes in one message. */
@@ -144,44 +163,47 @@ public abstract sealed class SecretStream implements AutoCloseable {
 
         /** Encrypts one message. On a verified connection it must not be empty. */
         public ByteString encrypt(ByteString plain) {
+            return encrypt(Body.of(plain)).toByteString();
+        }
+
+        /** Like {@link #encrypt(ByteString)}, in place if that is possible. Takes the body over. */
+        public Body encrypt(Body plain) {
             sent += plain.size();
             if (aegis != null || !peerTakesAegis || sent < AEGIS_FROM) {
                 return encrypt(plain, (byte) 0);
             }
             byte[] key = new byte[AegisMessages.KEY_BYTES];
             RANDOM.nextBytes(key);
-            ByteString change = encrypt(ByteString.fromArrayUnsafe(key).concat(plain), TAG_PUSH);
+            byte[] message =
+                    ByteString.fromArrayUnsafe(key).concat(plain.peek()).toArray();
+            plain.release();
+            Body change = encrypt(Body.of(ByteString.fromArrayUnsafe(message)), TAG_PUSH);
+            Arrays.fill(message, (byte) 0);
             aegis = new AegisMessages(key);
             return change;
         }
 
         /** The last message of a verified connection. It is empty. */
         public ByteString end() {
-            return encrypt(ByteString.emptyByteString(), TAG_FINAL);
+            return encrypt(Body.EMPTY, TAG_FINAL).toByteString();
         }
 
-        ByteString encrypt(ByteString plain, byte tag) {
-            int length = plain.size();
-            Scratch scratch = scratch(length + overhead());
-            try {
-                Pointer state = state();
-                scratch.load(plain);
-                if (aegis != null && length == 0 && tag != TAG_FINAL) {
-                    throw new IllegalArgumentException("an empty message would end the stream");
-                }
-                boolean sealed = aegis != null
-                        ? aegis.seal(scratch.input, length, scratch.output)
-                        : Libsodium.crypto_secretstream_xchacha20poly1305_push(
-                                        state, scratch.output, null, scratch.input, length, null, 0, tag)
-                                == 0;
-                if (!sealed) {
-                    fail("the encryption failed");
-                }
-                scratch.wipeInput(length);
-                return scratch.result(length + overhead());
-            } finally {
-                scratch.release();
+        Body encrypt(Body plain, byte tag) {
+            Pointer state = state();
+            if (aegis != null && plain.isEmpty() && tag != TAG_FINAL) {
+                throw new IllegalArgumentException("an empty message would end the stream");
             }
+            Body sealed = plain.roomForResult(-prefix(), plain.size() + overhead());
+            boolean done = aegis != null
+                    ? aegis.seal(input(plain), output(sealed))
+                    : StreamCiphers.push(state, input(plain), tag, output(sealed));
+            plain.release();
+            if (!done) {
+                sealed.release();
+                fail("the encryption failed");
+            }
+            sealed.markSealed();
+            return sealed;
         }
     }
 
@@ -191,14 +213,26 @@ public abstract sealed class SecretStream implements AutoCloseable {
         /** Whether both ends have offered AEGIS-256. */
         private boolean agreed;
 
+        private boolean agreedOnBatches;
+
         /**
          * Starts with the peer's header and the receiving key of {@code keys}.
          *
          * @throws SecretStreamException when the header is not {@value SecretStream#HEADER_BYTES} bytes long
          */
         public Decryptor(SessionKeys keys, ByteString header) {
+            this(keys, header, false);
+        }
+
+        Decryptor(SessionKeys keys, ByteString header, boolean datagrams) {
             this(keys.receive(), header);
             agreed = header.takeRight(AEGIS_OFFER.size()).equals(AEGIS_OFFER) && offersAegis(keys);
+            agreedOnBatches = agreed && datagrams && header.endsWith(BATCHES_OFFER.concat(AEGIS_OFFER));
+        }
+
+        /** Whether the next message is a batch of datagrams. */
+        boolean receivesBatches() {
+            return aegis != null && agreedOnBatches;
         }
 
         Decryptor(byte[] key, ByteString header) {
@@ -224,93 +258,49 @@ public abstract sealed class SecretStream implements AutoCloseable {
          *     unusable afterwards
          */
         public ByteString decrypt(ByteString cipher) {
-            int length = cipher.size();
-            int plainLength = length - overhead();
-            if (plainLength < 0) {
-                fail("encrypted message of " + length + " bytes (expected: at least " + overhead() + ")");
-            }
-            Scratch scratch = scratch(length);
-            try {
-                scratch.load(cipher);
-                if (!opened(scratch, plainLength)) {
-                    fail("an encrypted message of " + length + " bytes was altered or is out of order");
-                }
-                ByteString plain = scratch.result(plainLength);
-                scratch.wipeOutput(plainLength);
-                return agreed && aegis == null && lastTag[0] == TAG_PUSH ? changeToAegis(plain) : plain;
-            } finally {
-                scratch.release();
-            }
-        }
-
-        private ByteString changeToAegis(ByteString message) {
-            if (message.size() < AegisMessages.KEY_BYTES) {
-                fail("the peer's change to AEGIS-256 has no key");
-            }
-            byte[] bytes = message.toArrayUnsafe();
-            aegis = new AegisMessages(Arrays.copyOf(bytes, AegisMessages.KEY_BYTES));
-            Arrays.fill(bytes, 0, AegisMessages.KEY_BYTES, (byte) 0);
-            return message.drop(AegisMessages.KEY_BYTES);
-        }
-
-        /** Decrypts a message into {@code scratch}. */
-        private boolean opened(Scratch scratch, int length) {
-            Pointer state = state();
-            if (aegis != null) {
-                boolean genuine = aegis.open(scratch.input, length + AegisMessages.TAG_BYTES, scratch.output);
-                lastTag[0] = genuine && length == 0 ? TAG_FINAL : 0;
-                return genuine;
-            }
-            return Libsodium.crypto_secretstream_xchacha20poly1305_pull(
-                            state, scratch.output, null, lastTag, scratch.input, length + OVERHEAD, null, 0)
-                    == 0;
-        }
-    }
-
-    /** Native memory for one call: its input and its output. */
-    private static final class Scratch {
-        final Memory input;
-        final Memory output;
-        final ByteBuffer inputView;
-        final ByteBuffer outputView;
-
-        Scratch(int bytes) {
-            // Allocate at least one byte, because an empty message needs an address, too.
-            this.input = new Memory(Math.max(1, bytes));
-            this.output = new Memory(Math.max(1, bytes));
-            this.inputView = input.getByteBuffer(0, input.size());
-            this.outputView = output.getByteBuffer(0, output.size());
+            return decrypt(Body.of(cipher), false).toByteString();
         }
 
         /**
-         * Frees memory that was made for one long message. Otherwise it would wait for the garbage collector, which sees
-         * only the heap.
+         * Like {@link #decrypt(ByteString)}. Takes the body over.
+         *
+         * @param pooled whether the result may be pooled, and so be decrypted in place
          */
-        void release() {
-            if (input.size() > SCRATCH_BYTES) {
-                input.close();
-                output.close();
+        public Body decrypt(Body cipher, boolean pooled) {
+            try {
+                Pointer state = state();
+                int length = cipher.size() - overhead();
+                if (length < 0) {
+                    fail("encrypted message of " + cipher.size() + " bytes (expected: at least " + overhead() + ")");
+                }
+                Body plain = pooled ? cipher.roomForResult(prefix(), length) : Body.allocateUnpooled(length);
+                if (!opened(state, input(cipher), output(plain))) {
+                    plain.release();
+                    fail("an encrypted message of " + cipher.size() + " bytes was altered or is out of order");
+                }
+                return agreed && aegis == null && lastTag[0] == TAG_PUSH ? changeToAegis(plain) : plain;
+            } finally {
+                cipher.release();
             }
         }
 
-        void load(ByteString bytes) {
-            inputView.clear();
-            bytes.copyToBuffer(inputView);
-            inputView.flip();
+        private Body changeToAegis(Body message) {
+            if (message.size() < AegisMessages.KEY_BYTES) {
+                fail("the peer's change to AEGIS-256 has no key");
+            }
+            byte[] key = new byte[AegisMessages.KEY_BYTES];
+            message.writable().get(0, key).put(0, new byte[key.length]);
+            aegis = new AegisMessages(key);
+            return message.narrow(key.length, message.size());
         }
 
-        ByteString result(int length) {
-            byte[] out = new byte[length];
-            outputView.get(0, out);
-            return ByteString.fromArrayUnsafe(out);
-        }
-
-        void wipeInput(int length) {
-            input.setMemory(0, length, (byte) 0);
-        }
-
-        void wipeOutput(int length) {
-            output.setMemory(0, length, (byte) 0);
+        private boolean opened(Pointer state, MemorySegment sealed, MemorySegment plain) {
+            if (aegis == null) {
+                return StreamCiphers.pull(state, sealed, lastTag, plain);
+            }
+            boolean genuine = aegis.open(sealed, plain);
+            lastTag[0] = genuine && plain.byteSize() == 0 ? TAG_FINAL : 0;
+            return genuine;
         }
     }
 }

@@ -1,5 +1,8 @@
 package io.zitipekko.transport.secret;
 
+import io.zitipekko.transport.eventloop.EndOfTurn;
+import io.zitipekko.transport.memory.Body;
+import io.zitipekko.transport.memory.Loans;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -32,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Emits when</b> the header is due, or a part of an element has been encrypted, or a message has been decrypted. Empty elements are dropped
  *
- * <p><b>Back-pressures when</b> the connection is not open yet, or the downstream of the same direction does. It holds at most one element
+ * <p><b>Back-pressures when</b> the connection is not open yet, or the downstream of the same direction does. It holds at most one element,
+ * or one batch of datagrams
  *
  * <p><b>Completes when</b> the upstream of that direction completes, after the header and the last message are sent
  *
@@ -40,6 +44,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Fails when</b> an upstream fails, or a received message is altered or is out of order, or a
  * verified connection ends without its last message: {@link SecretStreamException}
+ *
+ * <p>Messages leave as {@link Loans}, so join the stage directly to its connection.
  *
  * <p>The keys serve one materialization. They are wiped when the peer's header has arrived. The state of the two
  * streams is wiped when the stage stops.
@@ -65,10 +71,10 @@ public final class SecretStreamFlow<I> extends GraphStage<BidiShape<ByteString, 
     private final Function<I, Incoming> read;
 
     /** An end whose data comes from a socket. Programs may reset that as soon as they have sent everything. */
-    private record OfSocket(SessionKeys keys, int longest) implements Incoming.End {
+    private record OfSocket(SessionKeys keys, boolean carriesDatagrams) implements Incoming.End {
         @Override
         public int nextLength(int waiting, boolean takesLong) {
-            return Math.min(waiting, longest);
+            return carriesDatagrams ? waiting : Math.min(waiting, CHUNK);
         }
 
         @Override
@@ -92,15 +98,20 @@ public final class SecretStreamFlow<I> extends GraphStage<BidiShape<ByteString, 
         this.read = read;
     }
 
-    /** A stage for one open connection with these keys. Each element is one message. Materialize it once. */
+    /** A stage for one open connection with these keys. Each element is a datagram. Materialize it once. */
     public static BidiFlow<ByteString, ByteString, ByteString, ByteString, NotUsed> of(SessionKeys keys) {
         return BidiFlow.fromGraph(
-                new SecretStreamFlow<ByteString>(new OfSocket(keys, Integer.MAX_VALUE), Incoming.Payload::new));
+                new SecretStreamFlow<ByteString>(new OfSocket(keys, true), SecretStreamFlow::payload));
     }
 
     /** Like {@link #of}, for a stream of bytes, whose long elements are split. */
     public static BidiFlow<ByteString, ByteString, ByteString, ByteString, NotUsed> ofBytes(SessionKeys keys) {
-        return BidiFlow.fromGraph(new SecretStreamFlow<ByteString>(new OfSocket(keys, CHUNK), Incoming.Payload::new));
+        return BidiFlow.fromGraph(
+                new SecretStreamFlow<ByteString>(new OfSocket(keys, false), SecretStreamFlow::payload));
+    }
+
+    private static Incoming payload(ByteString element) {
+        return new Incoming.Payload(Loans.claim(element));
     }
 
     /** The payloads that tell the peer of a verified connection that it gets no data. Wipes the keys. */
@@ -122,7 +133,7 @@ public final class SecretStreamFlow<I> extends GraphStage<BidiShape<ByteString, 
 
     @Override
     public GraphStageLogic createLogic(Attributes inheritedAttributes) {
-        return new Logic();
+        return new Logic(Loans.areAllowed(inheritedAttributes));
     }
 
     private final class Logic extends GraphStageLogic {
@@ -136,16 +147,24 @@ public final class SecretStreamFlow<I> extends GraphStage<BidiShape<ByteString, 
 
         private boolean headerDue;
         // The part of the last element that is not sent yet.
-        private ByteString unsent = ByteString.emptyByteString();
+        private Body unsent = Body.EMPTY;
         // How the plain input has failed, until the last message is sent.
         private @Nullable Throwable inputFailure;
 
-        Logic() {
+        private final boolean lendsPlainText;
+
+        private final DatagramBatches batches = new DatagramBatches();
+
+        // Until then, further datagrams may join the batch.
+        private final EndOfTurn endOfTurn = new EndOfTurn(createAsyncCallback(_ -> onBatchDue()));
+
+        Logic(boolean lendsPlainText) {
             super(shape);
+            this.lendsPlainText = lendsPlainText;
             setHandler(plainIn, new AbstractInHandler() {
                 @Override
                 public void onPush() {
-                    unsent = grab(plainIn);
+                    unsent = Loans.claim(grab(plainIn));
                     considerSend();
                 }
 
@@ -172,7 +191,7 @@ public final class SecretStreamFlow<I> extends GraphStage<BidiShape<ByteString, 
 
                 @Override
                 public void onDownstreamFinish(Throwable cause) {
-                    unsent = ByteString.emptyByteString();
+                    dropUnsent();
                     cancel(plainIn, cause);
                 }
             });
@@ -181,7 +200,7 @@ public final class SecretStreamFlow<I> extends GraphStage<BidiShape<ByteString, 
                 public void onPush() {
                     switch (read.apply(grab(cipherIn))) {
                         case Incoming.End opened -> open(opened);
-                        case Incoming.Payload payload -> receive(payload.bytes());
+                        case Incoming.Payload payload -> receive(payload.body());
                     }
                     considerReceive();
                 }
@@ -191,6 +210,7 @@ public final class SecretStreamFlow<I> extends GraphStage<BidiShape<ByteString, 
                     if (end != null && isVerified() && (decryptor == null || !decryptor.hasEnded())) {
                         failStage(end.truncated());
                     } else {
+                        // No batch is left, because the last message was pulled only after it.
                         complete(plainOut);
                     }
                 }
@@ -223,7 +243,7 @@ public final class SecretStreamFlow<I> extends GraphStage<BidiShape<ByteString, 
             end = opened;
             keys = opened.keys();
             if (keys != null) {
-                encryptor = new SecretStream.Encryptor(keys);
+                encryptor = new SecretStream.Encryptor(keys, opened.carriesDatagrams());
                 headerDue = true;
             }
             considerSend();
@@ -242,9 +262,11 @@ public final class SecretStreamFlow<I> extends GraphStage<BidiShape<ByteString, 
                 return;
             }
             if (open.dropsPayloads()) {
-                unsent = ByteString.emptyByteString();
+                dropUnsent();
             }
-            if (isAvailable(cipherOut)) {
+            if (encryptor != null && encryptor.sendsBatches()) {
+                considerBatch(open, encryptor);
+            } else if (isAvailable(cipherOut)) {
                 if (headerDue) {
                     headerDue = false;
                     push(cipherOut, Objects.requireNonNull(encryptor).header());
@@ -254,23 +276,64 @@ public final class SecretStreamFlow<I> extends GraphStage<BidiShape<ByteString, 
                     pull(plainIn);
                 }
             }
-            if (isClosed(plainIn) && !headerDue && unsent.isEmpty()) {
+            if (isClosed(plainIn) && !headerDue && unsent.isEmpty() && !batches.hasGathered()) {
                 considerEnd();
             }
         }
 
-        private void sendPart(Incoming.End open) {
-            int length;
+        /** A batch has only the datagrams that have come in a row. None waits for a later one. */
+        private void considerBatch(Incoming.End open, SecretStream.Encryptor cipher) {
+            if (!unsent.isEmpty()) {
+                if (nextLength(open) < 0) {
+                    return;
+                }
+                batches.add(unsent.toByteString());
+                unsent = Body.EMPTY;
+                endOfTurn.await(materializer());
+            }
+            boolean complete = !endOfTurn.isAwaited() || batches.isFull() || isClosed(plainIn);
+            if (batches.hasGathered() && complete && isAvailable(cipherOut)) {
+                push(cipherOut, Loans.lend(cipher.encrypt(batches.take())));
+            }
+            if (isAvailable(cipherOut) && !isClosed(plainIn) && !hasBeenPulled(plainIn)) {
+                pull(plainIn);
+            }
+        }
+
+        private void onBatchDue() {
+            endOfTurn.arrived();
+            considerSend();
+        }
+
+        /** Negative if the element is too long, which fails the stage. */
+        private int nextLength(Incoming.End open) {
             try {
-                length = open.nextLength(unsent.size(), encryptor != null && encryptor.takesLongMessages());
+                return open.nextLength(unsent.size(), encryptor != null && encryptor.takesLongMessages());
             } catch (IllegalArgumentException tooLong) {
                 // The application gets it. A thrown exception would be logged too.
                 failStage(tooLong);
+                return -1;
+            }
+        }
+
+        private void sendPart(Incoming.End open) {
+            int length = nextLength(open);
+            if (length < 0) {
                 return;
             }
-            ByteString part = unsent.take(length);
-            unsent = unsent.drop(length);
-            push(cipherOut, encryptor == null ? part : encryptor.encrypt(part));
+            Body part = unsent;
+            unsent = Body.EMPTY;
+            if (length < part.size()) {
+                unsent = part.share(length, part.size());
+                part = part.narrow(0, length);
+            }
+            push(cipherOut, Loans.lend(encryptor == null ? part : encryptor.encrypt(part)));
+        }
+
+        private void dropUnsent() {
+            unsent.release();
+            unsent = Body.EMPTY;
+            batches.dropGathered();
         }
 
         private void considerEnd() {
@@ -289,17 +352,35 @@ public final class SecretStreamFlow<I> extends GraphStage<BidiShape<ByteString, 
 
         /** Up to the peer's header it needs no demand, because a stream that only sends must learn the peer's offer too. */
         private void considerReceive() {
+            if (batches.hasReceived()) {
+                emitDatagram();
+                return;
+            }
             boolean starting = end == null || (keys != null && decryptor == null);
             if (!isClosed(cipherIn) && !hasBeenPulled(cipherIn) && (starting || isAvailable(plainOut))) {
                 pull(cipherIn);
             }
         }
 
-        private void receive(ByteString payload) {
+        private void emitDatagram() {
             try {
-                ByteString plain = decrypted(payload);
+                if (isAvailable(plainOut)) {
+                    push(plainOut, batches.next());
+                }
+            } catch (SecretStreamException malformed) {
+                failStage(malformed);
+            }
+        }
+
+        private void receive(Body payload) {
+            try {
+                if (decryptor != null && decryptor.receivesBatches() && !payload.isEmpty()) {
+                    batches.receive(decryptor.decrypt(payload, false).toByteString());
+                    return;
+                }
+                Body plain = decrypted(payload);
                 if (!plain.isEmpty()) {
-                    push(plainOut, plain);
+                    push(plainOut, lendsPlainText ? Loans.lend(plain) : plain.toByteString());
                 }
             } catch (SecretStreamException notGenuine) {
                 // A forged message is no error of this program, and a thrown exception would fill the log.
@@ -307,21 +388,23 @@ public final class SecretStreamFlow<I> extends GraphStage<BidiShape<ByteString, 
             }
         }
 
-        private ByteString decrypted(ByteString payload) {
+        private Body decrypted(Body payload) {
             if (keys == null || payload.isEmpty()) {
                 return payload;
             }
             if (decryptor != null) {
-                return decryptor.decrypt(payload);
+                return decryptor.decrypt(payload, lendsPlainText);
             }
-            decryptor = new SecretStream.Decryptor(keys, payload);
+            decryptor = new SecretStream.Decryptor(
+                    keys, payload.toByteString(), Objects.requireNonNull(end).carriesDatagrams());
             Objects.requireNonNull(encryptor).follow(decryptor);
             keys.close();
-            return ByteString.emptyByteString();
+            return Body.EMPTY;
         }
 
         @Override
         public void postStop() {
+            dropUnsent();
             if (keys != null) {
                 keys.close();
             }

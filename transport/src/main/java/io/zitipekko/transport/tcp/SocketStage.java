@@ -1,13 +1,14 @@
 package io.zitipekko.transport.tcp;
 
+import io.zitipekko.transport.eventloop.DirectBuffers;
+import io.zitipekko.transport.memory.Body;
+import io.zitipekko.transport.memory.BodyQueue;
+import io.zitipekko.transport.memory.Loans;
 import io.zitipekko.transport.memory.SharedMemory;
-import io.zitipekko.transport.memory.SpareArrays;
 import java.io.IOException;
 import java.net.SocketException;
 import java.nio.channels.SelectionKey;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -38,7 +39,8 @@ import org.jspecify.annotations.Nullable;
  *   out &lt;~~ one read per demand &lt;~~ socket
  * </pre>
  *
- * <p><b>Emits when</b> there is demand and bytes have arrived, up to 128 KiB, or 160 KiB for TLS
+ * <p><b>Emits when</b> there is demand and bytes have arrived, up to 128 KiB. TLS and a stream that {@linkplain Loans#ALLOWED allows it} get
+ * loans of up to 288 and 256 KiB
  *
  * <p><b>Back-pressures when</b> 128 KiB wait for room in the kernel; fewer on a slow line, see {@link SendTuning}.
  * While {@link SharedMemory#CONNECTIONS} is short, a plain socket reads less, and takes an element only when the kernel has room
@@ -67,6 +69,9 @@ public final class SocketStage
 
     /** After a failed write, the time that the reader has for each element that is left. */
     private static final Duration LAST_READ_TIMEOUT = Duration.ofSeconds(30);
+
+    /** The longest payload, which the cipher can then encrypt in place. */
+    private static final int MAX_LOAN = 256 << 10;
 
     private final Inlet<ByteString> in = Inlet.create("SocketStage.in");
     private final Outlet<ByteString> out = Outlet.create("SocketStage.out");
@@ -97,7 +102,7 @@ public final class SocketStage
 
     @Override
     public Pair<GraphStageLogic, Lifecycle> createLogicAndMaterializedValuePair(Attributes attributes) {
-        Logic logic = new Logic(SendTuning.isOn(attributes));
+        Logic logic = new Logic(SendTuning.isOn(attributes), Loans.areAllowed(attributes));
         return Pair.create(logic, new Lifecycle(logic.connected, logic.closed, logic.reset::invoke));
     }
 
@@ -110,9 +115,9 @@ public final class SocketStage
 
         private @Nullable CompletableFuture<TcpSocket> opened;
         private @Nullable TcpSocket socket;
-        private ByteString unsent = ByteString.emptyByteString();
-        /** The {@link SpareArrays} that {@link #unsent} refers to. */
-        private final List<byte[]> claimed = new ArrayList<>(0);
+        private final boolean lends;
+        private final BodyQueue unsent = new BodyQueue();
+
         /** Whether {@link #onReady} is going to write. */
         private boolean writeDue;
         /** What the kernel has had no room for, as it counts in the memory. */
@@ -126,21 +131,16 @@ public final class SocketStage
         /** Bytes that arrived before it can still be read. */
         private @Nullable IOException writeFailure;
 
-        Logic(boolean tuned) {
+        Logic(boolean tuned, boolean loansAllowed) {
             super(shape);
+            this.lends = tuned || loansAllowed;
             this.tuned = tuned;
             setHandler(in, new AbstractInHandler() {
                 @Override
                 public void onPush() {
-                    ByteString bytes = grab(in);
-                    byte[] array = SpareArrays.claim(bytes);
-                    if (array != null) {
-                        claimed.add(array);
-                    }
-                    unsent = unsent.concat(bytes);
+                    unsent.add(grab(in));
                     if (held > 0) {
                         // The kernel is full, and no write may come that would count this.
-                        giveBackArrays();
                         hold(unsent.size());
                     }
                     roomy = false;
@@ -246,18 +246,19 @@ public final class SocketStage
 
         private void write(TcpSocket open) {
             try {
-                unsent = unsent.isEmpty() ? unsent : open.write(unsent);
-                writeDue = unsent.nonEmpty();
+                if (!unsent.isEmpty()) {
+                    open.write(unsent);
+                }
+                writeDue = !unsent.isEmpty();
                 if (writeDue) {
                     open.watch.await(SelectionKey.OP_WRITE);
                 }
-                giveBackArrays();
+
             } catch (IOException e) {
                 onWriteFailure(e);
             }
-            if (held == 0 && isShort()) {
-                // The rest of an element would keep its whole array.
-                unsent = unsent.compact();
+            if (held == 0 && !unsent.isEmpty() && memory.allowance() < TcpSocket.BATCH) {
+                unsent.compact();
             }
             hold(unsent.size());
         }
@@ -284,28 +285,17 @@ public final class SocketStage
             return roomy;
         }
 
-        private void giveBackArrays() {
-            if (claimed.isEmpty()) {
-                return;
-            }
-            if (unsent.nonEmpty()) {
-                // The peer may never take the rest, which must not hold several large arrays meanwhile.
-                unsent = ByteString.fromArrayUnsafe(unsent.toArray());
-            }
-            claimed.forEach(SpareArrays::giveBack);
-            claimed.clear();
-        }
-
         private void onWriteFailure(IOException failure) {
             writeFailure = failure;
-            unsent = ByteString.emptyByteString();
+            unsent.clear();
             outputEnded = true;
             cancel(in, failure);
             scheduleOnce(Timer.READER, lastBytesTimeout.orElse(LAST_READ_TIMEOUT));
         }
 
         private void read(TcpSocket open) throws IOException {
-            ByteString bytes = tuned ? open.readRecords() : open.read((int) Math.min(TcpSocket.BATCH, memory.share()));
+            int longest = lends ? MAX_LOAN : TcpSocket.BATCH;
+            Body bytes = open.read(tuned ? DirectBuffers.SIZE : (int) Math.min(longest, memory.share()), lends);
             if (bytes == null) {
                 // The kernel reports a reset only once.
                 if (writeFailure != null) {
@@ -314,9 +304,10 @@ public final class SocketStage
                 inputEnded = true;
                 complete(out);
             } else if (bytes.isEmpty() || isClosed(out)) {
+                bytes.release();
                 awaitBytes();
             } else {
-                push(out, bytes);
+                push(out, Loans.lend(bytes));
                 if (writeFailure != null) {
                     scheduleOnce(Timer.READER, lastBytesTimeout.orElse(LAST_READ_TIMEOUT));
                 }
@@ -371,6 +362,7 @@ public final class SocketStage
 
         @Override
         public void postStop() {
+            unsent.clear();
             hold(0);
             if (opened != null && !opened.cancel(false)) {
                 var _ = opened.thenAccept(TcpSocket::reset);

@@ -4,7 +4,9 @@ import com.typesafe.config.Config;
 import io.zitipekko.transport.eventloop.DirectBuffers;
 import io.zitipekko.transport.eventloop.Selectors;
 import io.zitipekko.transport.eventloop.Watch;
-import io.zitipekko.transport.memory.SpareArrays;
+import io.zitipekko.transport.memory.Body;
+import io.zitipekko.transport.memory.BodyQueue;
+import io.zitipekko.transport.memory.BufferPool;
 import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -86,47 +88,40 @@ public final class TcpSocket {
         return keepalive;
     }
 
-    /** What has arrived, which may be nothing. Null at the end of the stream. */
+    /**
+     * What has arrived, which may be nothing. Null at the end of the stream.
+     *
+     * @param pooled whether the result may be
+     */
     @Nullable
-    ByteString read(int most) throws IOException {
+    Body read(int maxLength, boolean pooled) throws IOException {
         ByteBuffer buffer = DirectBuffers.take();
         try {
-            return channel.read(buffer.limit(most)) < 0 ? null : ByteString.fromByteBuffer(buffer.flip());
-        } finally {
-            DirectBuffers.giveBack(buffer);
-        }
-    }
-
-    /** Like {@link #read}, for a TLS stage, which gives {@link SpareArrays} back. */
-    @Nullable
-    ByteString readRecords() throws IOException {
-        ByteBuffer buffer = DirectBuffers.take();
-        try {
-            int length = channel.read(buffer);
-            if (length < SpareArrays.LENT_FROM) {
-                return length < 0 ? null : ByteString.fromByteBuffer(buffer.flip());
+            int length = channel.read(buffer.limit(maxLength));
+            if (length < 0) {
+                return null;
             }
-            byte[] array = SpareArrays.take();
-            buffer.get(0, array, 0, length);
-            return SpareArrays.lend(array, length);
+            buffer.flip();
+            return pooled && length >= BufferPool.MIN_LENGTH
+                    ? Body.copyOf(buffer)
+                    : Body.of(ByteString.fromByteBuffer(buffer));
         } finally {
             DirectBuffers.giveBack(buffer);
         }
     }
 
-    /** Returns what the kernel has no room for. */
-    ByteString write(ByteString bytes) throws IOException {
+    /** Leaves in the queue what the kernel has no room for. */
+    void write(BodyQueue unsent) throws IOException {
         ByteBuffer buffer = DirectBuffers.take();
         try {
-            ByteString left = bytes;
+            int before = unsent.size();
             do {
-                left.copyToBuffer(buffer.clear());
-                left = left.drop(channel.write(buffer.flip()));
-            } while (left.nonEmpty() && !buffer.hasRemaining());
+                unsent.copyTo(buffer.clear());
+                unsent.drop(channel.write(buffer.flip()));
+            } while (!unsent.isEmpty() && !buffer.hasRemaining());
             if (tuning != null) {
-                tuning.wrote(bytes.size() - left.size());
+                tuning.wrote(before - unsent.size());
             }
-            return left;
         } finally {
             DirectBuffers.giveBack(buffer);
         }

@@ -2,7 +2,7 @@ package io.zitipekko.transport.xgress;
 
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
-import io.zitipekko.transport.memory.OwnBytes;
+import io.zitipekko.transport.memory.Body;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.OptionalInt;
@@ -19,11 +19,21 @@ import org.apache.pekko.util.ByteString;
  *     ({@link XgressHeader#PAYLOAD_FIRST} and up)
  */
 public record Payload(
-        CircuitId circuitId, int sequence, int flags, int rttStamp, Headers payloadHeaders, ByteString body) {
+        CircuitId circuitId, int sequence, int flags, int rttStamp, Headers payloadHeaders, Body content) {
     public Payload {
         Objects.requireNonNull(circuitId, "circuitId");
         Objects.requireNonNull(payloadHeaders, "payloadHeaders");
-        Objects.requireNonNull(body, "body");
+        Objects.requireNonNull(content, "content");
+    }
+
+    public Payload(
+            CircuitId circuitId, int sequence, int flags, int rttStamp, Headers payloadHeaders, ByteString body) {
+        this(circuitId, sequence, flags, rttStamp, payloadHeaders, Body.of(body));
+    }
+
+    /** See {@link Message#body}. */
+    public ByteString body() {
+        return content.toByteString();
     }
 
     /**
@@ -48,15 +58,15 @@ public record Payload(
                 headers.int32(XgressHeader.FLAGS).orElse(0),
                 headers.uint16(XgressHeader.RTT_STAMP).orElse(0),
                 headers.filtered(XgressHeader::isPayloadHeader),
-                message.body());
+                message.content());
     }
 
     /**
      * A copy for keeping in a queue: it does not hold on to the larger buffer that it was received in (see
-     * {@link OwnBytes}).
+     * {@link Body#compact}).
      */
     public Payload compact() {
-        return new Payload(circuitId, sequence, flags, rttStamp, payloadHeaders, OwnBytes.of(body));
+        return new Payload(circuitId, sequence, flags, rttStamp, payloadHeaders, content.compact());
     }
 
     /** Creates the message for a link or an SDK channel, with the current stamp. */
@@ -69,7 +79,7 @@ public record Payload(
             headers.int32(XgressHeader.FLAGS, flags);
         }
         headers.uint16(XgressHeader.RTT_STAMP, rttStamp);
-        return Message.of(XgressContentType.PAYLOAD, headers.build(), body);
+        return Message.of(XgressContentType.PAYLOAD, headers.build(), content);
     }
 
     /** Whether any of these {@link PayloadFlags} is set. */
@@ -94,6 +104,6 @@ public record Payload(
     /** Leaves out the content, because it belongs to the users. */
     @Override
     public String toString() {
-        return "Payload[" + circuitId + ", seq " + sequence + ", flags " + flags + ", " + body.size() + " bytes]";
+        return "Payload[" + circuitId + ", seq " + sequence + ", flags " + flags + ", " + content.size() + " bytes]";
     }
 }

@@ -21,6 +21,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.japi.Pair;
@@ -62,6 +63,27 @@ final class UdpSocketTest {
                 .toCompletableFuture()
                 .get()
                 .address();
+    }
+
+    @Test
+    void datagramsThatLeaveTogetherKeepTheirBoundariesAndTheirOrder() throws Exception {
+        List<ByteString> sent = IntStream.range(0, 60)
+                .mapToObj(number ->
+                        ByteString.fromString(Character.toString('A' + number).repeat(number % 20 == 9 ? 1300 : 500)))
+                .toList();
+        try (DatagramSocket server = new DatagramSocket(0, LOOPBACK)) {
+            server.setSoTimeout((int) PATIENCE.toMillis());
+            Source.from(sent)
+                    .via(UdpSocket.to(system, List.of(LOOPBACK), server.getLocalPort(), Optional.empty()))
+                    .run(system);
+
+            for (ByteString expected : sent) {
+                DatagramPacket packet = new DatagramPacket(new byte[65_535], 65_535);
+                server.receive(packet);
+                assertThat(ByteString.fromArray(packet.getData(), 0, packet.getLength()))
+                        .isEqualTo(expected);
+            }
+        }
     }
 
     private static boolean isAnswered(DatagramSocket sender, InetSocketAddress port) throws IOException {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.sun.jna.Memory;
+import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -85,12 +85,11 @@ class AegisMessagesTest {
     }
 
     private static byte[] sealed(byte[] key, byte[] nonce, byte[] plain) {
-        try (AegisMessages messages = new AegisMessages(key, nonce);
-                Memory in = new Memory(64);
-                Memory out = new Memory(96)) {
-            in.write(0, plain, 0, plain.length);
-            assertThat(messages.seal(in, plain.length, out)).isTrue();
-            return out.getByteArray(0, plain.length + AegisMessages.TAG_BYTES);
+        try (AegisMessages messages = new AegisMessages(key, nonce)) {
+            byte[] out = new byte[plain.length + AegisMessages.TAG_BYTES];
+            assertThat(messages.seal(MemorySegment.ofArray(plain), MemorySegment.ofArray(out)))
+                    .isTrue();
+            return out;
         }
     }
 

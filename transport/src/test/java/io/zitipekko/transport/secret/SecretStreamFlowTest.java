@@ -3,11 +3,13 @@ package io.zitipekko.transport.secret;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.zitipekko.transport.memory.Body;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.stream.BidiShape;
 import org.apache.pekko.stream.FlowShape;
@@ -63,7 +65,7 @@ class SecretStreamFlowTest {
         Flow<ByteString, Incoming, ?> peer = SecretStreamFlow.of(kind.apply(hostKeys()))
                 .reversed()
                 .join(Flow.<ByteString>create())
-                .<Incoming>map(Incoming.Payload::new)
+                .<Incoming>map(bytes -> new Incoming.Payload(Body.of(bytes)))
                 .prepend(Source.<Incoming>single(new LongWhereTaken(kind.apply(dialerKeys()))));
 
         List<Integer> lengths = Source.single(ByteString.fromArray(new byte[1 << 20]))
@@ -77,10 +79,63 @@ class SecretStreamFlowTest {
         assertThat(lengths.stream().mapToInt(Integer::intValue).sum()).isEqualTo(1 << 20);
     }
 
+    /** A peer that offers no batches is one of the release before, or one that reads a stream of bytes. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void datagramsInARowShareAMessageOnlyIfBothEndsOfferThat(boolean offered) throws Exception {
+        assumeTrue(AegisMessages.isFast(), "this machine has no fast AES");
+        List<ByteString> datagrams = IntStream.range(0, 1000)
+                .mapToObj(number -> text(number + " ".repeat(number)))
+                .toList();
+        List<Integer> wire = new CopyOnWriteArrayList<>();
+        SessionKeys keys = hostKeys().verified(byte[]::clone);
+        Flow<ByteString, ByteString, ?> echo = Flow.of(ByteString.class)
+                .map(message -> {
+                    wire.add(message.size());
+                    return message;
+                })
+                .via((offered ? SecretStreamFlow.of(keys) : SecretStreamFlow.ofBytes(keys))
+                        .reversed()
+                        .join(Flow.<ByteString>create()));
+
+        List<ByteString> answers = Source.from(datagrams)
+                .via(SecretStreamFlow.of(dialerKeys().verified(byte[]::clone)).join(echo))
+                .runWith(Sink.seq(), kit.system())
+                .toCompletableFuture()
+                .get(1, TimeUnit.MINUTES);
+
+        assertThat(answers).isEqualTo(datagrams);
+        assertThat(wire.size() < datagrams.size()).isEqualTo(offered);
+    }
+
+    @Test
+    void aSingleDatagramWaitsForNoOther() throws Exception {
+        assumeTrue(AegisMessages.isFast(), "this machine has no fast AES");
+        Flow<ByteString, ByteString, ?> echo = SecretStreamFlow.of(hostKeys().verified(byte[]::clone))
+                .reversed()
+                .join(Flow.create());
+        var ends = Source.<ByteString>queue(1)
+                .via(SecretStreamFlow.of(dialerKeys().verified(byte[]::clone)).join(echo))
+                .toMat(Sink.queue(), Keep.both())
+                .run(kit.system());
+
+        for (int round = 0; round < 10; round++) {
+            ByteString datagram = text(Integer.toString(round).repeat(20_000));
+            ends.first().offer(datagram);
+            assertThat(ends.second().pull().toCompletableFuture().get(1, TimeUnit.MINUTES))
+                    .contains(datagram);
+        }
+    }
+
     private record LongWhereTaken(SessionKeys keys) implements Incoming.End {
         @Override
         public int nextLength(int waiting, boolean takesLong) {
             return Math.min(waiting, takesLong ? SecretStream.LONG_MESSAGE : SecretStreamFlow.CHUNK);
+        }
+
+        @Override
+        public boolean carriesDatagrams() {
+            return false;
         }
 
         @Override
@@ -102,9 +157,10 @@ class SecretStreamFlowTest {
     @Test
     void verifiedEndsChangeToAegis() throws Exception {
         Assumptions.assumeTrue(AegisMessages.isFast(), "this machine has no fast AES");
-        List<ByteString> sent = Collections.nCopies(4, ByteString.fromArray(new byte[SecretStream.AEGIS_FROM]));
+        List<ByteString> sent = Collections.nCopies(8, ByteString.fromArray(new byte[SecretStreamFlow.CHUNK]));
         List<Integer> wire = new CopyOnWriteArrayList<>();
-        Flow<ByteString, ByteString, ?> echo = SecretStreamFlow.of(hostKeys().verified(byte[]::clone))
+        Flow<ByteString, ByteString, ?> echo = SecretStreamFlow.ofBytes(
+                        hostKeys().verified(byte[]::clone))
                 .reversed()
                 .join(Flow.<ByteString>create())
                 .map(message -> {
@@ -119,7 +175,7 @@ class SecretStreamFlowTest {
                 .get(60, TimeUnit.SECONDS);
 
         assertThat(answers).isEqualTo(sent);
-        assertThat(wire).endsWith(SecretStream.AEGIS_FROM + AegisMessages.TAG_BYTES, AegisMessages.TAG_BYTES);
+        assertThat(wire).endsWith(SecretStreamFlow.CHUNK + AegisMessages.TAG_BYTES, AegisMessages.TAG_BYTES);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.zitipekko.transport.secret;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.zitipekko.transport.memory.Body;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,7 +106,7 @@ class SecretStreamTest {
                 new SecretStream.Decryptor(hex(CLIENT_TX), ByteString.fromArray(range(0x40, 0x57)));
 
         for (int i = 0; i < plain.length; i++) {
-            ByteString sealed = encryptor.encrypt(plain[i], tags[i]);
+            ByteString sealed = encryptor.encrypt(Body.of(plain[i]), tags[i]).toByteString();
 
             assertThat(text(sealed.toArray())).as("message %d", i + 1).isEqualTo(cipher[i]);
             if (i < nonces.length) {

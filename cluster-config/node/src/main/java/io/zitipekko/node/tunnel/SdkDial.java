@@ -53,7 +53,7 @@ record SdkDial(ActorSystem<?> system, IncomingConnection client, RefusalLimiter 
         CompletableFuture<Flow<ByteString, ByteString, NotUsed>> accepted = new CompletableFuture<>();
         Circuit circuit = Circuit.of(server)
                 .joinMat(Flow.completionStageFlow(accepted), Keep.left())
-                .withAttributes(Circuit.EVENT_LOOP)
+                .withAttributes(Circuit.RELAY)
                 .run(system);
         circuit.opened().whenComplete((_, failure) -> {
             if (failure == null) {

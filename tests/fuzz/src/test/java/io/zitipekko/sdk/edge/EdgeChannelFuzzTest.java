@@ -11,6 +11,7 @@ import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.edge.EdgeContentType;
 import io.zitipekko.transport.edge.EdgeFlags;
 import io.zitipekko.transport.edge.EdgeHeader;
+import io.zitipekko.transport.memory.Body;
 import io.zitipekko.transport.xgress.CircuitId;
 import io.zitipekko.transport.xgress.Payload;
 import io.zitipekko.transport.xgress.PayloadFlags;
@@ -89,7 +90,7 @@ class EdgeChannelFuzzTest {
                     edge.register(id -> new CircuitConnection(edge, id, "circuit", CIRCUIT, CircuitEnd.Side.INITIATOR));
             circuit.start();
             // Acknowledgements then have something to refer to.
-            circuit.write(DATA);
+            circuit.write(Body.of(DATA));
 
             MESSAGES.of(bytes).forEach(edge::onMessage);
             edge.onClosed("the input has ended");

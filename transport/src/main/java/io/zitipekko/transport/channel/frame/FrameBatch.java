@@ -2,12 +2,15 @@ package io.zitipekko.transport.channel.frame;
 
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
+import io.zitipekko.transport.memory.Body;
+import io.zitipekko.transport.memory.Loans;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.apache.pekko.util.ByteString;
-import org.apache.pekko.util.ByteStringBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +57,7 @@ public final class FrameBatch {
             messages = Arrays.copyOf(messages, count * 2);
             sequences = Arrays.copyOf(sequences, count * 2);
         }
-        int body = message.body().size();
+        int body = message.content().size();
         int head = MessageFraming.PREFIX + message.headers().encodedLength();
         if (added != null) {
             if (extra != null) {
@@ -84,24 +87,24 @@ public final class FrameBatch {
         return bytes < target;
     }
 
-    /** Returns the frames in the order added and empties the batch. */
+    /** Returns the frames in the order added, as one of the {@link Loans}, and empties the batch. */
     public ByteString take() {
         byte[] out = new byte[copied];
-        ByteStringBuilder rope = sliced ? ByteString.createBuilder() : null;
+        List<Body> rope = sliced ? new ArrayList<>() : null;
         int at = 0;
         int taken = 0;
         for (int i = 0; i < count; i++) {
             Message message = messages[i];
             Headers added = extra != null && extraIndex == i ? extra : Headers.EMPTY;
             at = writeHead(message, sequences[i], added, out, at);
-            ByteString body = message.body();
+            Body body = message.content();
             if (rope != null && body.size() >= SLICED_FROM) {
-                rope.append(ByteString.fromArrayUnsafe(out, taken, at - taken));
-                rope.append(body);
+                rope.add(Body.of(ByteString.fromArrayUnsafe(out, taken, at - taken)));
+                rope.add(body);
                 taken = at;
             } else if (!body.isEmpty()) {
-                body.copyToArray(out, at, body.size());
-                at += body.size();
+                at += body.peek().copyToArray(out, at, body.size());
+                body.release();
             }
             messages[i] = null;
         }
@@ -114,9 +117,9 @@ public final class FrameBatch {
             return ByteString.fromArrayUnsafe(out);
         }
         if (at > taken) {
-            rope.append(ByteString.fromArrayUnsafe(out, taken, at - taken));
+            rope.add(Body.of(ByteString.fromArrayUnsafe(out, taken, at - taken)));
         }
-        return rope.result();
+        return Loans.lend(rope);
     }
 
     private static int writeHead(Message message, int sequence, Headers added, byte[] out, int at) {
@@ -125,7 +128,7 @@ public final class FrameBatch {
         INT.set(out, at + 4, message.contentType());
         INT.set(out, at + 8, sequence);
         INT.set(out, at + 12, headers.encodedLength() + added.encodedLength());
-        INT.set(out, at + 16, message.body().size());
+        INT.set(out, at + 16, message.content().size());
         return added.writeTo(out, headers.writeTo(out, at + MessageFraming.PREFIX));
     }
 }

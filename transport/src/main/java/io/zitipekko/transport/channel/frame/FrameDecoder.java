@@ -1,20 +1,25 @@
 package io.zitipekko.transport.channel.frame;
 
 import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.message.ContentTypes;
 import io.zitipekko.transport.channel.message.Headers;
+import io.zitipekko.transport.memory.Body;
+import io.zitipekko.transport.memory.BufferPool;
+import io.zitipekko.transport.memory.Loans;
 import io.zitipekko.transport.memory.SharedMemory;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.apache.pekko.util.ByteString;
 import org.apache.pekko.util.ByteStringBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes the messages of one connection. A body is a slice of the received chunk or a rope of such slices, so only
- * headers are copied. Lengths are added in 64 bits and checked before memory is allocated. Not thread-safe.
+ * Decodes the messages of one connection. A body is a slice of the received chunk or a rope of such slices. A chunk
+ * that is {@linkplain Loans lent} is used again, so its bodies are copied, and a circuit's long ones to the pool. Lengths are added in 64 bits and checked before memory is allocated. Not thread-safe.
  */
 public final class FrameDecoder {
     /** Smaller pieces of a body are copied together. A rope of tiny pieces would cost more memory than it carries. */
@@ -47,7 +52,7 @@ public final class FrameDecoder {
     private ArrivingMessages.@Nullable Sdk sdk;
     private FrameLimits limits;
 
-    private ByteString chunk = ByteString.emptyByteString();
+    private Body chunk = Body.EMPTY;
     private ByteBuffer view = NOTHING;
     private int at;
 
@@ -63,6 +68,9 @@ public final class FrameDecoder {
     private int headersHave;
     private Headers headers = Headers.EMPTY;
     private @Nullable ByteStringBuilder rope;
+    /** Takes the place of the rope. */
+    private @Nullable Body pooled;
+
     private int bodyHave;
     private int counted;
 
@@ -107,7 +115,8 @@ public final class FrameDecoder {
         if (remaining() != 0) {
             throw new IllegalStateException(remaining() + " bytes of the last chunk are not decoded yet");
         }
-        chunk = bytes;
+        chunk.release();
+        chunk = Loans.claim(bytes);
         view = bytes.asByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
         at = 0;
     }
@@ -127,18 +136,23 @@ public final class FrameDecoder {
         if (part == Part.HEADERS) {
             headers();
         }
-        ByteString body = part == Part.BODY ? body() : null;
+        Body body = part == Part.BODY ? body() : null;
         if (body == null) {
             // An idle connection must not keep its last chunk alive.
-            chunk = ByteString.emptyByteString();
-            view = NOTHING;
-            at = 0;
+            dropChunk();
             return null;
         }
         part = Part.PREFIX;
         Message message = Message.received(contentType, sequence, headers, body);
         headers = Headers.EMPTY;
         return message;
+    }
+
+    private void dropChunk() {
+        chunk.release();
+        chunk = Body.EMPTY;
+        view = NOTHING;
+        at = 0;
     }
 
     private int remaining() {
@@ -244,25 +258,30 @@ public final class FrameDecoder {
         part = Part.BODY;
     }
 
-    private @Nullable ByteString body() throws FramingException {
+    private @Nullable Body body() throws FramingException {
         int take = Math.min(bodyLength - bodyHave, remaining());
-        if (take == bodyLength) {
-            ByteString body = take == 0 ? ByteString.emptyByteString() : chunk.slice(at, at + take);
-            at += take;
-            finished();
-            return body;
-        }
-        if (take == 0) {
+        if (take == 0 && bodyLength > 0) {
             return null;
         }
-        if (rope == null) {
-            rope = ByteString.createBuilder();
+        if (bodyHave == 0
+                && chunk.isPooled()
+                && ContentTypes.isCircuitData(contentType)
+                && bodyLength >= BufferPool.MIN_LENGTH
+                && bodyLength <= BufferPool.MAX_LENGTH) {
+            pooled = Body.allocate(bodyLength);
         }
-        ByteString piece = chunk.slice(at, at + take);
-        if (take < CRUMB) {
-            rope.putBytes(piece.toArray());
+        ByteString whole = null;
+        if (pooled != null) {
+            pooled.writable().put(bodyHave, view, at, take);
+        } else if (take == bodyLength) {
+            whole = piece(take);
         } else {
-            rope.append(piece);
+            rope = rope == null ? ByteString.createBuilder() : rope;
+            if (take < CRUMB) {
+                rope.putBytes(piece(take).toArray());
+            } else {
+                rope.append(piece(take));
+            }
         }
         at += take;
         bodyHave += take;
@@ -271,13 +290,20 @@ public final class FrameDecoder {
             return null;
         }
         finished();
-        ByteString body = rope.result();
+        Body body = pooled != null ? pooled : Body.of(rope != null ? rope.result() : Objects.requireNonNull(whole));
+        pooled = null;
         rope = null;
         return body;
     }
 
+    /** The next bytes, valid for ever. */
+    private ByteString piece(int length) {
+        ByteString slice = chunk.peek().slice(at, at + length);
+        return chunk.isPooled() ? slice.compact() : slice;
+    }
+
     private void count() throws FramingException {
-        int have = headersHave + bodyHave;
+        int have = headersHave + (pooled == null ? bodyHave : bodyLength);
         if (have <= LONG || limits.total() <= SHORT_LIMIT) {
             return;
         }
@@ -298,6 +324,11 @@ public final class FrameDecoder {
 
     /** Gives back the memory of an unfinished message. Call it when the connection ends. */
     public void release() {
+        dropChunk();
+        if (pooled != null) {
+            pooled.release();
+            pooled = null;
+        }
         finished();
         if (sdk != null) {
             arriving.forget(sdk);

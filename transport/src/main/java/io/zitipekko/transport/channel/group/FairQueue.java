@@ -1,6 +1,7 @@
 package io.zitipekko.transport.channel.group;
 
 import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.message.ContentTypes;
 import io.zitipekko.transport.channel.message.Headers;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -23,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class FairQueue {
     // Numbers of the edge and xgress protocols, whose packages build on this one.
-    private static final int PAYLOAD = 1100;
+
     private static final int ACKNOWLEDGEMENT = 1101;
-    private static final int DATA = 60786;
+
     private static final int CONN_ID = 1000;
     private static final int CIRCUIT_ID = 2256;
 
@@ -101,7 +102,7 @@ final class FairQueue {
     }
 
     private static boolean isData(Message message) {
-        return message.contentType() == PAYLOAD || message.contentType() == DATA;
+        return ContentTypes.isCircuitData(message.contentType());
     }
 
     /** Two circuits with the same hash only share their turns. */

@@ -227,6 +227,7 @@ final class OutboundLanes {
                     message != null;
                     message = queue(queue).poll()) {
                 taken(message);
+                message.message().content().release();
             }
         }
         releaseAll();

@@ -294,8 +294,9 @@ public final class UnderlayGroup implements Channel {
 
     private boolean enqueue(Lane lane, Message message, int number, @Nullable Runnable taken, boolean inTurn) {
         Headers headers = message.headers().withoutHeartbeats();
-        long size =
-                FRAME_PREFIX + headers.encodedLength() + (long) message.body().size();
+        long size = FRAME_PREFIX
+                + headers.encodedLength()
+                + (long) message.content().size();
         if (closeReason != null
                 || !(inTurn
                         ? lanes.reserveInTurn(lane, size) || lanes.reserveAhead(lane, message, size)
@@ -307,6 +308,10 @@ public final class UnderlayGroup implements Channel {
         if (lanes.bytes(lane) > size) {
             clean = clean.compact();
         }
+        ChannelTap watcher = tap;
+        if (watcher != null) {
+            watcher.saw(false, clean, number);
+        }
         UnderlaySet now = underlays;
         Lane queue = now.queueFor(lane);
         lanes.put(queue, new Outgoing(clean, number, lane, size, taken));
@@ -316,10 +321,7 @@ public final class UnderlayGroup implements Channel {
         } else {
             underlays.wake(queue);
         }
-        ChannelTap watcher = tap;
-        if (watcher != null) {
-            watcher.saw(false, message, number);
-        }
+
         return true;
     }
 

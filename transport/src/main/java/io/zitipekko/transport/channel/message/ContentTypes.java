@@ -17,5 +17,13 @@ public final class ContentTypes {
     /** Used by datagram links only; never framed. */
     public static final int RAW = 6;
 
+    private static final int PAYLOAD = 1100;
+    private static final int EDGE_DATA = 60786;
+
     private ContentTypes() {}
+
+    /** Whether such a message carries a circuit's data, and so has exactly one receiver. */
+    public static boolean isCircuitData(int contentType) {
+        return contentType == PAYLOAD || contentType == EDGE_DATA;
+    }
 }

@@ -22,6 +22,7 @@ import io.zitipekko.transport.tcp.TcpSocket;
 import io.zitipekko.transport.tls.PeerTrust;
 import io.zitipekko.transport.tls.SslEngines;
 import io.zitipekko.transport.tls.TlsPeer;
+import io.zitipekko.transport.tls.stage.OutsideBodies;
 import io.zitipekko.transport.tls.stage.TlsStage;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -33,6 +34,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.stream.ActorAttributes;
 import org.apache.pekko.stream.javadsl.Flow;
@@ -112,17 +115,23 @@ final class PinnedChannel extends PeerTrust {
     }
 
     private Flow<ByteString, ByteString, CompletionStage<TlsPeer>> tls(boolean dials) {
-        String host = AddressText.of(socket.remote().getAddress());
-        return TlsStage.of(
-                        () -> SslEngines.mutual(
-                                own, this, dials, host, socket.remote().getPort()),
-                        HANDSHAKE)
+        return TlsStage.of(() -> engine(dials), HANDSHAKE)
                 .join(
                         Flow.fromGraph(new SocketStage(
                                         () -> CompletableFuture.completedFuture(socket), Optional.of(HANDSHAKE)))
                                 .addAttributes(SendTuning.ON),
                         (tls, _) ->
                                 tls.handshake().thenApply(done -> TlsPeer.of(socket.remote(), socket.local(), done)));
+    }
+
+    private SSLEngine engine(boolean dials) {
+        String host = AddressText.of(socket.remote().getAddress());
+        SSLEngine engine =
+                SslEngines.mutual(own, this, dials, host, socket.remote().getPort());
+        SSLParameters parameters = engine.getSSLParameters();
+        parameters.setApplicationProtocols(new String[] {OutsideBodies.ALPN});
+        engine.setSSLParameters(parameters);
+        return engine;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.zitipekko.transport.tls.stage;
 
-import io.zitipekko.transport.memory.SpareArrays;
+import io.zitipekko.transport.memory.Body;
+import io.zitipekko.transport.memory.Loans;
 import java.nio.ByteBuffer;
 import javax.net.ssl.SSLException;
 import org.apache.pekko.util.ByteString;
@@ -22,8 +23,8 @@ final class RecordInput {
     /** The latest socket read, in read mode. */
     private ByteBuffer chunk = NOTHING;
 
-    /** The array of {@link #chunk}, if it is one of the {@link SpareArrays}. */
-    private byte @Nullable [] claimed;
+    /** Owns the bytes of {@link #chunk}. */
+    private Body read = Body.EMPTY;
 
     /** An unfinished record in write mode, or null. Its buffer gets the record's size as soon as this is known. */
     private @Nullable ByteBuffer partial;
@@ -37,16 +38,33 @@ final class RecordInput {
             throw new IllegalStateException("the previous read has not been consumed");
         }
         dropChunk();
-        claimed = SpareArrays.claim(bytes);
-        chunk = ByteBuffer.wrap(claimed == null ? bytes.toArrayUnsafe() : claimed, 0, bytes.size());
+        read = Loans.claim(bytes);
+        chunk = read.writable();
     }
 
     private void dropChunk() {
         chunk = NOTHING;
-        if (claimed != null) {
-            SpareArrays.giveBack(claimed);
-            claimed = null;
+        read.release();
+        read = Body.EMPTY;
+    }
+
+    /** The next bytes, which are no record. Null if none are left. Allowed only after a whole record. */
+    @Nullable
+    Body take(int maxLength) {
+        int from = chunk.position();
+        int until = from + Math.min(maxLength, chunk.remaining());
+        Body bytes = until == from ? null : read.share(from, until);
+        if (until == chunk.limit()) {
+            dropChunk();
+        } else {
+            chunk.position(until);
         }
+        return bytes;
+    }
+
+    /** What is left of the latest socket read. */
+    int remaining() {
+        return chunk.remaining();
     }
 
     /**

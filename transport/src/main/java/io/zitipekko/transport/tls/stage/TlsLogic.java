@@ -1,6 +1,9 @@
 package io.zitipekko.transport.tls.stage;
 
-import io.zitipekko.transport.memory.SpareArrays;
+import io.zitipekko.transport.memory.Body;
+import io.zitipekko.transport.memory.BodyQueue;
+import io.zitipekko.transport.memory.BufferPool;
+import io.zitipekko.transport.memory.Loans;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.RefusalCode;
@@ -8,7 +11,9 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import javax.net.ssl.SSLEngine;
@@ -41,6 +46,11 @@ final class TlsLogic extends TimerGraphStageLogic {
 
     private static final String TLS_1_2 = "TLSv1.2";
 
+    private static final int MAX_RECORD_CONTENT = 16 << 10;
+
+    /** The channels that carry bulk data. Their decoder claims what it is lent, and no stage before it keeps an element. */
+    private static final Set<String> DATA_CHANNELS = Set.of("ziti-edge", "ziti-link");
+
     private enum Phase {
         /** A listener waits for the ClientHello and has no engine yet. */
         HELLO,
@@ -62,7 +72,7 @@ final class TlsLogic extends TimerGraphStageLogic {
     final AsyncCallback<Throwable> aborted = createAsyncCallback(this::abort);
 
     private final RecordInput input = new RecordInput();
-    private final OutboundQueue outbound = new OutboundQueue();
+    private final BodyQueue outbound = new BodyQueue();
     private final ServerHelloReader serverHello = new ServerHelloReader();
     /** Whether the engine is the client, so that the ServerHello is among the received bytes. */
     private boolean client;
@@ -72,7 +82,12 @@ final class TlsLogic extends TimerGraphStageLogic {
     /** The part of the ClientHello that has arrived. */
     private ByteString hello = ByteString.emptyByteString();
     /** Decrypted bytes that the plain side has not requested yet. */
-    private @Nullable ByteString ready;
+    private @Nullable Body ready;
+
+    private boolean lendsPlainText;
+
+    /** Null unless the ends have agreed on it. */
+    private @Nullable OutsideBodies outside;
     /** Whether expensive tasks run on another thread. The engine must not be used until they end. */
     private boolean computing;
     /** Completes on that thread, also if this stage has stopped meanwhile. */
@@ -139,11 +154,25 @@ final class TlsLogic extends TimerGraphStageLogic {
     @Override
     public void postStop() {
         handshake.completeExceptionally(new TlsException("the connection was closed during the TLS handshake"));
+        dropBytes();
         SSLEngine e = engine;
         if (e != null) {
             var _ = computed.thenRun(() -> release(e));
         }
         terminated.complete(Done.done());
+    }
+
+    private void dropBytes() {
+        outbound.clear();
+        input.clear();
+        dropReady();
+    }
+
+    private void dropReady() {
+        if (ready != null) {
+            ready.release();
+            ready = null;
+        }
     }
 
     private static void release(SSLEngine e) {
@@ -210,9 +239,15 @@ final class TlsLogic extends TimerGraphStageLogic {
         if (computing || ready != null || e.isInboundDone()) {
             return false;
         }
-        ByteBuffer plain = ScratchBuffers.take();
+        if (outside != null && outside.isBodyExpected()) {
+            Body part = outside.takeExpected(input);
+            offer(part);
+            return part != null;
+        }
+        Body room = lendsPlainText ? pooledRoom(input.remaining()) : null;
+        ByteBuffer plain = room == null ? ScratchBuffers.take() : room.writable();
         boolean moved = false;
-        while (plain.remaining() >= ScratchBuffers.MAX_RECORD) {
+        while (plain.remaining() >= ScratchBuffers.MAX_RECORD && (outside == null || !outside.isBodyExpected())) {
             ByteBuffer record = input.next();
             if (record == null) {
                 break;
@@ -220,15 +255,41 @@ final class TlsLogic extends TimerGraphStageLogic {
             refuseRenegotiation(record);
             SSLEngineResult result = e.unwrap(record, plain);
             moved |= result.bytesConsumed() > 0;
+            if (outside != null) {
+                outside.unwrapped(plain, result.bytesProduced());
+            }
             if (isStuck(e, result) || result.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
                 break; // the engine must write first; it may also report FINISHED when it writes
             }
         }
-        if (plain.position() > 0 && !isClosed(stage.plainOut)) {
-            ready = ScratchBuffers.copyOf(plain);
-            deliver();
-        }
+        offer(filled(room, plain));
         return moved;
+    }
+
+    /** Room for what the engine makes of this many bytes; null if they are too few for the pool. */
+    private static @Nullable Body pooledRoom(int bytes) {
+        return bytes < BufferPool.MIN_LENGTH
+                ? null
+                : Body.allocate((int) Math.min(BufferPool.MAX_LENGTH, (long) bytes + ScratchBuffers.MAX_RECORD));
+    }
+
+    /** What the engine has written to the pooled room or to the scratch buffer; null if nothing. */
+    private static @Nullable Body filled(@Nullable Body room, ByteBuffer output) {
+        if (output.position() > 0) {
+            return room == null ? Body.of(ScratchBuffers.copyOf(output)) : room.narrow(0, output.position());
+        }
+        if (room != null) {
+            room.release();
+        }
+        return null;
+    }
+
+    private void offer(@Nullable Body plain) {
+        ready = plain;
+        if (isClosed(stage.plainOut)) {
+            dropReady();
+        }
+        deliver();
     }
 
     /** Encrypts waiting bytes, up to the size of one write or one record. */
@@ -236,36 +297,60 @@ final class TlsLogic extends TimerGraphStageLogic {
         if (computing || !isAvailable(stage.cipherOut)) {
             return false;
         }
-        boolean bulk = phase == Phase.OPEN && !stage.singleRecords && outbound.bytes() >= SpareArrays.LENT_FROM;
-        ByteBuffer cipher = bulk ? ByteBuffer.wrap(SpareArrays.take()) : ScratchBuffers.take();
+        if (outside != null && outside.isBodyDue()) {
+            send(Objects.requireNonNull(outside.takeDue(outbound)));
+            return true;
+        }
+        Body room = phase == Phase.OPEN && !stage.singleRecords
+                ? pooledRoom(outside == null ? outbound.size() : outbound.beforeSealed())
+                : null;
+        ByteBuffer cipher = room == null ? ScratchBuffers.take() : room.writable();
         Phase before = phase;
         while (cipher.remaining() >= ScratchBuffers.MAX_RECORD && !isWholePiece(cipher)) {
-            if (phase == Phase.OPEN && isClosed(stage.plainIn) && outbound.bytes() == 0 && !closing) {
+            if (phase == Phase.OPEN && isClosed(stage.plainIn) && outbound.isEmpty() && !closing) {
                 closing = true;
                 e.closeOutbound();
             }
-            boolean data = phase == Phase.OPEN && outbound.bytes() > 0 && !e.isOutboundDone();
+            boolean data = phase == Phase.OPEN && !outbound.isEmpty() && !e.isOutboundDone();
             if (!data && e.getHandshakeStatus() != HandshakeStatus.NEED_WRAP) {
                 break;
             }
-            if (isStuck(e, outbound.wrap(e, cipher))) {
+            if (isStuck(e, wrapRecord(e, cipher))) {
                 break;
             }
         }
-        if (cipher.position() > 0) {
-            written += cipher.position();
-            ByteString bytes =
-                    bulk ? SpareArrays.lend(cipher.array(), cipher.position()) : ScratchBuffers.copyOf(cipher);
+        Body records = filled(room, cipher);
+        if (records != null) {
             if (phase == Phase.HANDSHAKE && !client) {
-                serverHello.read(bytes.asByteBuffer());
+                serverHello.read(records.peek().asByteBuffer());
             }
-            push(stage.cipherOut, bytes);
+            send(records);
         }
-        return cipher.position() > 0 || phase != before;
+        return records != null || phase != before;
+    }
+
+    /** Without waiting bytes, the engine writes only its own messages. */
+    private SSLEngineResult wrapRecord(SSLEngine e, ByteBuffer target) throws SSLException {
+        if (outbound.isEmpty()) {
+            return e.wrap(ByteBuffer.allocate(0), target);
+        }
+        if (outside != null) {
+            return outside.wrap(e, outbound, target);
+        }
+        SSLEngineResult result = e.wrap(outbound.peek(MAX_RECORD_CONTENT), target);
+        outbound.drop(result.bytesConsumed());
+        return result;
+    }
+
+    private void send(Body bytes) {
+        written += bytes.size();
+        push(stage.cipherOut, Loans.lend(bytes));
     }
 
     private boolean isWholePiece(ByteBuffer cipher) {
-        return stage.singleRecords && phase == Phase.OPEN && cipher.position() > 0;
+        return outside != null
+                ? outside.isBodyDue()
+                : stage.singleRecords && phase == Phase.OPEN && cipher.position() > 0;
     }
 
     /** Handles the result of an engine call. Returns true when repeating the call would make no progress now. */
@@ -294,6 +379,8 @@ final class TlsLogic extends TimerGraphStageLogic {
         cancelTimer(DEADLINE);
         TlsHandshake ended = TlsHandshake.of(e, serverHello.negotiated());
         renegotiationPossible = TLS_1_2.equals(ended.version());
+        lendsPlainText = DATA_CHANNELS.contains(ended.alpn());
+        outside = OutsideBodies.ALPN.equals(ended.alpn()) ? new OutsideBodies() : null;
         handshake.complete(ended);
     }
 
@@ -353,9 +440,9 @@ final class TlsLogic extends TimerGraphStageLogic {
 
     private void deliver() {
         if (ready != null && isAvailable(stage.plainOut)) {
-            ByteString bytes = ready;
+            Body bytes = ready;
             ready = null;
-            push(stage.plainOut, bytes);
+            push(stage.plainOut, Loans.lend(bytes));
         }
     }
 
@@ -431,7 +518,7 @@ final class TlsLogic extends TimerGraphStageLogic {
         }
         // Bytes that waited here could not be overtaken by more urgent ones.
         if (phase == Phase.OPEN
-                && outbound.bytes() == 0
+                && outbound.isEmpty()
                 && isAvailable(stage.cipherOut)
                 && !hasBeenPulled(stage.plainIn)
                 && !isClosed(stage.plainIn)) {
@@ -456,9 +543,7 @@ final class TlsLogic extends TimerGraphStageLogic {
         handshake.completeExceptionally(reason);
         cancelTimer(DEADLINE);
         scheduleOnce(LINGER, LINGER_TIME);
-        outbound.clear();
-        input.clear();
-        ready = null;
+        dropBytes();
         if (!isClosed(stage.plainOut)) {
             fail(stage.plainOut, reason);
         }
@@ -527,7 +612,7 @@ final class TlsLogic extends TimerGraphStageLogic {
             if (isFailure(cause)) {
                 abort(cause);
             } else {
-                ready = null;
+                dropReady();
                 advance();
             }
         }

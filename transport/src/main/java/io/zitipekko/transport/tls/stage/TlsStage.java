@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <ul>
- *   <li>Emits cipher text when plain bytes wait and the socket has room, up to 160 KiB per write. Emits plain text as it
+ *   <li>Emits cipher text when plain bytes wait and the socket has room, up to 288 KiB per write. Emits plain text as it
  *       arrives, about one socket read at a time. Takes no plain bytes before the handshake has ended.
  *   <li>Back-pressures the plain side while the socket takes nothing. Back-pressures the socket when one read waits
  *       for the plain side.
@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Public-key work runs on dispatcher {@code ziti.tls-handshake}, so that handshakes never delay other connections on
  * the same thread. Received chunks are decrypted in place, so the sender of a chunk must not use it afterwards.
- * Large chunks of cipher text are {@link io.zitipekko.transport.memory.SpareArrays}, so no stage between this one and the socket's
+ * Large chunks of cipher text are {@link io.zitipekko.transport.memory.Loans}, so no stage between this one and the socket's
  * may keep a chunk that it has passed on.
  */
 public final class TlsStage

@@ -34,6 +34,7 @@ final class AckBatch {
     private int[] sequences = new int[MAX_WAITING];
     private int count;
     private long bytes;
+    private int lastSize;
     // Bytes received in order and fast enough since the last interruption.
     private long steadyBytes;
     private boolean onlyShort = true;
@@ -60,6 +61,7 @@ final class AckBatch {
         urgent |= atOnce;
         stamp = payloadStamp;
         bytes += size;
+        lastSize = size;
         onlyShort &= size < SHORT_PAYLOAD;
         steadyBytes = atOnce ? 0 : steadyBytes + size;
         if (count == MAX_HELD) {
@@ -101,8 +103,15 @@ final class AckBatch {
     boolean isDue(long now) {
         return urgent
                 || count >= MAX_WAITING * factor()
-                || bytes >= (long) MAX_WAITING_BYTES * factor()
+                || bytes >= maxBytes()
                 || (count > 0 && now >= (onlyShort ? deadline() : lastSent + delayNanos * factor()));
+    }
+
+    /** A sender makes its payloads longer than 128 KiB only while its window holds four of them. So two can share an acknowledgement. */
+    private long maxBytes() {
+        return factor() == 1
+                ? MAX_WAITING_BYTES
+                : STEADY_FACTOR * (long) Math.clamp(lastSize, MAX_WAITING_BYTES, 2 * MAX_WAITING_BYTES);
     }
 
     private int factor() {

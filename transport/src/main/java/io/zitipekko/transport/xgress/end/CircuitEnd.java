@@ -2,6 +2,7 @@ package io.zitipekko.transport.xgress.end;
 
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
+import io.zitipekko.transport.memory.Body;
 import io.zitipekko.transport.xgress.Acknowledgement;
 import io.zitipekko.transport.xgress.CircuitControl;
 import io.zitipekko.transport.xgress.CircuitId;
@@ -183,7 +184,7 @@ public final class CircuitEnd {
     }
 
     /**
-     * Handles a payload, acknowledgement or control message from the fabric. Malformed messages are dropped.
+     * Handles a payload, acknowledgement or control message from the fabric. Takes its body over. Malformed messages are dropped.
      *
      * @return false when the message was malformed, so that the caller can count it
      */
@@ -236,13 +237,17 @@ public final class CircuitEnd {
         return send(body, Headers.EMPTY);
     }
 
+    public SendResult send(ByteString body, Headers payloadHeaders) {
+        return send(Body.of(body), payloadHeaders);
+    }
+
     /**
-     * Sends one message of application data.
+     * Sends one message of application data. Takes the body over.
      *
      * @param payloadHeaders headers for the peer, such as trace UUID and edge flags; only channel numbers 2000 to 2255
      *     are allowed
      */
-    public SendResult send(ByteString body, Headers payloadHeaders) {
+    public SendResult send(Body body, Headers payloadHeaders) {
         payloadHeaders.forEach((id, _) -> {
             if (!XgressHeader.isPayloadHeader(id)) {
                 throw new IllegalArgumentException("payload header: " + id + " (expected: 2000..2255)");
@@ -250,6 +255,7 @@ public final class CircuitEnd {
         });
         synchronized (lock) {
             if (!state.isSendOpen()) {
+                body.release();
                 return SendResult.CLOSED;
             }
             state.send(body, payloadHeaders);
@@ -467,6 +473,13 @@ public final class CircuitEnd {
     public long undelivered() {
         synchronized (lock) {
             return state.undelivered();
+        }
+    }
+
+    /** The bytes that may be in flight now. */
+    public long window() {
+        synchronized (lock) {
+            return state.window();
         }
     }
 

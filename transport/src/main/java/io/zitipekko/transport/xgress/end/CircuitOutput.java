@@ -110,7 +110,8 @@ final class CircuitOutput {
         }
         acks.sent(now);
         int flags = entry.flags | ownMark | (entry.isRetransmission() ? PayloadFlags.RETRANSMIT : 0);
-        Payload payload = new Payload(idOn(lease, way), entry.sequence(), flags, stamp(), entry.headers, entry.body);
+        Payload payload =
+                new Payload(idOn(lease, way), entry.sequence(), flags, stamp(), entry.headers, entry.body.share());
         return new Outgoing(payload.toMessage(), entry, null, way);
     }
 
@@ -194,6 +195,7 @@ final class CircuitOutput {
      */
     void notTaken(Outgoing refused, int unblockedBefore, boolean retry) {
         if (refused.entry != null) {
+            refused.message.content().release();
             outbound.giveBack(refused.entry);
             if (outbound.nextTimeout() == SendBuffer.NEVER) {
                 path.expectNothing();

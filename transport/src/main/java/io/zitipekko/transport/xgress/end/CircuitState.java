@@ -2,6 +2,7 @@ package io.zitipekko.transport.xgress.end;
 
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
+import io.zitipekko.transport.memory.Body;
 import io.zitipekko.transport.text.GoDuration;
 import io.zitipekko.transport.xgress.Acknowledgement;
 import io.zitipekko.transport.xgress.CircuitControl;
@@ -23,7 +24,7 @@ final class CircuitState {
     private static final Headers FIN = Headers.builder()
             .int32(XgressHeader.EDGE_FLAGS, PayloadFlags.EDGE_FIN)
             .build();
-    private static final ByteString NO_BODY = ByteString.emptyByteString();
+
     private static final long WAITING_BYTES_LIMIT = 64L << 20;
 
     private static final long CAPABILITY_WAIT_NANOS = 1_000_000_000;
@@ -86,7 +87,7 @@ final class CircuitState {
         }
         if (initiator) {
             phase = new CircuitPhase.Open();
-            outbound.addFirst(PayloadFlags.CIRCUIT_START, firstHeaders(), NO_BODY);
+            outbound.addFirst(PayloadFlags.CIRCUIT_START, firstHeaders(), Body.EMPTY);
         } else {
             phase = new CircuitPhase.AwaitingStart(
                     timer.nanoTime() + options.circuitStartTimeout().toNanos());
@@ -113,6 +114,7 @@ final class CircuitState {
 
     void onPayload(Payload payload, boolean direct) {
         if (!hears(payload.circuitId(), payload.flags(), direct)) {
+            payload.content().release();
             return;
         }
         boolean gapBefore = inbound.hasGap();
@@ -136,7 +138,7 @@ final class CircuitState {
         // The peer waits for neither the start nor a half-close.
         int flags = payload.flags() & ~(PayloadFlags.CIRCUIT_START | PayloadFlags.EOF);
         boolean plain = outcome == ReceiveBuffer.Outcome.IN_ORDER && flags == peerMark && !gapBefore;
-        acks.add(payload.sequence(), payload.rttStamp(), payload.body().size(), !plain, timer.nanoTime());
+        acks.add(payload.sequence(), payload.rttStamp(), payload.content().size(), !plain, timer.nanoTime());
         if (outcome == ReceiveBuffer.Outcome.DUPLICATE) {
             return;
         }
@@ -158,7 +160,7 @@ final class CircuitState {
         phase = new CircuitPhase.Open();
         inbound.capabilities(start.capabilities().orElse(0));
         if (start.capabilities().isPresent()) {
-            outbound.addFirst(0, firstHeaders(), NO_BODY);
+            outbound.addFirst(0, firstHeaders(), Body.EMPTY);
         }
     }
 
@@ -309,7 +311,7 @@ final class CircuitState {
         return sending == SendDirection.OPEN;
     }
 
-    void send(ByteString body, Headers payloadHeaders) {
+    void send(Body body, Headers payloadHeaders) {
         if (SendBuffer.counted(body) > 0 && (isClosed() || !memory.takeLong(body.size()))) {
             close(protocol("there is no memory for a payload of " + body.size() + " bytes"), true);
             return;
@@ -345,7 +347,7 @@ final class CircuitState {
     void halfClose() {
         if (isSendOpen()) {
             sending = SendDirection.HALF_CLOSED;
-            outbound.add(0, FIN, NO_BODY);
+            outbound.add(0, FIN, Body.EMPTY);
         }
     }
 
@@ -484,7 +486,7 @@ final class CircuitState {
         // The second flag lets the peer tell a close from a half-close. It has no payload of its own: OpenZiti's SDKs
         // read an empty payload without an end as data, and fail to decrypt it.
         int noMoreTaken = local instanceof LocalSide.Gone && !inbound.isEndReceived() ? PayloadFlags.WRITE_FAILED : 0;
-        outbound.add((eof ? PayloadFlags.EOF : PayloadFlags.CIRCUIT_END) | noMoreTaken, Headers.EMPTY, NO_BODY);
+        outbound.add((eof ? PayloadFlags.EOF : PayloadFlags.CIRCUIT_END) | noMoreTaken, Headers.EMPTY, Body.EMPTY);
     }
 
     // ---- messages to the fabric
@@ -603,6 +605,10 @@ final class CircuitState {
 
     long undelivered() {
         return memory.undelivered();
+    }
+
+    long window() {
+        return outbound.window().bytes();
     }
 
     EndStatus status() {

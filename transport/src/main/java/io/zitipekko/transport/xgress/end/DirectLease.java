@@ -147,7 +147,7 @@ final class DirectLease {
                     payload.payloadHeaders().bytes(XgressHeader.DIRECT).orElse(new byte[0]));
         }
         if (fresh) {
-            count(0, payload.body().size(), direct);
+            count(0, payload.content().size(), direct);
         }
     }
 

@@ -38,14 +38,16 @@ final class Inbound {
     String advance() {
         Payload payload;
         while ((payload = buffer.nextInOrder()) != null) {
-            int size = payload.body().size();
+            int size = payload.content().size();
             if (peerCapabilities == null || payload.capabilities().isPresent()) {
                 peerCapabilities = payload.capabilities().orElse(0);
             }
             if (size == 0 || discarding) {
                 buffer.taken(size);
+                payload.content().release();
             } else if (finishedQueued) {
                 buffer.taken(size);
+                payload.content().release();
                 return "payload " + payload.sequence() + " of " + size + " bytes after the end of the peer's data";
             } else {
                 deliveries.add(new Delivery.Data(payload));
@@ -88,7 +90,7 @@ final class Inbound {
     Delivery poll() {
         Delivery next = deliveries.poll();
         if (next instanceof Delivery.Data data) {
-            buffer.taken(data.payload().body().size());
+            buffer.taken(data.payload().content().size());
         }
         return next;
     }
@@ -114,8 +116,10 @@ final class Inbound {
     /** The local side wants no more data. Drops waiting and future elements. */
     void discard() {
         discarding = true;
-        while (poll() != null) {
-            // poll returns the memory of each element
+        for (Delivery next = poll(); next != null; next = poll()) {
+            if (next instanceof Delivery.Data data) {
+                data.payload().content().release();
+            }
         }
     }
 

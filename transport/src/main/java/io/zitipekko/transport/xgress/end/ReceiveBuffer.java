@@ -51,8 +51,20 @@ final class ReceiveBuffer {
         return accept(payload, true);
     }
 
-    /** @param wanted whether the reader waits for data, and so takes the next payload at once */
+    /**
+     * Takes the payload's body over.
+     *
+     * @param wanted whether the reader waits for data, and so takes the next payload at once
+     */
     Outcome accept(Payload payload, boolean wanted) {
+        Outcome outcome = store(payload, wanted);
+        if (outcome == Outcome.DUPLICATE || outcome == Outcome.REFUSED) {
+            payload.content().release();
+        }
+        return outcome;
+    }
+
+    private Outcome store(Payload payload, boolean wanted) {
         int sequence = payload.sequence();
         if (sequence < 0) {
             return Outcome.REFUSED;
@@ -60,7 +72,7 @@ final class ReceiveBuffer {
         if (sequence < expected || ahead.containsKey(sequence)) {
             return Outcome.DUPLICATE;
         }
-        int size = payload.body().size();
+        int size = payload.content().size();
         if (sequence == expected ? hasNoRoomInOrder(sequence) : hasNoRoomAhead(sequence, size)) {
             return Outcome.REFUSED;
         }
@@ -103,7 +115,7 @@ final class ReceiveBuffer {
             arrived = null;
         } else if (!ahead.isEmpty() && ahead.firstKey() == expected) {
             next = ahead.pollFirstEntry().getValue();
-            aheadBytes -= next.body().size();
+            aheadBytes -= next.content().size();
         } else {
             return null;
         }
@@ -121,7 +133,8 @@ final class ReceiveBuffer {
     /** The circuit has ended, so no gap closes any more. Payloads in order count until they are {@link #taken}. */
     void end() {
         for (Payload payload : ahead.values()) {
-            taken(payload.body().size());
+            taken(payload.content().size());
+            payload.content().release();
         }
         ahead.clear();
         aheadBytes = 0;

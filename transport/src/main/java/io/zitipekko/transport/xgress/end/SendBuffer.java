@@ -1,10 +1,10 @@
 package io.zitipekko.transport.xgress.end;
 
 import io.zitipekko.transport.channel.message.Headers;
+import io.zitipekko.transport.memory.Body;
 import io.zitipekko.transport.xgress.XgressOptions;
 import java.util.ArrayDeque;
 import java.util.OptionalInt;
-import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,11 +34,11 @@ final class SendBuffer {
 
     private static final long CROWD = 1 << 20;
 
-    /** A payload from its admission to its acknowledgement. */
+    /** A payload from its admission to its acknowledgement. Each message gets a share of the body, because a peer may acknowledge one that has not left yet. */
     static final class Entry {
         final int flags;
         final Headers headers;
-        final ByteString body;
+        final Body body;
         // Assigned when the payload is first sent.
         private int sequence;
         private long firstSentAt;
@@ -48,7 +48,7 @@ final class SendBuffer {
         private @Nullable Entry earlier;
         private @Nullable Entry later;
 
-        private Entry(int flags, Headers headers, ByteString body) {
+        private Entry(int flags, Headers headers, Body body) {
             this.flags = flags;
             this.headers = headers;
             this.body = body;
@@ -121,14 +121,14 @@ final class SendBuffer {
     }
 
     /** Queues a payload at the end. The caller must have checked {@link #isExhausted}. */
-    void add(int flags, Headers headers, ByteString body) {
+    void add(int flags, Headers headers, Body body) {
         waiting.addLast(new Entry(flags, headers, body));
         waitingBytes += body.size();
         longBytes += counted(body);
     }
 
     /** Queues a payload before all others. Allowed only before the first send. */
-    void addFirst(int flags, Headers headers, ByteString body) {
+    void addFirst(int flags, Headers headers, Body body) {
         waiting.addFirst(new Entry(flags, headers, body));
         waitingBytes += body.size();
     }
@@ -238,6 +238,7 @@ final class SendBuffer {
         // The first of several copies may be the one that has arrived, if the path only paused.
         latestAcknowledgedSend = Math.max(latestAcknowledgedSend, entry.firstSentAt);
         entry.state = State.ACKNOWLEDGED;
+        entry.body.release();
         boolean queueLong = rtt.isQueueLong() || (crowded && rtt.isQueueLongForLan());
         window.acknowledged(entry.body.size(), rtt.isQueueing(), queueLong);
         if (queueLong && entry.sequence >= easeFrom) {
@@ -379,7 +380,7 @@ final class SendBuffer {
     }
 
     /** The bytes for which a payload counts: none, unless it is long. */
-    static long counted(ByteString body) {
+    static long counted(Body body) {
         return body.size() > LONG ? body.size() : 0;
     }
 
@@ -399,6 +400,13 @@ final class SendBuffer {
 
     /** Drops all payloads, because the peer wants no more or the circuit has ended. */
     void clear() {
+        waiting.forEach(entry -> entry.body.release());
+        for (Entry entry : ring) {
+            if (entry != null) {
+                entry.state = State.ACKNOWLEDGED;
+                entry.body.release();
+            }
+        }
         waiting.clear();
         lost.clear();
         ring = new Entry[16];

@@ -3,6 +3,7 @@ package io.zitipekko.transport.xgress.end;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.transport.channel.message.Headers;
+import io.zitipekko.transport.memory.Body;
 import io.zitipekko.transport.memory.SharedMemory;
 import io.zitipekko.transport.xgress.Acknowledgement;
 import io.zitipekko.transport.xgress.CircuitId;
@@ -61,9 +62,9 @@ class CircuitMemoryTest {
         CircuitState second = sender(free, "two");
         ByteString write = ByteString.fromArray(new byte[size]);
 
-        first.send(write, Headers.EMPTY);
+        first.send(Body.of(write), Headers.EMPTY);
         assertThat(free.taken()).isEqualTo(size);
-        second.send(write, Headers.EMPTY);
+        second.send(Body.of(write), Headers.EMPTY);
         assertThat(second.isClosed()).as("there is no memory for its payload").isTrue();
         assertThat(first.isClosed()).isFalse();
 
@@ -78,7 +79,7 @@ class CircuitMemoryTest {
         for (int i = 0; i < 200; i++) {
             CircuitState sender = sender(unacknowledged, "stalled");
             do {
-                sender.send(ByteString.fromArrayUnsafe(new byte[16 << 10]), Headers.EMPTY);
+                sender.send(Body.of(ByteString.fromArrayUnsafe(new byte[16 << 10])), Headers.EMPTY);
                 while (sender.nextOutgoing() != null) {
                     // The fabric takes all that the window allows.
                 }

@@ -3,6 +3,7 @@ package io.zitipekko.transport.xgress.end;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.transport.channel.message.Headers;
+import io.zitipekko.transport.memory.Body;
 import io.zitipekko.transport.xgress.XgressOptions;
 import java.util.ArrayList;
 import java.util.List;
@@ -188,7 +189,7 @@ class SendBufferTest {
     }
 
     private SendBuffer.Entry send(long atMillis) {
-        buffer.add(0, Headers.EMPTY, BODY);
+        buffer.add(0, Headers.EMPTY, Body.of(BODY));
         SendBuffer.Entry sent = buffer.next(nanos(atMillis));
         assertThat(sent).isNotNull();
         return sent;
@@ -221,7 +222,7 @@ class SendBufferTest {
         for (int round = 0; round < 40; round++) {
             List<SendBuffer.Entry> window = new ArrayList<>();
             for (SendBuffer.Entry next; ; window.add(next)) {
-                sender.add(0, Headers.EMPTY, ByteString.fromArrayUnsafe(new byte[32 << 10]));
+                sender.add(0, Headers.EMPTY, Body.of(ByteString.fromArrayUnsafe(new byte[32 << 10])));
                 if ((next = sender.next(now)) == null) {
                     break;
                 }

@@ -94,9 +94,9 @@ public final class SdkConnection implements LocalSide, SdkEnd {
 
     private void data(Message message) {
         release();
-        if (!message.body().isEmpty()) {
+        if (!message.content().isEmpty()) {
             int before = writableCount.get();
-            if (end.send(message.body(), SdkMessages.payloadHeaders(message)) == CircuitEnd.SendResult.FULL) {
+            if (end.send(message.content(), SdkMessages.payloadHeaders(message)) == CircuitEnd.SendResult.FULL) {
                 pause();
                 if (writableCount.get() != before) {
                     resume();

@@ -43,7 +43,7 @@ public final class SdkMessages {
         if (flags != 0) {
             headers.int32(EdgeHeader.FLAGS, flags);
         }
-        return Message.of(EdgeContentType.DATA, headers.build(), payload.body());
+        return Message.of(EdgeContentType.DATA, headers.build(), payload.content());
     }
 
     /** A Data message that announces the end of data. */

@@ -247,7 +247,7 @@ public final class SdkRelay implements LocalEnd, SdkEnd {
             if (over.get()) {
                 return true;
             }
-            int size = out.body().size() + MESSAGE_COST;
+            int size = out.content().size() + MESSAGE_COST;
             boolean alone = waiting.isEmpty();
             if (!alone && waitingBytes + size > MAX_WAITING || !memory.take(size, alone)) {
                 forwarder.counters().countDropped();
@@ -291,8 +291,8 @@ public final class SdkRelay implements LocalEnd, SdkEnd {
                     // The queue may have changed if the circuit has ended in the meantime.
                     if (waiting.peek() == next) {
                         waiting.remove();
-                        waitingBytes -= next.body().size() + MESSAGE_COST;
-                        memory.give(next.body().size() + MESSAGE_COST);
+                        waitingBytes -= next.content().size() + MESSAGE_COST;
+                        memory.give(next.content().size() + MESSAGE_COST);
                     }
                 } else if (!roomAgain) {
                     flushing = false;
@@ -381,7 +381,7 @@ public final class SdkRelay implements LocalEnd, SdkEnd {
             if (PayloadFlags.has(flags(message), PayloadFlags.CIRCUIT_END)) {
                 ended = true;
             }
-            if (!message.body().isEmpty() && unread <= REPORTS_PROGRESS_ABOVE) {
+            if (!message.content().isEmpty() && unread <= REPORTS_PROGRESS_ABOVE) {
                 // An application that has read everything and goes on writing must learn soon that nobody reads.
                 unread = 0;
             }

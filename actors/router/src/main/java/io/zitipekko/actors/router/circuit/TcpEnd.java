@@ -1,11 +1,16 @@
 package io.zitipekko.actors.router.circuit;
 
+import io.zitipekko.transport.channel.message.Headers;
+import io.zitipekko.transport.memory.Body;
+import io.zitipekko.transport.memory.Loans;
 import io.zitipekko.transport.secret.SecretStreamFlow;
 import io.zitipekko.transport.secret.SessionKeys;
 import io.zitipekko.transport.verified.Wire;
 import io.zitipekko.transport.xgress.end.CircuitClosed;
 import io.zitipekko.transport.xgress.end.CircuitEnd;
 import io.zitipekko.transport.xgress.end.Delivery;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.pekko.NotUsed;
@@ -205,7 +210,7 @@ public final class TcpEnd implements LocalSide {
 
         @Override
         public GraphStageLogic createLogic(Attributes attributes) {
-            return new Logic(this);
+            return new Logic(this, Loans.areAllowed(attributes));
         }
     }
 
@@ -219,15 +224,18 @@ public final class TcpEnd implements LocalSide {
         /** An element that was polled while earlier data had to be pushed first. */
         private @Nullable Delivery next;
 
-        Logic(Stage stage) {
+        private final boolean lends;
+
+        Logic(Stage stage, boolean lends) {
             super(stage.shape());
+            this.lends = lends;
             this.read = stage.read;
             this.write = stage.write;
             this.enough = stage.enough;
             setHandler(read, new AbstractInHandler() {
                 @Override
                 public void onPush() {
-                    full = circuit.send(grab(read)) != CircuitEnd.SendResult.OPEN;
+                    full = circuit.send(Loans.claim(grab(read)), Headers.EMPTY) != CircuitEnd.SendResult.OPEN;
                     considerPull();
                 }
 
@@ -308,19 +316,23 @@ public final class TcpEnd implements LocalSide {
             if (!isAvailable(write)) {
                 return;
             }
-            ByteString out = ByteString.emptyByteString();
-            while (next == null && out.size() < enough) {
+            List<Body> out = new ArrayList<>();
+            for (int size = 0; next == null && size < enough; ) {
                 next = circuit.poll();
                 if (next == null) {
                     break;
                 }
                 if (next instanceof Delivery.Data data) {
-                    out = out.concat(data.payload().body());
+                    out.add(
+                            lends
+                                    ? data.payload().content()
+                                    : Body.of(data.payload().body()));
+                    size += out.getLast().size();
                     next = null;
                 }
             }
             if (!out.isEmpty()) {
-                push(write, out);
+                push(write, Loans.lend(out));
             } else if (next instanceof Delivery.Finished) {
                 next = null;
                 complete(write);

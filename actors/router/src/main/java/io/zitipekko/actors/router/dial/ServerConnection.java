@@ -6,6 +6,7 @@ import io.zitipekko.transport.control.ControlHeader;
 import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.control.RouteException;
 import io.zitipekko.transport.dial.TcpConnection;
+import io.zitipekko.transport.memory.Loans;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -44,7 +45,7 @@ public final class ServerConnection {
             Flow<ByteString, ByteString, NotUsed> circuit) {
         Pair<CompletionStage<TcpConnection>, UniqueKillSwitch> started = server.joinMat(
                         circuit.viaMat(KillSwitches.<ByteString>single(), Keep.right()), Keep.both())
-                .withAttributes(ActorAttributes.dispatcher(EVENT_LOOP))
+                .withAttributes(ActorAttributes.dispatcher(EVENT_LOOP).and(Loans.ALLOWED))
                 .run(SystemMaterializer.get(system).materializer());
         return started.first().handle((connection, failure) -> {
             if (failure != null) {

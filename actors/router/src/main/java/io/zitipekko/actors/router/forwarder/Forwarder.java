@@ -88,7 +88,7 @@ public final class Forwarder {
         counters.messages.increment();
         boolean repeated = false;
         if (message.contentType() == XgressContentType.PAYLOAD) {
-            int size = message.body().size();
+            int size = message.content().size();
             counters.payloadBytes.add(size);
             Destination from = destinations.get(source);
             boolean marked = isRetransmission(message);

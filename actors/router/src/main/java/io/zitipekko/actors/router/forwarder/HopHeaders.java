@@ -17,7 +17,7 @@ final class HopHeaders {
 
     /** A copy without the headers of the last hop. Does not copy the headers when there are none to remove. */
     static Message of(Message message) {
-        return Message.of(message.contentType(), headers(message), message.body());
+        return Message.of(message.contentType(), headers(message), message.content());
     }
 
     private static Headers headers(Message message) {

@@ -220,7 +220,7 @@ public final class Transit {
     }
 
     private static int size(Message message) {
-        return message.body().size() + MESSAGE_OVERHEAD;
+        return message.content().size() + MESSAGE_OVERHEAD;
     }
 
     /**

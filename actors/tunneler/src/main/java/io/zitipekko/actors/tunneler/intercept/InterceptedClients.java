@@ -88,11 +88,7 @@ final class InterceptedClients {
     }
 
     private void serve(InterceptedConnection connection) {
-        connection
-                .flow()
-                .join(server(connection))
-                .withAttributes(Circuit.EVENT_LOOP)
-                .run(system);
+        connection.flow().join(server(connection)).withAttributes(Circuit.RELAY).run(system);
     }
 
     private Flow<ByteString, ByteString, ?> server(InterceptedConnection connection) {

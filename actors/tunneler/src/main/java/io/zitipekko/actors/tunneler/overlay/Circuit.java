@@ -1,5 +1,6 @@
 package io.zitipekko.actors.tunneler.overlay;
 
+import io.zitipekko.transport.memory.Loans;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -23,6 +24,9 @@ import org.apache.pekko.util.ByteString;
 public record Circuit(CompletionStage<?> opened, CompletionStage<?> ended, Consumer<String> closer) {
     /** Runs a stream on the threads of its sockets. Each stream with a circuit needs it. */
     public static final Attributes EVENT_LOOP = ActorAttributes.dispatcher("ziti.event-loop");
+
+    /** For a stream that only passes bytes between a socket and a circuit. Its stages must keep the rule of {@link Loans#ALLOWED}. */
+    public static final Attributes RELAY = EVENT_LOOP.and(Loans.ALLOWED);
 
     /** A circuit that was never opened. */
     public static Circuit failed(Throwable reason) {

@@ -110,7 +110,7 @@ public final class PortOpener {
                     connection
                             .flow()
                             .join(circuits.apply(client))
-                            .withAttributes(Circuit.EVENT_LOOP)
+                            .withAttributes(Circuit.RELAY)
                             .run(streams);
                 }))
                 .withAttributes(Circuit.EVENT_LOOP)

@@ -448,7 +448,7 @@ public final class ProxyStage<T> extends GraphStage<FlowShape<ByteString, ByteSt
                 CompletionStage<?> opened = Source.fromGraph(sends.source())
                         .viaMat(servers.dial(target), Keep.right())
                         .to(receives.sink())
-                        .withAttributes(Circuit.EVENT_LOOP)
+                        .withAttributes(Circuit.RELAY)
                         .run(subFusingMaterializer());
                 receives.pull();
                 return opened;

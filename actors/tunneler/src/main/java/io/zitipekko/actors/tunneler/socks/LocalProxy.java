@@ -110,10 +110,7 @@ public final class LocalProxy {
                 first -> Handshakes.of(first, admission, () -> PacFile.of(dials.table(), port)),
                 timeout,
                 this::refused);
-        client.flow()
-                .join(Flow.fromGraph(stage))
-                .withAttributes(Circuit.EVENT_LOOP)
-                .run(system);
+        client.flow().join(Flow.fromGraph(stage)).withAttributes(Circuit.RELAY).run(system);
         return stage.settled;
     }
 

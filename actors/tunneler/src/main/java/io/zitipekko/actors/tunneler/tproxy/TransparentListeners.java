@@ -20,7 +20,6 @@ import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.stream.ActorAttributes;
-import org.apache.pekko.stream.BoundedSourceQueue;
 import org.apache.pekko.stream.KillSwitches;
 import org.apache.pekko.stream.SharedKillSwitch;
 import org.apache.pekko.stream.javadsl.Keep;
@@ -30,12 +29,11 @@ import org.apache.pekko.stream.javadsl.Source;
 /** One TCP and one UDP listener for each family, to which TPROXY rules divert traffic. If one ends, all do. */
 public final class TransparentListeners {
     private static final int BACKLOG = 4096;
-    private static final int MOST_QUEUED_DATAGRAMS = 256;
 
     /**
      * Where intercepted traffic goes. Each sink is materialized once, and runs on the event loop.
      *
-     * @param answered may take a datagram on the thread that has read it, and must not block. The others go to the sink
+     * @param answered may take a datagram, and must not block. The others go to the sink
      */
     public record Sinks(
             Sink<InterceptedConnection, ?> connections,
@@ -71,23 +69,26 @@ public final class TransparentListeners {
 
     private void listen(ClassicActorSystemProvider system, List<TransparentSockets> families, int port, Sinks sinks) {
         var eventLoop = ActorAttributes.dispatcher(EventLoopConfigurator.DISPATCHER);
-        BoundedSourceQueue<InterceptedDatagram> datagrams = watched(
-                        Source.<InterceptedDatagram>queue(MOST_QUEUED_DATAGRAMS))
-                .to(sinks.datagrams())
-                .withAttributes(eventLoop)
-                .run(system);
         Source<InterceptedConnection, NotUsed> connections = Source.empty();
-        for (TransparentSockets sockets : families) {
-            TransparentUdp receiver = new TransparentUdp(sockets, port);
-            udp.add(receiver);
-            receiver.start(sinks.answered(), datagrams);
-            TcpListener socket = listen(system, sockets, port);
-            tcp.add(socket);
-            // The local address of a diverted connection is its original destination.
-            connections = connections.merge(watched(socket.connections()
-                    .map(accepted -> new InterceptedConnection(
-                            accepted.remoteAddress(), accepted.localAddress(), accepted.flow()))));
-            listening(sockets.family(), new Ports(socket.address().getPort(), receiver.port()));
+        Source<InterceptedDatagram, NotUsed> datagrams = Source.empty();
+        try {
+            for (TransparentSockets sockets : families) {
+                TransparentUdp receiver = new TransparentUdp(system, sockets, port, sinks.answered());
+                udp.add(receiver);
+                datagrams = datagrams.merge(watched(Source.fromGraph(receiver)));
+                TcpListener socket = listen(system, sockets, port);
+                tcp.add(socket);
+                // The local address of a diverted connection is its original destination.
+                connections = connections.merge(watched(socket.connections()
+                        .map(accepted -> new InterceptedConnection(
+                                accepted.remoteAddress(), accepted.localAddress(), accepted.flow()))));
+                listening(sockets.family(), new Ports(socket.address().getPort(), receiver.port()));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            // Also after a failure, because only its stream closes a receiver's socket.
+            datagrams.to(sinks.datagrams()).withAttributes(eventLoop).run(system);
         }
         connections.to(sinks.connections()).withAttributes(eventLoop).run(system);
         var _ = ended.whenComplete((_, _) -> close());
@@ -141,6 +142,5 @@ public final class TransparentListeners {
     public void close() {
         stop.shutdown();
         tcp.forEach(TcpListener::close);
-        udp.forEach(TransparentUdp::stop);
     }
 }

@@ -135,6 +135,10 @@ final class UdpReplies implements InterceptedDatagram.Replies {
         }
     }
 
+    boolean bindsSockets() {
+        return raw == TransparentSockets.NONE;
+    }
+
     /** An open socket keeps this machine's servers from binding its port on all addresses. */
     synchronized void closeIdle() {
         for (Iterator<Bound> all = bound.values().iterator(); all.hasNext(); ) {

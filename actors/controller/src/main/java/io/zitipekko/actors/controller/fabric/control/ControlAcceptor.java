@@ -32,6 +32,7 @@ import io.zitipekko.transport.identity.trust.PeerIdentity;
 import io.zitipekko.transport.identity.trust.UntrustedPeerException;
 import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.tls.SameProcess;
 import io.zitipekko.transport.tls.TlsPeer;
 import io.zitipekko.transport.tls.listener.ClientAuth;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;
@@ -80,7 +81,7 @@ public final class ControlAcceptor implements ChannelAcceptor {
                 settings.identity(),
                 ClientAuth.REQUIRE,
                 TlsServerProtocol::admitEveryone,
-                listener::handle);
+                peer -> SameProcess.accepting(peer, listener.handle(peer)));
     }
 
     private static Headers.Builder resultHeaders(ControllerSettings settings) {

@@ -1,0 +1,196 @@
+package io.zitipekko.transport.memory;
+
+import java.nio.ByteBuffer;
+import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Bytes that have one owner at a time, because they may lie in an array of the {@link BufferPool}. The owner does one of three
+ * things with a body, and does not use it afterwards:
+ *
+ * <ul>
+ *   <li>It passes it on, to a method that says that it takes the body over.
+ *   <li>It calls {@link #release}.
+ *   <li>It calls {@link #toByteString}. The array then leaves the pool, so code that knows nothing of the pool is safe.
+ * </ul>
+ *
+ * <p>A second holder, such as the queue of a socket beside the buffer for retransmissions, gets a body of its own from
+ * {@link #share}. The array is free when the last one is released. Any use after a release throws, except {@link #size}.
+ * A body that is not pooled needs none of this care, and allows all of it. Not thread-safe.
+ */
+public final class Body {
+    public static final Body EMPTY = of(ByteString.emptyByteString());
+
+    private final ByteString bytes;
+
+    /** Null if the bytes are somebody else's, and must not change. */
+    private final byte @Nullable [] array;
+
+    private final int offset;
+    private BufferPool.@Nullable Buffer buffer;
+    private boolean released;
+    private boolean sealed;
+
+    private Body(ByteString bytes, byte @Nullable [] array, int offset, BufferPool.@Nullable Buffer buffer) {
+        this.bytes = bytes;
+        this.array = array;
+        this.offset = offset;
+        this.buffer = buffer;
+    }
+
+    public static Body of(ByteString bytes) {
+        return new Body(bytes, null, 0, null);
+    }
+
+    /** Zeros, to be filled through {@link #writable}. Pooled if the length suits the pool. */
+    public static Body allocate(int length) {
+        BufferPool.Size size = BufferPool.sizeFor(length);
+        return size == null ? allocateUnpooled(length) : in(size.take(), BufferPool.MARGIN, length);
+    }
+
+    /** Like {@link #allocate}, for bytes that an application will get. */
+    public static Body allocateUnpooled(int length) {
+        byte[] own = new byte[length];
+        return new Body(ByteString.fromArrayUnsafe(own), own, 0, null);
+    }
+
+    /** The remaining bytes of a buffer. */
+    public static Body copyOf(ByteBuffer source) {
+        Body copy = allocate(source.remaining());
+        copy.writable().put(source);
+        return copy;
+    }
+
+    private static Body in(BufferPool.Buffer buffer, int offset, int length) {
+        buffer.written = Math.max(buffer.written, offset + length);
+        return new Body(ByteString.fromArrayUnsafe(buffer.array, offset, length), buffer.array, offset, buffer);
+    }
+
+    public int size() {
+        return bytes.size();
+    }
+
+    public boolean isEmpty() {
+        return bytes.isEmpty();
+    }
+
+    public boolean isPooled() {
+        return buffer != null;
+    }
+
+    /** Whether libsodium has encrypted exactly these bytes, and will check them at the other end. */
+    public boolean isSealed() {
+        return sealed;
+    }
+
+    /** Only the end-to-end cipher calls this. */
+    public void markSealed() {
+        sealed = true;
+    }
+
+    /** The bytes, valid only until the release. */
+    public ByteString peek() {
+        requireOwned();
+        return bytes;
+    }
+
+    /** The bytes, valid for ever. */
+    public ByteString toByteString() {
+        requireOwned();
+        if (buffer != null) {
+            buffer.leavePool();
+            buffer = null;
+        }
+        return bytes;
+    }
+
+    /** A view that may be changed, valid only until the release. Of a body that was not allocated, it is a copy unless the body is a whole array. */
+    public ByteBuffer writable() {
+        requireOwned();
+        return array == null
+                ? ByteBuffer.wrap(bytes.toArrayUnsafe())
+                : ByteBuffer.wrap(array).slice(offset, size());
+    }
+
+    /** The same bytes for a second owner. */
+    public Body share() {
+        if (buffer == null) {
+            return this;
+        }
+        Body second = share(0, size());
+        second.sealed = sealed;
+        return second;
+    }
+
+    /** A part for a second owner. */
+    public Body share(int from, int until) {
+        requireOwned();
+        if (buffer != null) {
+            buffer.hold();
+        }
+        return new Body(bytes.slice(from, until), array, offset + from, buffer);
+    }
+
+    /** Takes this body over, and returns a part of it. */
+    public Body narrow(int from, int until) {
+        Body part = share(from, until);
+        release();
+        return part;
+    }
+
+    /**
+     * Room for what a cipher makes of these bytes. It lies over them if nobody else can see them. Release this body when the
+     * cipher is done.
+     *
+     * @param shift where the result begins, counted from this body's first byte
+     */
+    public Body roomForResult(int shift, int length) {
+        requireOwned();
+        BufferPool.Buffer own = buffer;
+        int start = offset + shift;
+        if (own == null
+                || !own.hasOneHolder()
+                || own.size != BufferPool.sizeFor(length)
+                || start < 0
+                || start + length > own.array.length) {
+            return allocate(length);
+        }
+        own.hold();
+        return in(own, start, length);
+    }
+
+    /** The same bytes, for keeping in a queue. See {@link OwnBytes}. Takes this body over. */
+    public Body compact() {
+        return array != null ? this : of(OwnBytes.of(bytes));
+    }
+
+    public void release() {
+        requireOwned();
+        if (buffer != null) {
+            released = true;
+            buffer.release();
+        }
+    }
+
+    private void requireOwned() {
+        if (released) {
+            throw new IllegalStateException("a body of " + size() + " bytes was used after its release");
+        }
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Body body && peek().equals(body.peek());
+    }
+
+    @Override
+    public int hashCode() {
+        return peek().hashCode();
+    }
+
+    /** Leaves out the content, because it belongs to the users. */
+    @Override
+    public String toString() {
+        return "Body[" + size() + " bytes]";
+    }
+}
