@@ -112,7 +112,7 @@ add_memory_options() { # ROLE
     serial:*)
       # The young generation grows with the live data. A router starts with more, because it carries the traffic of many.
       young=12
-      [ "$1" != tunneler ] || young=8
+      [ "$1" != tunneler ] || { young=6; add -XX:NewRatio=4; }
       add -XX:+UseSerialGC "-Xms$((young * 2))m" "-XX:NewSize=${young}m" "-XX:MaxNewSize=$((heap_mib < 96 ? 12 : heap_mib / 8))m" -XX:SurvivorRatio=4
       add -XX:MinHeapFreeRatio=20 -XX:MaxHeapFreeRatio=40 -XX:-ShrinkHeapInSteps -Dziti.heap.trim=true ;;
     # An idle node returns memory only after a periodic collection.

@@ -44,7 +44,8 @@ public final class Watch {
         }
     }
 
-    public void close() {
+    /** Whoever uses the channel's descriptor holds this lock. */
+    public synchronized void close() {
         try {
             key.channel().close();
         } catch (IOException e) {

@@ -98,6 +98,8 @@ public final class LibC {
 
     public static native void freeaddrinfo(Pointer found);
 
+    static native String strerror(int error);
+
     static native long send(int socket, byte[] data, long length, int flags) throws LastErrorException;
 
     static native int getsockname(int socket, Pointer address, int[] length) throws LastErrorException;

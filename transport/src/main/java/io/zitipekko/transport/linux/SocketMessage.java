@@ -76,7 +76,7 @@ public final class SocketMessage implements AutoCloseable {
         if (error == EAGAIN || error == EINTR) {
             return null;
         }
-        throw new IOException("cannot receive from a socket: errno " + error);
+        throw new IOException(LibC.strerror(error));
     }
 
     /** The sender of the received datagram. */

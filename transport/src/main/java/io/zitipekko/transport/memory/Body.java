@@ -1,6 +1,8 @@
 package io.zitipekko.transport.memory;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +44,7 @@ public final class Body {
         return new Body(bytes, null, 0, null);
     }
 
-    /** Zeros, to be filled through {@link #writable}. Pooled if the length suits the pool. */
+    /** Pooled if the length suits the pool. Fill it through {@link #writable}, and {@link #narrow} it to what was filled. */
     public static Body allocate(int length) {
         BufferPool.Size size = BufferPool.sizeFor(length);
         return size == null ? allocateUnpooled(length) : in(size.take(), BufferPool.MARGIN, length);
@@ -61,8 +63,39 @@ public final class Body {
         return copy;
     }
 
+    /** Fills the start of a buffer, as a channel does. */
+    public interface Source {
+        /** Returns the number of bytes, or -1 at the end. */
+        int readInto(ByteBuffer room) throws IOException;
+    }
+
+    /** Reads straight into a pooled array, which may be far longer than the result. Null at the end. */
+    public static @Nullable Body read(int maxLength, Source source) throws IOException {
+        Body room = allocate(maxLength);
+        int length = 0;
+        try {
+            length = source.readInto(room.writable());
+            return length < 0 ? null : room.share(0, length);
+        } finally {
+            if (room.buffer != null) {
+                room.buffer.plainUntil = room.offset + Math.max(0, length);
+            }
+            room.release();
+        }
+    }
+
+    /** The same bytes in an array that suits their length. Takes this body over. */
+    public Body fitted() {
+        if (buffer == null || buffer.size == BufferPool.sizeFor(size())) {
+            return this;
+        }
+        Body copy = copyOf(peek().asByteBuffer());
+        release();
+        return copy;
+    }
+
     private static Body in(BufferPool.Buffer buffer, int offset, int length) {
-        buffer.written = Math.max(buffer.written, offset + length);
+        buffer.plainUntil = Math.max(buffer.plainUntil, offset + length);
         return new Body(ByteString.fromArrayUnsafe(buffer.array, offset, length), buffer.array, offset, buffer);
     }
 
@@ -86,6 +119,17 @@ public final class Body {
     /** Only the end-to-end cipher calls this. */
     public void markSealed() {
         sealed = true;
+        markEncrypted();
+    }
+
+    /** Says that these bytes are cipher text. If the array has held nothing beside them, it need not be wiped. */
+    public void markEncrypted() {
+        if (buffer != null
+                && buffer.hasOneHolder()
+                && offset <= BufferPool.MARGIN
+                && offset + size() >= buffer.plainUntil) {
+            buffer.plainUntil = 0;
+        }
     }
 
     /** The bytes, valid only until the release. */
@@ -104,12 +148,11 @@ public final class Body {
         return bytes;
     }
 
-    /** A view that may be changed, valid only until the release. Of a body that was not allocated, it is a copy unless the body is a whole array. */
+    /** The view through which an allocated body is filled, valid only until the release. */
     public ByteBuffer writable() {
         requireOwned();
-        return array == null
-                ? ByteBuffer.wrap(bytes.toArrayUnsafe())
-                : ByteBuffer.wrap(array).slice(offset, size());
+        return ByteBuffer.wrap(Objects.requireNonNull(array, "these bytes are somebody else's"))
+                .slice(offset, size());
     }
 
     /** The same bytes for a second owner. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The arrays behind long {@link Body bodies}. A new array for each payload would cost more than its encryption, because it
  * misses the cache and brings the next collection closer.
  *
- * <p>A free array holds only zeros. The pool refers to it weakly, so the garbage collector empties the pool of an idle process.
+ * <p>A free array holds no plain text, and a body shows only what its owner has written. The pool refers to it weakly, so the garbage collector empties the pool of an idle process.
  * An array that nobody releases is collected like any other. Thread-safe.
  */
 public final class BufferPool {
@@ -96,8 +96,8 @@ public final class BufferPool {
         private final WeakReference<Buffer> weakly = new WeakReference<>(this);
         private final AtomicInteger holders = new AtomicInteger();
 
-        /** The array has only zeros from here on. Only the sole holder moves it. */
-        int written;
+        /** The array has no plain text from here on. Only the sole holder moves it. */
+        int plainUntil;
 
         private Buffer(Size size) {
             this.size = size;
@@ -121,8 +121,8 @@ public final class BufferPool {
 
         void release() {
             if (holders.decrementAndGet() == 0) {
-                Arrays.fill(array, 0, written, (byte) 0);
-                written = 0;
+                Arrays.fill(array, 0, plainUntil, (byte) 0);
+                plainUntil = 0;
                 IN_USE.decrementAndGet();
                 size.add(this);
             }

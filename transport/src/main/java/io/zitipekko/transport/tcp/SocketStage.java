@@ -307,7 +307,11 @@ public final class SocketStage
                 bytes.release();
                 awaitBytes();
             } else {
-                push(out, Loans.lend(bytes));
+                if (tuned) {
+                    bytes.markEncrypted();
+                }
+                // TLS uses its records up at once, but plain bytes may wait for an acknowledgement.
+                push(out, Loans.lend(tuned ? bytes : bytes.fitted()));
                 if (writeFailure != null) {
                     scheduleOnce(Timer.READER, lastBytesTimeout.orElse(LAST_READ_TIMEOUT));
                 }

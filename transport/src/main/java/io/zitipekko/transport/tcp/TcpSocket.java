@@ -36,6 +36,10 @@ public final class TcpSocket {
     private final InetSocketAddress remote;
     private final InetSocketAddress local;
     private @Nullable SendTuning tuning;
+    private @Nullable BulkIo bulk;
+
+    /** Foretells the next one. */
+    private int lastRead;
 
     /** @param watch of this channel, from {@link Selectors} */
     public TcpSocket(SocketChannel channel, Watch watch) throws IOException {
@@ -95,6 +99,20 @@ public final class TcpSocket {
      */
     @Nullable
     Body read(int maxLength, boolean pooled) throws IOException {
+        BulkIo direct = pooled && lastRead >= BulkIo.MIN_PIECE ? bulk() : null;
+        Body bytes = direct == null ? readCopy(maxLength, pooled) : direct.read(maxLength);
+        lastRead = bytes == null ? 0 : bytes.size();
+        return bytes;
+    }
+
+    private @Nullable BulkIo bulk() throws IOException {
+        if (bulk == null && BulkIo.isReady()) {
+            bulk = new BulkIo(channel, watch);
+        }
+        return bulk;
+    }
+
+    private @Nullable Body readCopy(int maxLength, boolean pooled) throws IOException {
         ByteBuffer buffer = DirectBuffers.take();
         try {
             int length = channel.read(buffer.limit(maxLength));
@@ -112,16 +130,26 @@ public final class TcpSocket {
 
     /** Leaves in the queue what the kernel has no room for. */
     void write(BodyQueue unsent) throws IOException {
+        int before = unsent.size();
+        ByteBuffer[] pieces = before < BulkIo.MIN_PIECE ? null : unsent.peek(before);
+        BulkIo direct = pieces != null && before / pieces.length >= BulkIo.MIN_PIECE ? bulk() : null;
+        if (pieces != null && direct != null) {
+            direct.write(unsent, pieces);
+        } else {
+            writeCopy(unsent);
+        }
+        if (tuning != null) {
+            tuning.wrote(before - unsent.size());
+        }
+    }
+
+    private void writeCopy(BodyQueue unsent) throws IOException {
         ByteBuffer buffer = DirectBuffers.take();
         try {
-            int before = unsent.size();
             do {
                 unsent.copyTo(buffer.clear());
                 unsent.drop(channel.write(buffer.flip()));
             } while (!unsent.isEmpty() && !buffer.hasRemaining());
-            if (tuning != null) {
-                tuning.wrote(before - unsent.size());
-            }
         } finally {
             DirectBuffers.giveBack(buffer);
         }

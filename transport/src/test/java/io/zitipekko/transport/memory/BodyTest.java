@@ -31,13 +31,24 @@ class BodyTest {
     }
 
     @Test
-    void theNextOwnerOfAnArrayFindsOnlyZeros() {
-        body.roomForResult(-1, LENGTH + 17).narrow(0, 1).release();
-        body.writable().array()[BufferPool.MARGIN + LENGTH + 15] = 1;
+    void theNextOwnerOfAnArrayFindsNoPlainText() {
         body.release();
 
         assertThat(isUsedAgain()).isTrue();
-        assertThat(array).isEqualTo(new byte[array.length]);
+        assertThat(plainTextLeft()).isFalse();
+    }
+
+    @Test
+    void plainTextBesideASealedPartIsWipedToo() {
+        Body part = body.narrow(10, LENGTH);
+        part.markSealed();
+        part.release();
+
+        assertThat(plainTextLeft()).isFalse();
+    }
+
+    private boolean plainTextLeft() {
+        return Arrays.mismatch(array, BufferPool.MARGIN, BufferPool.MARGIN + LENGTH, new byte[LENGTH], 0, LENGTH) >= 0;
     }
 
     @Test

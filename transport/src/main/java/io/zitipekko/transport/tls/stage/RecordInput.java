@@ -39,7 +39,7 @@ final class RecordInput {
         }
         dropChunk();
         read = Loans.claim(bytes);
-        chunk = read.writable();
+        chunk = bytes.asByteBuffer();
     }
 
     private void dropChunk() {

@@ -324,6 +324,7 @@ final class TlsLogic extends TimerGraphStageLogic {
             if (phase == Phase.HANDSHAKE && !client) {
                 serverHello.read(records.peek().asByteBuffer());
             }
+            records.markEncrypted();
             send(records);
         }
         return records != null || phase != before;

@@ -43,8 +43,7 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>Public-key work runs on dispatcher {@code ziti.tls-handshake}, so that handshakes never delay other connections on
- * the same thread. Received chunks are decrypted in place, so the sender of a chunk must not use it afterwards.
- * Large chunks of cipher text are {@link io.zitipekko.transport.memory.Loans}, so no stage between this one and the socket's
+ * the same thread. Large chunks of cipher text are {@link io.zitipekko.transport.memory.Loans}, so no stage between this one and the socket's
  * may keep a chunk that it has passed on.
  */
 public final class TlsStage
