@@ -223,7 +223,8 @@ final class FakeRouter implements ChannelAcceptor, AutoCloseable {
     }
 
     private void onCircuit(Channel channel, Message message) {
-        xgress.add(message);
+        // The record needs a body that outlasts the forwarding.
+        xgress.add(Message.received(message.contentType(), message.sequence(), message.headers(), message.body()));
         String circuit = CircuitId.of(message).orElseThrow().value();
         End from = circuits.get(new CircuitOf(channel, circuit));
         End to = from == null ? null : joined.get(from);

@@ -107,7 +107,8 @@ final class Planner {
                         .sum());
         request.versions().forEach(exposures::requireVersion);
         List<Exposure> exposed = new ArrayList<>();
-        file.exposed().forEach((service, given) -> expose(asStored(service), given).ifPresent(exposed::add));
+        file.exposed()
+                .forEach((service, given) -> expose(asStored(service), given).ifPresent(exposed::add));
         request.unexpose().forEach(service -> unexpose(asStored(service)));
         Kept kept = new Kept(file, sections, reading.view());
         if ((request.prune() || request.adopt()) && file.name() == null) {
@@ -193,7 +194,10 @@ final class Planner {
 
     /** The parts of an exposed service carry its name in the spelling that created it. */
     private String asStored(String service) {
-        return reading.view().find(Services.TYPE, Services.BY_NAME, service).map(Service::name).orElse(service);
+        return reading.view()
+                .find(Services.TYPE, Services.BY_NAME, service)
+                .map(Service::name)
+                .orElse(service);
     }
 
     private Optional<Exposure> expose(String service, JsonNode given) {
