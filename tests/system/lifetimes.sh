@@ -2,7 +2,7 @@
 # Clients that run for long: with tokens of seconds, each refreshes many times, renews its certificate, and still dials. Needs root.
 #   tests/system/lifetimes.sh PATH-OF-ZITI-EDGE-TUNNEL PATH-OF-ZITI REFRESHES
 #
-#   app (the C SDK), go (the Go SDK), ours --- router --- web1 (our host)
+#   app (the C SDK), go (the Go SDK), ours --- router --- web1 (our host), app
 set -euo pipefail
 tunneler=$(readlink -f "${1:?expected: the path of ziti-edge-tunnel}")
 ziti=$(readlink -f "${2:?expected: the path of the program ziti}")
@@ -24,7 +24,7 @@ mount -t overlay etc -o "lowerdir=/etc,upperdir=$work/etc,workdir=$work/etc.work
 mount -t tmpfs run /run
 mount -t tmpfs -o mode=750 sockets /tmp/.ziti
 
-declare -A urls=([app]=http://192.0.2.80/ [go]=http://127.0.0.1:8001/ [ours]=http://127.0.0.1:8002/)
+declare -A urls=([app]=http://192.0.2.80/ [go]=http://127.0.0.1:8001/ [ours]=http://127.0.0.1:8002/ [ours-to-app]=http://127.0.0.1:8003/)
 dials() { curl -fsS -m 5 "${urls[$1]}" | grep -x hello; } # CLIENT
 all_dial() { for name in "${!urls[@]}"; do patience=90 await "$name dials $1" dials "$name"; done; } # WHEN
 have_refreshed() { jq -e --argjson least "$1" '.refreshes | debug | [.app, .go, .ours, .web1] | min >= $least' state.json; } # TIMES
@@ -50,6 +50,7 @@ start_router
 declare -A ids=()
 for name in app go ours web1; do ids[$name]=$("$program" edge create identity $name -o $name.jwt | sed -n 's/^created .* with id //p'); done
 "$program" expose web --on web1 --to 127.0.0.1:8000 --name 192.0.2.80 --port 80 --allow app,go,ours
+"$program" expose back --on app --to 127.0.0.1:8000 --allow ours
 "$tunneler" enroll --jwt app.jwt --identity app.json
 "$ziti" edge enroll go.jwt -o go.json
 for name in ours web1; do "$program" edge enroll $name.jwt -o $name.json; done
@@ -57,7 +58,7 @@ mkdir web
 echo hello >web/index.html
 start web python3 -m http.server -b 127.0.0.1 -d web 8000
 start host "$program" host web 127.0.0.1:8000 -i web1.json
-start ours "$program" proxy web:8002 -i ours.json
+start ours "$program" proxy web:8002 back:8003 -i ours.json
 start go "$ziti" tunnel proxy web:8001 -i go.json
 start_app
 all_dial "at first"

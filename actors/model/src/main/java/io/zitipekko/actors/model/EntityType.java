@@ -1,6 +1,7 @@
 package io.zitipekko.actors.model;
 
 import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.RoleExpression;
 import io.zitipekko.actors.model.id.EntityId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -114,9 +115,18 @@ public final class EntityType<E extends Entity> {
      * @param of returns the values under which an entity is found; empty if there are none
      */
     public record Key<E extends Entity>(String name, Function<E, List<String>> of) {
-        /** People type a name, so either spelling of an accent finds it. Ids and tokens are exact. */
         public boolean isName() {
             return name.equals("name");
+        }
+
+        /** People type names, so either spelling of an accent finds one. Ids and tokens are exact. */
+        public boolean isTyped() {
+            return isName() || name.equals("username");
+        }
+
+        /** The value as this key has it. */
+        public String spelled(String value) {
+            return name.equals("roleAttributes") ? RoleExpression.spelled(value) : value;
         }
     }
 

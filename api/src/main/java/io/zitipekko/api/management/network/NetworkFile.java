@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.transport.text.Reason;
+import io.zitipekko.transport.text.TypedText;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -55,7 +56,7 @@ final class NetworkFile {
             tests = Objects.requireNonNullElse(Shape.FILE.member(key).checked(value, at, findings), tests);
         } else if (key.equals("name")) {
             JsonNode text = Shape.FILE.member(key).checked(value, at, findings);
-            name = text == null ? null : text.asText();
+            name = text == null ? null : TypedText.normalized(text.asText());
         } else if (!key.startsWith("x-")) {
             findings.unknownKey(at, Shape.FILE.keys());
         }

@@ -5,6 +5,7 @@ import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.type.ExposedParts;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.api.http.Json;
+import io.zitipekko.transport.text.TypedText;
 import org.jspecify.annotations.Nullable;
 
 /** The two tags that tell what has created an entity. They decide what {@code --prune} and {@code unexpose} may delete. */
@@ -18,7 +19,7 @@ final class Ownership {
     private Ownership() {}
 
     static @Nullable String file(Entity entity) {
-        return entity.meta().tags().get(FILE) instanceof String name ? name : null;
+        return entity.meta().tags().get(FILE) instanceof String name ? TypedText.normalized(name) : null;
     }
 
     static String undoneBy(String file, String what) {

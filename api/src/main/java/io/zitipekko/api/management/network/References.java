@@ -3,6 +3,7 @@ package io.zitipekko.api.management.network;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.RoleExpression;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.type.people.GroupNames;
 import io.zitipekko.actors.model.type.people.PersonNames;
@@ -75,7 +76,7 @@ public final class References {
                 return written;
             }
         }
-        return written.startsWith("#") ? written : "@" + id(section, written, at);
+        return written.startsWith("#") ? RoleExpression.spelled(written) : "@" + id(section, written, at);
     }
 
     /** In a network without people, an identity of this name is meant, as in earlier releases. */

@@ -117,6 +117,10 @@ class NetworkFileIT {
                 "#\u00e9quipe");
 
         assertThat(cli.attempt("edge", "create", "service", "caf\u00e9").err()).contains("must be unique");
+        assertThat(cli.attempt("plan", file("tests: ['#e\u0301quipe may not dial caf\u00e9']\n"))
+                        .code())
+                .as("a test sees the role too")
+                .isNotZero();
         try (ZitiSockets host = ZitiSockets.connect(network.home().identityFile("Kiosk"));
                 ZitiSockets client = ZitiSockets.connect(network.home().identityFile("guest"));
                 ServerSocket server = host.listen("caf\u00e9", BindOptions.DEFAULTS.withInstance("Kiosk"));
@@ -133,7 +137,7 @@ class NetworkFileIT {
     @Test
     void aPlanHidesTheSecretsOfAChecksUrlAndIgnoresTheSpellingOfARole() throws IOException {
         String checked = file("""
-                name: checked
+                name: che\u0301cked
                 configs:
                   checked:
                     configType: host.v1
@@ -155,7 +159,7 @@ class NetworkFileIT {
                 .contains("http://***@wiki/health?***")
                 .doesNotContain("private");
         assertThat(cli.run("apply", checked)).isEqualTo("No changes.\n");
-        cli.run("apply", "--prune", file("name: checked\n"));
+        assertThat(cli.run("apply", "--prune", file("name: ch\u00e9cked\n"))).contains("- service checked");
     }
 
     @Test

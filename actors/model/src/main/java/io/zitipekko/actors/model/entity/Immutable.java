@@ -1,6 +1,5 @@
 package io.zitipekko.actors.model.entity;
 
-import io.zitipekko.transport.text.TypedText;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -19,8 +18,6 @@ import org.jspecify.annotations.Nullable;
 final class Immutable {
     private static final Pattern SEPARATORS = Pattern.compile("[\\s:.-]");
 
-    private static final Pattern EXACT = Pattern.compile("@|#?group:");
-
     private Immutable() {}
 
     static Set<String> sorted(@Nullable Collection<String> values) {
@@ -37,13 +34,9 @@ final class Immutable {
         return values == null || values.isEmpty() ? List.of() : List.copyOf(inOneSpelling(values));
     }
 
-    /**
-     * Ids and the keys of groups stay as they are. A provider may have two groups that differ only in the spelling of an accent, and
-     * the members of one must not get the rights of the other.
-     */
     private static Set<String> inOneSpelling(Collection<String> roles) {
         Set<String> sorted = new TreeSet<>();
-        roles.forEach(role -> sorted.add(EXACT.matcher(role).lookingAt() ? role : TypedText.normalized(role)));
+        roles.forEach(role -> sorted.add(RoleExpression.spelled(role)));
         return sorted;
     }
 

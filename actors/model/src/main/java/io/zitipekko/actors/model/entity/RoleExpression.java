@@ -1,5 +1,6 @@
 package io.zitipekko.actors.model.entity;
 
+import io.zitipekko.transport.text.TypedText;
 import java.util.List;
 import java.util.Set;
 
@@ -17,13 +18,23 @@ public sealed interface RoleExpression {
     /** The text of {@link All}. */
     String ALL = "#all";
 
+    /**
+     * A role or an attribute in the spelling that entities have. Ids and the keys of groups stay as they are: a provider may have two
+     * groups that differ only in the spelling of an accent, and the members of one must not get the rights of the other.
+     */
+    static String spelled(String role) {
+        return role.startsWith("@") || role.startsWith("group:") || role.startsWith("#group:")
+                ? role
+                : TypedText.normalized(role);
+    }
+
     /** @throws IllegalArgumentException if {@code text} is none of {@code #all}, {@code #attribute}, {@code @id} */
     static RoleExpression parse(String text) {
         if (text.equals(ALL)) {
             return new All();
         }
         if (text.length() > 1 && text.startsWith("#")) {
-            return new Attribute(text.substring(1));
+            return new Attribute(spelled(text).substring(1));
         }
         if (text.length() > 1 && text.startsWith("@")) {
             return new Id(text.substring(1));

@@ -37,14 +37,20 @@ public final class Configs {
         JsonNode copy = data.deepCopy();
         for (JsonNode holder : copy.findParents("url")) {
             if (holder.get("url").isTextual()) {
-                String url = holder.get("url").textValue();
                 ((ObjectNode) holder)
-                        .put(
-                                "url",
-                                url.replaceFirst("(?s)([?#]).*", "$1***").replaceFirst("(?s)^([^/]*//)?.*@", "$1***@"));
+                        .put("url", withoutSecrets(holder.get("url").textValue()));
             }
         }
         return copy;
+    }
+
+    /** If an {@code @} follows a {@code ?} or a {@code #}, either may be part of a password, so nothing is shown. */
+    private static String withoutSecrets(String url) {
+        String[] parts = url.split("[?#]", 2);
+        if (parts.length == 2 && parts[1].contains("@")) {
+            return "***";
+        }
+        return parts[0].replaceFirst("(?s)^([^/]*//)?.*@", "$1***@") + (parts.length == 2 ? "?***" : "");
     }
 
     private static void check(Config config, @Nullable Config before, Entities entities) {

@@ -133,7 +133,7 @@ final class EntityTable<E extends Entity> {
         }
         Function<String, Optional<E>> exactly =
                 text -> unique.get(at).get(text).map(this::get).toJavaOptional();
-        return key.isName() ? TypedText.find(value, exactly) : exactly.apply(value);
+        return key.isTyped() ? TypedText.find(value, exactly) : exactly.apply(value);
     }
 
     List<E> findAll(Key<E> key, String value) {
@@ -141,7 +141,7 @@ final class EntityTable<E extends Entity> {
         if (at < 0) {
             return find(key, value).map(List::of).orElse(List.of());
         }
-        TextTree<String> ids = multiple.get(at).getOrElse(value, TextTree.empty());
+        TextTree<String> ids = multiple.get(at).getOrElse(key.spelled(value), TextTree.empty());
         List<E> found = new ArrayList<>(ids.size());
         ids.forEach(id -> found.add(Objects.requireNonNull(get(id))));
         return found;
@@ -171,7 +171,7 @@ final class EntityTable<E extends Entity> {
         if (at < 0) {
             throw new IllegalArgumentException("'" + key.name() + "' is not a non-unique key of " + type);
         }
-        return multiple.get(at).getOrElse(value, TextTree.empty());
+        return multiple.get(at).getOrElse(key.spelled(value), TextTree.empty());
     }
 
     /** The table with {@code entity}, which replaces any entity with the same id. */

@@ -4,7 +4,6 @@ import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Precedence;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.ServiceId;
-import io.zitipekko.actors.router.datamodel.RouterDataModel;
 import io.zitipekko.actors.router.edge.host.HostChannel;
 import io.zitipekko.actors.router.edge.host.HostedServices;
 import io.zitipekko.actors.router.edge.host.HostedTerminator;
@@ -102,22 +101,8 @@ final class BindHandler {
             reply(request, Refusals.denied(connId, services.access().of(owner, grant.service(), PolicyType.BIND)));
             return;
         }
+        // OpenZiti's C SDK sends its key only with each accepted dial. The controller refuses a circuit that gets none.
         Optional<byte[]> key = headers.bytes(EdgeHeader.PUBLIC_KEY);
-        boolean mustEncrypt = services.parts()
-                .model()
-                .service(grant.service())
-                .map(RouterDataModel.ServiceEntry::encryptionRequired)
-                .orElse(false);
-        if (mustEncrypt && key.isEmpty()) {
-            reply(
-                    request,
-                    Refusals.refused(
-                            connId,
-                            EdgeErrorCode.ENCRYPTION_DATA_MISSING,
-                            RetryHint.START_OVER,
-                            "encryption required on service, terminator did not send public header"));
-            return;
-        }
         if (services.parts().controllers().connected().isEmpty()) {
             reply(request, Refusals.refused(connId, "no controller available, cannot create terminator"));
             return;

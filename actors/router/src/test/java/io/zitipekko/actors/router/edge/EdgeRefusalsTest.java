@@ -172,7 +172,7 @@ final class EdgeRefusalsTest extends EdgeTestBase {
     }
 
     @Test
-    void bindOutOfRangeOrWithoutAKeyForAnEncryptedServiceIsRefused() {
+    void bindOutOfRangeIsRefused() {
         TestSdk host = world.host();
         assertRefused(
                 host.bind(
@@ -182,10 +182,15 @@ final class EdgeRefusalsTest extends EdgeTestBase {
                 9,
                 3,
                 "invalid precedence 9");
+    }
 
+    /** As OpenZiti's C SDK binds at a router of 2.0.5 or later. */
+    @Test
+    void bindWithoutAKeyForAnEncryptedServiceIsAccepted() {
         world.model.service("svc", true);
 
-        assertRefused(host.bind(1, world.bindToken(), Headers.EMPTY), 11, 2, "encryption required");
+        assertThat(world.host().bind(1, world.bindToken(), Headers.EMPTY).contentType())
+                .isEqualTo(EdgeContentType.STATE_CONNECTED);
     }
 
     @Test

@@ -17,6 +17,7 @@ import io.zitipekko.actors.model.type.FieldRules;
 import io.zitipekko.actors.model.type.holdings.Holdings;
 import io.zitipekko.actors.model.type.people.Accounts;
 import io.zitipekko.actors.model.type.people.People;
+import io.zitipekko.transport.text.TypedText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -90,7 +91,7 @@ public final class AccountLogins {
     public CompletionStage<AccountTokens.Login> logIn(Credentials given) {
         String name = FieldRules.shortened(given.name().strip(), People.MAX_NAME_LENGTH)
                 .toLowerCase(Locale.ROOT);
-        return guesses.run(given.from(), name, () -> check(name, given), Optional::isEmpty)
+        return guesses.run(given.from(), TypedText.normalized(name), () -> check(name, given), Optional::isEmpty)
                 .thenApply(account ->
                         new AccountTokens.Login(account.orElseThrow(() -> new AccountRefusal(WRONG)), clock.instant()));
     }

@@ -18,6 +18,7 @@ import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.people.DefaultPassword;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.Reason;
+import io.zitipekko.transport.text.TypedText;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -62,7 +63,7 @@ public final class PasswordLogin {
      * @param from the client's IP address, perhaps with a port
      */
     public CompletionStage<LoginCheck> check(String username, String password, String from) {
-        String counted = username.substring(0, Math.min(username.length(), LONGEST_USERNAME));
+        String counted = TypedText.normalized(username.substring(0, Math.min(username.length(), LONGEST_USERNAME)));
         return guesses.run(from, counted, () -> check(username, password));
     }
 

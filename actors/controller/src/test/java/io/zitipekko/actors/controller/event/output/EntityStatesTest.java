@@ -58,10 +58,12 @@ class EntityStatesTest {
     @Test
     void theUserAndTheQueryOfAChecksUrlAreInNoEvent() {
         ObjectNode data = JsonNodeFactory.instance.objectNode();
-        data.putArray("httpChecks").addObject().put("url", "http://me:pri@vate@wiki:80/health?mail=a@b&key=private");
+        data.putArray("httpChecks").addObject().put("url", "http://me:pri@vate@wiki:80/health?key=private");
+        data.withArray("httpChecks").addObject().put("url", "http://me:private#word@wiki/");
         Config config = new Config(new ConfigId("c1"), Samples.META, "wiki", new ConfigTypeId("host"), data);
 
         assertThat(json(config).at("/data/httpChecks/0/url").asText()).isEqualTo("http://***@wiki:80/health?***");
+        assertThat(json(config).toString()).doesNotContain("private");
         assertThat(config.data().toString()).contains("private");
     }
 

@@ -114,7 +114,7 @@ final class Hostings {
 
     /**
      * Whether the service's encryption was switched since the bind, so that the listener's key is missing or too much.
-     * Some SDKs always send a key, so a needless one alone is no reason.
+     * Some SDKs always send a key, and some never do, so neither is a reason alone.
      *
      * @param mustEncrypt whether the service requires encryption now
      */
@@ -124,7 +124,7 @@ final class Hostings {
             return false;
         }
         hosting.mustEncrypt = mustEncrypt;
-        return mustEncrypt == (terminator.publicKey() == null);
+        return !mustEncrypt || terminator.publicKey() == null;
     }
 
     Collection<Hosting> all() {
