@@ -1,5 +1,6 @@
 package io.zitipekko.api.oidc;
 
+import io.zitipekko.actors.controller.enrollment.GrowingChains;
 import io.zitipekko.actors.controller.login.AuthQuery;
 import io.zitipekko.actors.controller.oidc.OidcServices;
 import io.zitipekko.actors.controller.oidc.login.AuthorizationRequest;
@@ -22,7 +23,12 @@ import java.util.List;
  * @param redirects the allowed targets of redirects
  * @param portalUrl for the refusals that people read in an app
  */
-public record OidcContext(OidcServices services, Issuers issuers, RedirectRules redirects, String portalUrl) {
+public record OidcContext(
+        OidcServices services,
+        Issuers issuers,
+        RedirectRules redirects,
+        String portalUrl,
+        GrowingChains growingChains) {
     /** The issuer at the address that the request uses. @throws io.zitipekko.api.http.answer.ApiError 404 if there is none */
     public String issuer(RequestContext request) {
         return issuers.at(request.header("host").orElse("")).orElseThrow(ApiErrors::notFound);

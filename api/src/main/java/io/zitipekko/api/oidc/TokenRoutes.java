@@ -42,7 +42,11 @@ final class TokenRoutes {
         Parameters parameters = Parameters.of(request);
         return switch (parameters.required("grant_type")) {
             case "authorization_code" -> redeem(client(request, parameters, issuer), parameters);
-            case "refresh_token" -> refresh(client(request, parameters, issuer), parameters);
+            case "refresh_token" ->
+                refresh(client(request, parameters, issuer), parameters).thenApply(tokens -> {
+                    context.growingChains().notice(request.peer().certificates());
+                    return tokens;
+                });
             case TOKEN_EXCHANGE -> exchange(client(request, parameters, issuer), parameters);
             // OpenZiti names this grant in its discovery, but has no client that may use it.
             case "client_credentials" ->

@@ -234,7 +234,8 @@ final class OidcWorld implements AutoCloseable {
                         oidc,
                         new Issuers(List.of("localhost:" + port), () -> server, List.of("a.wild.example")),
                         RedirectRules.DEFAULT,
-                        api.settings().portalUrl()))));
+                        api.settings().portalUrl(),
+                        sessions.authenticatorRenewals().growingChains()))));
         if (publicName.isPresent()) {
             ControllerSettings controller = ControllerSettings.of(
                             "test",

@@ -113,7 +113,12 @@ final class Coverage {
                 PortalRoutes.routes(client, _ -> Availability.DOWN, (_, _) -> new CompletableFuture<>()),
                 ScimApi.routes(api),
                 AccountRoutes.routes(client),
-                OidcApi.routes(new OidcContext(controller.oidc(), issuers, RedirectRules.DEFAULT, "")));
+                OidcApi.routes(new OidcContext(
+                        controller.oidc(),
+                        issuers,
+                        RedirectRules.DEFAULT,
+                        "",
+                        controller.sessions().authenticatorRenewals().growingChains())));
     }
 
     private void addRoutes(ApiRoutes routes) {

@@ -206,6 +206,7 @@ record WebServers(
                 controller.oidc(),
                 new Issuers(addresses, web.identity(), options.allowedHostnames()),
                 RedirectRules.of(options.redirectUris(), options.postLogoutUris()),
-                api.settings().portalUrl());
+                api.settings().portalUrl(),
+                controller.sessions().authenticatorRenewals().growingChains());
     }
 }

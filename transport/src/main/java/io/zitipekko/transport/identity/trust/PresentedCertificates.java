@@ -1,7 +1,6 @@
 package io.zitipekko.transport.identity.trust;
 
 import java.security.cert.X509Certificate;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,12 +10,21 @@ import java.util.Optional;
  *
  * @param chain in the order presented; empty when the peer presented none. Each counts once, because OpenZiti's C SDK adds its
  *     intermediate CA again at each login. The TLS engines bound the bytes
+ * @param copies how many were left out for that reason
  */
-public record PresentedCertificates(List<X509Certificate> chain) {
+public record PresentedCertificates(List<X509Certificate> chain, int copies) {
     public static final PresentedCertificates NONE = new PresentedCertificates(List.of());
 
     public PresentedCertificates {
-        chain = List.copyOf(chain.size() > 1 ? new LinkedHashSet<>(chain) : chain);
+        chain = List.copyOf(chain);
+    }
+
+    public PresentedCertificates(List<X509Certificate> presented) {
+        this(presented, presented.stream().distinct().toList());
+    }
+
+    private PresentedCertificates(List<X509Certificate> presented, List<X509Certificate> distinct) {
+        this(distinct, presented.size() - distinct.size());
     }
 
     /** The certificate whose private key the handshake proved. */

@@ -100,7 +100,14 @@ public final class AuthenticatorRenewals {
                                         current.extendRequest()),
                                 source)
                         .thenApply(_ -> new Renewal(
-                                Pem.write(authority.signing().presented(certificate)), authority.publishedPem())));
+                                growingChains().getsLeafAlone(authenticator)
+                                        ? Pem.write(certificate)
+                                        : Pem.write(authority.signing().presented(certificate)),
+                                authority.publishedPem())));
+    }
+
+    public GrowingChains growingChains() {
+        return new GrowingChains(model, authority, clock);
     }
 
     private X509Certificate sign(

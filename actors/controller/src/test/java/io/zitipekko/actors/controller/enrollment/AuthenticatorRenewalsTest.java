@@ -25,6 +25,8 @@ import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -38,6 +40,7 @@ class AuthenticatorRenewalsTest {
     private SessionWorld world;
     private CertificateAuthority endsFirst;
     private CertificateAuthority endsSecond;
+    private CertificateAuthority inBundle;
     private KeyPair keys;
     private String id;
     private int count;
@@ -47,6 +50,7 @@ class AuthenticatorRenewalsTest {
         world = new SessionWorld(Duration.ofMinutes(30));
         endsFirst = signer(Duration.ofDays(20));
         endsSecond = signer(Duration.ofDays(25));
+        inBundle = signer(Duration.ofDays(800));
     }
 
     @AfterAll
@@ -70,7 +74,7 @@ class AuthenticatorRenewalsTest {
     private AuthenticatorRenewals by(CertificateAuthority signer) {
         return new AuthenticatorRenewals(
                 world.model,
-                new NetworkCa("test", List.of(world.root.certificate()), signer, List.of()),
+                new NetworkCa("test", List.of(world.root.certificate(), inBundle.certificate()), signer, List.of()),
                 world.sessions.passwords(),
                 world.sessions.identities(),
                 new BoundedWork(Runnable::run, 1, "signing"),
@@ -102,6 +106,45 @@ class AuthenticatorRenewalsTest {
 
     private static Instant end(PresentedCertificates presented) {
         return presented.chain().get(0).getNotAfter().toInstant();
+    }
+
+    private static PresentedCertificates grown(PresentedCertificates presented, int copies) {
+        List<X509Certificate> chain = new ArrayList<>(presented.chain());
+        chain.addAll(Collections.nCopies(copies, chain.getLast()));
+        return new PresentedCertificates(chain);
+    }
+
+    private boolean isAskedToRenew() {
+        // The writer takes proposals in order.
+        world.put(Samples.put(Samples.identity("after-" + count++)));
+        return ((Authenticator.Certificate) authenticator().credential()).extendRequest() != null;
+    }
+
+    @Test
+    void aClientWhoseChainKeepsGrowingIsAskedOnceToRenewAndGetsTheLeafAlone() {
+        PresentedCertificates old = certificateOf(inBundle);
+        GrowingChains chains = by(inBundle).growingChains();
+        chains.notice(grown(old, GrowingChains.MAX_COPIES));
+        assertThat(isAskedToRenew()).isFalse();
+
+        chains.notice(grown(old, GrowingChains.MAX_COPIES + 1));
+        assertThat(isAskedToRenew()).isTrue();
+        PresentedCertificates fresh = renewed(inBundle, old, keys);
+        assertThat(fresh.chain()).hasSize(1);
+
+        SessionWorld.get(by(inBundle).verify(authenticator(), Pem.write(fresh.chain()), SOURCE));
+        chains.notice(new PresentedCertificates(fresh.chain(), 100));
+        assertThat(isAskedToRenew()).as("its process still has the copies").isFalse();
+        assertThat(GrowingChains.isExcused(world.model.view(), authenticator())).isTrue();
+    }
+
+    @Test
+    void aClientKeepsItsChainIfRoutersLackTheIntermediate() {
+        PresentedCertificates old = certificateOf(endsFirst);
+
+        by(endsFirst).growingChains().notice(grown(old, 100));
+
+        assertThat(isAskedToRenew()).isFalse();
     }
 
     @Test
