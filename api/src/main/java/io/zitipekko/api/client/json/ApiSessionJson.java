@@ -2,7 +2,6 @@ package io.zitipekko.api.client.json;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.actors.controller.enrollment.GrowingChains;
 import io.zitipekko.actors.controller.login.AuthQuery;
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
 import io.zitipekko.actors.model.ModelView;
@@ -58,11 +57,7 @@ public final class ApiSessionJson {
                 .filter(certificate -> certificate.extendRequest() != null)
                 .ifPresent(certificate -> out.put("isCertExtendRequested", true)
                         .put("isCertKeyRollRequested", certificate.keyRollRequested()));
-        if (session.improperClientCertChain()
-                && Optional.ofNullable(session.authenticatorId())
-                        .flatMap(id -> view.get(Authenticators.TYPE, id))
-                        .filter(authenticator -> GrowingChains.isExcused(view, authenticator))
-                        .isEmpty()) {
+        if (session.improperClientCertChain()) {
             out.put("improperClientCertChain", true);
         }
         return out;

@@ -10,6 +10,7 @@ import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.Authenticator;
+import io.zitipekko.actors.model.entity.Entity.Meta;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.access.JobIdentities;
@@ -88,22 +89,25 @@ public final class AuthenticatorRenewals {
             return CompletableFuture.failedFuture(new EnrollmentException(
                     Code.UNAUTHORIZED, "the connection's client certificate is not the one being renewed"));
         }
+        boolean leafAlone = growingChains().getsLeafAlone(authenticator, presented);
+        Meta meta = leafAlone
+                ? authenticator.meta().touched(clock.instant())
+                : GrowingChains.unmarked(authenticator.meta(), clock.instant());
         return signing.run(() -> sign(authenticator, current, presented, csrPem))
-                .thenCompose(certificate -> propose(
-                                authenticator,
-                                new Authenticator.Certificate(
-                                        current.fingerprint(),
-                                        current.pem(),
-                                        true,
-                                        Fingerprint.of(certificate),
-                                        Pem.write(certificate),
-                                        current.extendRequest()),
-                                source)
-                        .thenApply(_ -> new Renewal(
-                                growingChains().getsLeafAlone(authenticator)
-                                        ? Pem.write(certificate)
-                                        : Pem.write(authority.signing().presented(certificate)),
-                                authority.publishedPem())));
+                .thenCompose(certificate -> {
+                    String leafPem = Pem.write(certificate);
+                    String chainPem = Pem.write(authority.signing().presented(certificate));
+                    // Other controllers find the intermediate in the store if the client does not get it.
+                    Authenticator.Certificate pending = new Authenticator.Certificate(
+                            current.fingerprint(),
+                            current.pem(),
+                            true,
+                            Fingerprint.of(certificate),
+                            leafAlone ? chainPem : leafPem,
+                            current.extendRequest());
+                    return propose(authenticator, meta, pending, source)
+                            .thenApply(_ -> new Renewal(leafAlone ? leafPem : chainPem, authority.publishedPem()));
+                });
     }
 
     public GrowingChains growingChains() {
@@ -256,8 +260,12 @@ public final class AuthenticatorRenewals {
 
     private CompletionStage<Model.Commit> propose(
             Authenticator before, Authenticator.Credential credential, Proposal.Source source) {
-        Authenticator after =
-                new Authenticator(before.id(), before.meta().touched(clock.instant()), before.identityId(), credential);
+        return propose(before, before.meta().touched(clock.instant()), credential, source);
+    }
+
+    private CompletionStage<Model.Commit> propose(
+            Authenticator before, Meta meta, Authenticator.Credential credential, Proposal.Source source) {
+        Authenticator after = new Authenticator(before.id(), meta, before.identityId(), credential);
         return model.propose(new Proposal(
                 List.of(new Change.Put<>(Authenticators.TYPE, after, before)),
                 new Proposal.Author(

@@ -2,12 +2,11 @@ package io.zitipekko.actors.controller.enrollment;
 
 import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.model.Change;
-import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.Authenticator;
+import io.zitipekko.actors.model.entity.Entity.Meta;
 import io.zitipekko.actors.model.type.Authenticators;
-import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import io.zitipekko.transport.logging.LogLine;
@@ -25,7 +24,8 @@ import org.slf4j.LoggerFactory;
  * Some releases of OpenZiti's C SDK add their intermediate CA to their chain again at each token refresh, until no handshake has room
  * for it. Such a client is asked to renew its certificate, and gets the leaf alone, so that it has nothing to add. Thread-safe.
  *
- * <p>Controllers and routers must then supply the intermediate themselves. That is certain only with one controller, whose CA bundle has it.
+ * <p>Its process keeps presenting the intermediate. After a restart it presents the leaf alone, learns that its chain is incomplete, and
+ * renews to get the rest.
  */
 public record GrowingChains(Model model, NetworkCa authority, InstantSource clock) {
     private static final Logger LOG = LoggerFactory.getLogger(GrowingChains.class);
@@ -38,7 +38,7 @@ public record GrowingChains(Model model, NetworkCa authority, InstantSource cloc
 
     /** Call it at each token refresh. It does not wait, because the next refresh tries again. */
     public void notice(PresentedCertificates presented) {
-        if (presented.copies() <= MAX_COPIES || !isPossible(model.view())) {
+        if (presented.copies() <= MAX_COPIES) {
             return;
         }
         Fingerprint leaf = Fingerprint.of(presented.chain().getFirst());
@@ -74,22 +74,16 @@ public record GrowingChains(Model model, NetworkCa authority, InstantSource cloc
                                 failure == null ? "asked it to renew" : "retrying later: " + Explanation.of(failure)));
     }
 
-    /** Whether a renewal leaves out the intermediates. */
-    boolean getsLeafAlone(Authenticator authenticator) {
-        return isExcused(model.view(), authenticator) && isPossible(model.view());
+    /** Whether a renewal leaves out the intermediates. In a cluster, the client may not have this controller's yet. */
+    boolean getsLeafAlone(Authenticator authenticator, PresentedCertificates presented) {
+        return authenticator.meta().tags().containsKey(TAG)
+                && presented.chain().contains(authority.signing().certificate());
     }
 
-    /** Whether its client must not hear that its chain is incomplete, because it would renew to get the rest. */
-    public static boolean isExcused(Entities entities, Authenticator authenticator) {
-        return authenticator.meta().tags().containsKey(TAG) && isStandalone(entities);
-    }
-
-    private boolean isPossible(Entities entities) {
-        return isStandalone(entities)
-                && authority.bundle().contains(authority.signing().certificate());
-    }
-
-    private static boolean isStandalone(Entities entities) {
-        return entities.all(Controllers.TYPE).size() <= 1;
+    /** For a client that gets its whole chain, which may then grow again. */
+    static Meta unmarked(Meta meta, Instant now) {
+        Map<String, Object> tags = new HashMap<>(meta.tags());
+        tags.remove(TAG);
+        return meta.updated(now, tags);
     }
 }

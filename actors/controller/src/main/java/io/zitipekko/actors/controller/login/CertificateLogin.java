@@ -21,6 +21,7 @@ import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.LoginRefusal;
 import io.zitipekko.transport.identity.LoginRefusal.Reason;
+import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.identity.trust.PeerIdentity;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import io.zitipekko.transport.identity.trust.ProvedPaths;
@@ -29,7 +30,9 @@ import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.text.Reason.Code;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Finds the identity of a TLS client certificate and checks whether it may log in (protocol/05 section 5.2). Either an
@@ -60,7 +63,7 @@ public final class CertificateLogin {
             peer = roots.verifyIgnoringLeafDates(presented, now);
         } catch (UntrustedPeerException first) {
             try {
-                peer = rootsAndIntermediates.verifyIgnoringLeafDates(presented, now);
+                peer = rootsAndIntermediates.verifyIgnoringLeafDates(completed(presented, view), now);
                 improperChain = true;
             } catch (UntrustedPeerException second) {
                 try {
@@ -110,6 +113,24 @@ public final class CertificateLogin {
                 peer.leaf(),
                 view,
                 now);
+    }
+
+    /** A leaf that comes alone, with the intermediates that its authenticator has stored. They only help to build its path. */
+    public static PresentedCertificates completed(PresentedCertificates presented, ModelView view) {
+        if (presented.chain().size() != 1) {
+            return presented;
+        }
+        Fingerprint leaf = Fingerprint.of(presented.chain().getFirst());
+        List<X509Certificate> stored = view.find(Authenticators.TYPE, Authenticators.BY_FINGERPRINT, leaf.hex())
+                                        .map(Authenticator::credential)
+                                        .orElse(null)
+                                instanceof Authenticator.Certificate own
+                        && own.issuedByNetwork()
+                ? Pem.certificates(own.pem())
+                : List.of();
+        return new PresentedCertificates(
+                Stream.concat(presented.chain().stream(), stored.stream().skip(1))
+                        .toList());
     }
 
     /** Finds the identity by the external id in the certificate. The authority's claim says where that id is. */

@@ -5,6 +5,8 @@ import static io.zitipekko.actors.controller.enrollment.EnrollmentAssertions.ass
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.actors.controller.enrollment.EnrollmentException.Code;
+import io.zitipekko.actors.controller.login.CertificateLogin;
+import io.zitipekko.actors.controller.login.LoginCheck;
 import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.session.SessionWorld;
 import io.zitipekko.actors.controller.work.BoundedWork;
@@ -40,7 +42,7 @@ class AuthenticatorRenewalsTest {
     private SessionWorld world;
     private CertificateAuthority endsFirst;
     private CertificateAuthority endsSecond;
-    private CertificateAuthority inBundle;
+
     private KeyPair keys;
     private String id;
     private int count;
@@ -50,7 +52,6 @@ class AuthenticatorRenewalsTest {
         world = new SessionWorld(Duration.ofMinutes(30));
         endsFirst = signer(Duration.ofDays(20));
         endsSecond = signer(Duration.ofDays(25));
-        inBundle = signer(Duration.ofDays(800));
     }
 
     @AfterAll
@@ -74,7 +75,7 @@ class AuthenticatorRenewalsTest {
     private AuthenticatorRenewals by(CertificateAuthority signer) {
         return new AuthenticatorRenewals(
                 world.model,
-                new NetworkCa("test", List.of(world.root.certificate(), inBundle.certificate()), signer, List.of()),
+                new NetworkCa("test", List.of(world.root.certificate()), signer, List.of()),
                 world.sessions.passwords(),
                 world.sessions.identities(),
                 new BoundedWork(Runnable::run, 1, "signing"),
@@ -122,29 +123,59 @@ class AuthenticatorRenewalsTest {
 
     @Test
     void aClientWhoseChainKeepsGrowingIsAskedOnceToRenewAndGetsTheLeafAlone() {
-        PresentedCertificates old = certificateOf(inBundle);
-        GrowingChains chains = by(inBundle).growingChains();
+        PresentedCertificates old = certificateOf(endsFirst);
+        GrowingChains chains = by(endsFirst).growingChains();
         chains.notice(grown(old, GrowingChains.MAX_COPIES));
         assertThat(isAskedToRenew()).isFalse();
 
         chains.notice(grown(old, GrowingChains.MAX_COPIES + 1));
         assertThat(isAskedToRenew()).isTrue();
-        PresentedCertificates fresh = renewed(inBundle, old, keys);
+        PresentedCertificates fresh = renewed(endsFirst, old, keys);
         assertThat(fresh.chain()).hasSize(1);
 
-        SessionWorld.get(by(inBundle).verify(authenticator(), Pem.write(fresh.chain()), SOURCE));
+        SessionWorld.get(by(endsFirst).verify(authenticator(), Pem.write(fresh.chain()), SOURCE));
         chains.notice(new PresentedCertificates(fresh.chain(), 100));
         assertThat(isAskedToRenew()).as("its process still has the copies").isFalse();
-        assertThat(GrowingChains.isExcused(world.model.view(), authenticator())).isTrue();
+    }
+
+    /** Makes the renewed certificate the current one. */
+    private PresentedCertificates confirmed(CertificateAuthority signer, PresentedCertificates presented) {
+        PresentedCertificates fresh = renewed(signer, presented, keys);
+        SessionWorld.get(by(signer).verify(authenticator(), Pem.write(fresh.chain()), SOURCE));
+        return fresh;
     }
 
     @Test
-    void aClientKeepsItsChainIfRoutersLackTheIntermediate() {
+    void aControllerWhoseIntermediateTheClientLacksGivesTheWholeChainAndAsksAgain() {
         PresentedCertificates old = certificateOf(endsFirst);
-
         by(endsFirst).growingChains().notice(grown(old, 100));
+        assertThat(isAskedToRenew()).isTrue();
 
-        assertThat(isAskedToRenew()).isFalse();
+        PresentedCertificates whole = confirmed(endsSecond, old);
+        assertThat(whole.chain()).contains(endsSecond.certificate());
+
+        by(endsFirst).growingChains().notice(grown(whole, 100));
+        assertThat(isAskedToRenew()).isTrue();
+        assertThat(confirmed(endsSecond, whole).chain()).hasSize(1);
+    }
+
+    @Test
+    void afterARestartTheLeafAloneLogsInAtAnotherControllerAndGetsItsWholeChain() {
+        PresentedCertificates old = certificateOf(endsFirst);
+        by(endsFirst).growingChains().notice(grown(old, 100));
+        assertThat(isAskedToRenew()).isTrue();
+        PresentedCertificates alone = confirmed(endsFirst, old);
+
+        LoginCheck login = new CertificateLogin(
+                        new NetworkCa("test", List.of(world.root.certificate()), endsSecond, List.of()))
+                .check(alone, world.model.view(), Instant.now());
+
+        assertThat(alone.chain()).hasSize(1);
+        assertThat(login)
+                .isInstanceOfSatisfying(
+                        LoginCheck.Passed.class,
+                        passed -> assertThat(passed.improperChain()).isTrue());
+        assertThat(confirmed(endsSecond, alone).chain()).contains(endsSecond.certificate());
     }
 
     @Test

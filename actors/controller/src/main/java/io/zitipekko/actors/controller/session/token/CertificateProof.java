@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.session.token;
 
+import io.zitipekko.actors.controller.login.CertificateLogin;
 import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.login.ThirdPartyCas;
 import io.zitipekko.actors.model.ModelView;
@@ -43,7 +44,8 @@ final class CertificateProof {
             return false;
         }
         try {
-            PeerIdentity peer = paths(claims, presented.chain().getFirst()).verifyIgnoringLeafDates(presented, now);
+            PeerIdentity peer = paths(claims, presented.chain().getFirst())
+                    .verifyIgnoringLeafDates(CertificateLogin.completed(presented, view), now);
             boolean ofSession = peer.spiffeId()
                     .filter(name -> IssuedName.isSession(name, claims.identityId(), claims.apiSessionId()))
                     .isPresent();
