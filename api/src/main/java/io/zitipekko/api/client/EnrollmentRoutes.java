@@ -107,6 +107,9 @@ final class EnrollmentRoutes {
                                 request.parameter("name").orElse(text(body.name())),
                                 text(body.clientCsr()),
                                 own,
+                                request.parameter("ephemeral")
+                                        .filter("true"::equals)
+                                        .isPresent(),
                                 request.source())
                         .thenApply(enrolled -> withControllers(Json.object().put("cert", enrolled.certPem())));
             case Enrollments.METHOD_OTTCA ->

@@ -3,10 +3,12 @@ package io.zitipekko.api.client;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.posture.ReportedDevice;
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
+import io.zitipekko.actors.controller.session.PeerLookup;
 import io.zitipekko.actors.controller.status.TerminatorStatus;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.DeviceState;
 import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.ConfigId;
@@ -15,6 +17,8 @@ import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.policy.Vouching;
 import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.type.people.Devices;
+import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.actors.model.type.web.WebApps;
 import io.zitipekko.actors.token.InvalidTokenException;
 import io.zitipekko.actors.token.ServiceSessionClaims;
@@ -33,6 +37,7 @@ import io.zitipekko.api.http.answer.ApiResponse;
 import io.zitipekko.api.http.caller.Access;
 import io.zitipekko.api.query.Query;
 import io.zitipekko.api.query.SymbolTable;
+import io.zitipekko.bodies.CallersBody;
 import io.zitipekko.bodies.PeerVerdictBody;
 import io.zitipekko.transport.tls.GatewayTunnel;
 import io.zitipekko.transport.verified.PeerQuery;
@@ -69,6 +74,8 @@ final class ServiceRoutes {
     /** A look-up of one service costs as much as a look at this many in their order. */
     private static final int GOOD_PART = 16;
 
+    private static final int MAX_CALLERS = 500;
+
     private final ClientContext context;
 
     ServiceRoutes(ClientContext context) {
@@ -81,6 +88,37 @@ final class ServiceRoutes {
         routes.get("services/{id}/terminators", Access.SDK, ApiHandler.direct(this::terminators));
         routes.get("services/{id}/edge-routers", Access.SDK, this::routers);
         routes.post("services/{id}/verify-peer", Access.SDK, this::verifyPeer);
+        routes.post("services/{id}/callers", Access.SDK, this::callers);
+    }
+
+    /** Our own operation: tells a host the roles of its callers. */
+    private CompletionStage<ApiResponse> callers(RequestContext request) {
+        List<String> identityIds = request.body(CallersBody.Query.class).identityIds();
+        if (identityIds.size() > MAX_CALLERS) {
+            throw ApiErrors.couldNotValidate(
+                    "identityIds", "expected at most " + MAX_CALLERS, String.valueOf(identityIds.size()));
+        }
+        String service = request.variable("id");
+        PeerLookup peers = context.sessions().peers();
+        if (!peers.mayHost(context.session(request).identity().id(), service)) {
+            throw ClientContext.notFound("service", service);
+        }
+        return peers.dialers(service, identityIds)
+                .thenApply(dialers -> ApiResponse.ok(
+                        new CallersBody(dialers.stream().map(this::caller).toList())));
+    }
+
+    private CallersBody.Caller caller(Identity identity) {
+        Optional<Person> owner = Devices.owner(context.view(), identity.id());
+        Set<String> ofOwner = owner.map(ReservedAttributes::of).orElse(Set.of());
+        return new CallersBody.Caller(
+                identity.id().value(),
+                identity.name(),
+                identity.roleAttributes().stream()
+                        .filter(role -> !ofOwner.contains(role))
+                        .toList(),
+                owner.map(Person::name),
+                owner.map(person -> List.copyOf(person.groups())).orElse(List.of()));
     }
 
     /**

@@ -197,6 +197,7 @@ final class HostileRouterTest {
                         "GET /services/{id}/edge-routers",
                         "GET /services/{id}/terminators",
                         "POST /services/{id}/verify-peer",
+                        "POST /services/{id}/callers",
                         "GET /sessions",
                         "POST /sessions",
                         "GET /sessions/{id}",

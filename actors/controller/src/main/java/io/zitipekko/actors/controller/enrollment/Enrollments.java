@@ -217,11 +217,18 @@ public final class Enrollments {
      *
      * @param host becomes a part of a new identity's name; may be empty
      * @param own whether to mark the certificate as one of {@link OwnEnds}
+     * @param ephemeral whether the client stores nothing. It would waste a token that is no key
      */
     public CompletionStage<EnrolledIdentity> enrollOtt(
-            String token, String host, String csrPem, boolean own, Proposal.Source source) {
-        return keys.knows(token)
-                ? keys.enroll(token, host, csrPem, own, source)
+            String token, String host, String csrPem, boolean own, boolean ephemeral, Proposal.Source source) {
+        if (keys.knows(token)) {
+            return keys.enroll(new KeyEnrollments.Request(token, host, own, ephemeral, source), csrPem);
+        }
+        return ephemeral
+                ? CompletableFuture.failedStage(new EnrollmentException(
+                        Code.INVALID_ENROLLMENT_NOT_ALLOWED,
+                        "The token is for one identity, which needs a file: to join without one, create an enrollment key with"
+                                + " 'invite NAME --uses N'"))
                 : enrollOtt(token, csrPem, own, source);
     }
 

@@ -56,7 +56,7 @@ public final class JobEnrollments {
     private static final Duration INTERVAL = Duration.ofMillis(200);
 
     /** For a job that was killed before it could leave. */
-    private static final String ABSENCE = "10m";
+    static final String ABSENCE = "10m";
 
     /** The tags are for people, and grant nothing. */
     public static final String RULE_TAG = "ziti-pekko-join-rule";
@@ -187,17 +187,22 @@ public final class JobEnrollments {
     }
 
     /**
-     * The identity of the job that presents its certificate.
+     * The identity of the job that presents its certificate. One that an enrollment key has made ephemeral counts as a job's.
      *
      * @throws EnrollmentException if that has ended, or is no job's
      */
     public Identity running(PresentedCertificates presented) {
         ModelView view = model.view();
         if (certificates.check(presented, view, clock.instant()) instanceof LoginCheck.Passed passed
-                && JobIdentities.has(view, passed.identity().id())) {
+                && (JobIdentities.has(view, passed.identity().id()) || isEphemeralOfKey(passed.identity()))) {
             return passed.identity();
         }
         throw new EnrollmentException(Code.UNAUTHORIZED, "The client certificate is not that of a running job");
+    }
+
+    private static boolean isEphemeralOfKey(Identity identity) {
+        return identity.meta().tags().containsKey(KeyEnrollments.KEY_TAG)
+                && Ephemeral.timeout(identity).isPresent();
     }
 
     /** Deletes the identity of a {@linkplain #running running} job. */

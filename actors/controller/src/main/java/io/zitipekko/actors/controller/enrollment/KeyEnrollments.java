@@ -98,17 +98,26 @@ public final class KeyEnrollments {
         return model.view().find(EnrollmentKeys.TYPE, EnrollmentKeys.BY_SECRET_HASH, hash(secret));
     }
 
-    /** @param host the name that the machine claims; may be empty */
-    CompletionStage<EnrolledIdentity> enroll(
-            String secret, String host, String csrPem, boolean own, Proposal.Source source) {
+    /**
+     * @param host the name that the machine claims; may be empty
+     * @param ephemeral whether the identity ends with its process, whatever the key says
+     */
+    record Request(String secret, String host, boolean own, boolean ephemeral, Proposal.Source source) {
+        @Override
+        public String toString() {
+            return "Request[***]";
+        }
+    }
+
+    CompletionStage<EnrolledIdentity> enroll(Request request, String csrPem) {
         IdentityId id = new IdentityId(ids.next());
         return signing.run(() -> {
                     // A key that is no longer valid costs no signature.
-                    valid(secret);
+                    valid(request.secret());
                     Meta meta = Meta.created(clock.instant(), Map.of());
                     return IdentityCertificates.sign(authority, id, csrPem, new AuthenticatorId(ids.next()), meta);
                 })
-                .thenCompose(signed -> inTurn(() -> store(secret, host, signed, own, source, new Backoff(RETRY)))
+                .thenCompose(signed -> inTurn(() -> store(request, signed, new Backoff(RETRY)))
                         .thenApply(_ -> new EnrolledIdentity(id, signed.chainPem())));
     }
 
@@ -140,21 +149,16 @@ public final class KeyEnrollments {
     }
 
     /** Tries again if another controller has counted a use meanwhile. */
-    private CompletionStage<Void> store(
-            String secret,
-            String host,
-            IdentityCertificates signed,
-            boolean own,
-            Proposal.Source source,
-            Backoff backoff) {
-        EnrollmentKey key = valid(secret);
-        Identity identity = identity(signed.authenticator().identityId(), key, host);
+    private CompletionStage<Void> store(Request request, IdentityCertificates signed, Backoff backoff) {
+        EnrollmentKey key = valid(request.secret());
+        Identity identity = identity(signed.authenticator().identityId(), key, request);
         List<Change> changes = new ArrayList<>(List.of(
                 new Change.Put<>(EnrollmentKeys.TYPE, key.withUses(key.uses() + 1), key),
                 new Change.Put<>(Identities.TYPE, identity, null),
                 new Change.Put<>(Authenticators.TYPE, signed.authenticator(), null)));
-        changes.addAll(OwnEnds.after(signed.authenticator(), own, model.view()));
-        Proposal.Author author = new Proposal.Author("identity", identity.id().value(), identity.name(), source);
+        changes.addAll(OwnEnds.after(signed.authenticator(), request.own(), model.view()));
+        Proposal.Author author =
+                new Proposal.Author("identity", identity.id().value(), identity.name(), request.source());
         return model.propose(new Proposal(changes, author))
                 .<Void>thenApply(_ -> null)
                 .exceptionallyCompose(failure -> {
@@ -165,19 +169,21 @@ public final class KeyEnrollments {
                         return CompletableFuture.failedFuture(new BoundedWork.Overloaded("enrollment with keys"));
                     }
                     return CompletableFuture.runAsync(() -> {}, timers.after(backoff.next()))
-                            .thenCompose(_ -> store(secret, host, signed, own, source, backoff));
+                            .thenCompose(_ -> store(request, signed, backoff));
                 });
     }
 
-    private Identity identity(IdentityId id, EnrollmentKey key, String host) {
+    private Identity identity(IdentityId id, EnrollmentKey key, Request request) {
         Map<String, Object> tags = new HashMap<>(Map.of(KEY_TAG, key.name()));
         if (key.ephemeralTimeout() != null) {
             tags.put(Ephemeral.TAG, key.ephemeralTimeout());
+        } else if (request.ephemeral()) {
+            tags.put(Ephemeral.TAG, JobEnrollments.ABSENCE);
         }
         return Identities.unconfigured(
                 id,
                 Meta.created(clock.instant(), tags),
-                Identities.generatedName(key.name(), host),
+                Identities.generatedName(key.name(), request.host()),
                 Identities.TYPE_DEFAULT,
                 key.roleAttributes(),
                 null);

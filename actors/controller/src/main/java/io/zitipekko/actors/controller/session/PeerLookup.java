@@ -114,6 +114,25 @@ public final class PeerLookup {
         return upToDate(() -> known(asker, query));
     }
 
+    /** Whether the identity may learn who dials this service. */
+    public boolean mayHost(IdentityId asker, String serviceId) {
+        return allows(model.view(), asker, serviceId, true);
+    }
+
+    /** Those of these identities that may dial the service. As with {@link #find}, only an up-to-date controller leaves one out. */
+    public CompletionStage<List<Identity>> dialers(String serviceId, List<String> identityIds) {
+        Supplier<List<Identity>> lookup = () -> {
+            ModelView view = model.view();
+            return identityIds.stream()
+                    .filter(EntityId::isPossible)
+                    .flatMap(id -> view.get(Identities.TYPE, new IdentityId(id)).stream())
+                    .filter(identity -> allows(view, identity.id(), serviceId, false))
+                    .toList();
+        };
+        return upToDate(() -> work.run(() -> Optional.of(lookup.get()).filter(all -> all.size() == identityIds.size())))
+                .thenCompose(all -> all.map(CompletableFuture::completedStage).orElseGet(() -> work.run(lookup::get)));
+    }
+
     /** The lookup's result. If that is empty, it is repeated once this controller has all committed changes, or else fails. */
     public <T> CompletionStage<Optional<T>> upToDate(Supplier<CompletionStage<Optional<T>>> lookup) {
         return lookup.get()

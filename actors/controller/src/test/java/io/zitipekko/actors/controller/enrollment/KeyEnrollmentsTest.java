@@ -54,7 +54,7 @@ class KeyEnrollmentsTest {
     private static CompletableFuture<Identity> enroll(SessionWorld at, String secret, String host) {
         return at.sessions
                 .enrollments()
-                .enrollOtt(secret, host, CSR, false, new Proposal.Source("rest", "edge", "", "", ""))
+                .enrollOtt(secret, host, CSR, false, false, new Proposal.Source("rest", "edge", "", "", ""))
                 .thenApply(enrolled -> at.model
                         .view()
                         .get(Identities.TYPE, enrolled.identityId())
