@@ -42,12 +42,13 @@ public final class ReadIdentity {
     /** @param credentials empty for the file's certificate */
     public CompletionStage<ZitiContext> connect(
             ClassicActorSystemProvider system, Optional<Credentials> credentials, ZitiOptions options) {
-        return ZitiContext.connect(
-                system,
-                file,
-                credentials.orElseGet(() -> new Credentials.Certificate(ZitiContext.loaded(file, options))),
-                options,
-                retired);
+        return OverlayAccess.connect(
+                        system,
+                        file,
+                        credentials.orElseGet(() -> new Credentials.Certificate(OverlayAccess.loaded(file, options))),
+                        options,
+                        retired)
+                .thenApply(ZitiContext::new);
     }
 
     /** Retries as {@link ZitiContext#connectWhenReachable} does. */

@@ -40,14 +40,14 @@ import org.apache.pekko.util.ByteString;
 /** What a tunneler needs from a context, and applications do not. Thread-safe. */
 @Internal
 public final class TunnelerView {
-    private final ZitiContext context;
+    private final OverlayAccess context;
     private final ControllerClient client;
     private final Watches watches;
     private final EdgeChannels channels;
     private final Reachability reachability;
 
     TunnelerView(
-            ZitiContext context,
+            OverlayAccess context,
             ControllerClient client,
             Watches watches,
             EdgeChannels channels,
@@ -60,13 +60,13 @@ public final class TunnelerView {
     }
 
     public static TunnelerView of(ZitiContext context) {
-        return context.tunnelerView();
+        return ((OverlayAccess) context.access()).tunnelerView();
     }
 
     /** A context whose dials report no posture, because this machine is not the person's. */
     public static CompletionStage<ZitiContext> connectForBrowser(
             ClassicActorSystemProvider system, ZitiIdentityFile identity, ZitiOptions options) {
-        return ZitiContext.connectForBrowser(system, identity, options);
+        return OverlayAccess.connectForBrowser(system, identity, options).thenApply(ZitiContext::new);
     }
 
     /**
@@ -80,7 +80,8 @@ public final class TunnelerView {
             ZitiIdentityFile network,
             Supplier<CompletionStage<ApiSession>> sessions,
             ZitiOptions options) {
-        return ZitiContext.connectForDevice(system, network, sessions, options);
+        return OverlayAccess.connectForDevice(system, network, sessions, options)
+                .thenApply(ZitiContext::new);
     }
 
     /** See {@link GatewayDialer#open}. */

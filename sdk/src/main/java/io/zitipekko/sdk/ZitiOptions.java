@@ -44,6 +44,9 @@ public record ZitiOptions(
         Duration resumeTimeout,
         boolean directPaths,
         boolean keepsTrying) {
+    /** Long enough for the restart of a router or server, and short enough that a peer which has died is soon given up. */
+    private static final Duration RESUME_TIMEOUT = Duration.ofSeconds(10);
+
     /** The default times, the system's clock and {@link LoginOptions#DEFAULTS}. */
     public static final ZitiOptions DEFAULTS = new ZitiOptions(
             Duration.ofSeconds(30),
@@ -121,7 +124,7 @@ public record ZitiOptions(
                 Optional.empty());
     }
 
-    /** Options whose connections do not resume. */
+    /** Options with the default resume timeout. */
     public ZitiOptions(
             Duration httpTimeout,
             Duration connectTimeout,
@@ -144,7 +147,7 @@ public record ZitiOptions(
                 login,
                 renewal,
                 openTelemetry,
-                Duration.ZERO);
+                RESUME_TIMEOUT);
     }
 
     /** Options that allow direct paths. */
@@ -243,7 +246,7 @@ public record ZitiOptions(
 
     /**
      * A copy whose dialed and hosted connections outlive a new address, an outage or a router's restart for this long.
-     * Reads and writes wait meanwhile. Tunnelers use 5 minutes.
+     * Reads and writes wait meanwhile. The default is 10 seconds, and tunnelers use 5 minutes.
      *
      * @throws IllegalArgumentException unless it is 1 second to 24 hours, or zero
      */

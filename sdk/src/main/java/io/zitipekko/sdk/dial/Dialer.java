@@ -88,25 +88,14 @@ public final class Dialer {
     }
 
     /** A flow that dials the service at each materialization. */
-    public Flow<ByteString, ByteString, CompletionStage<OutgoingConnection>> outgoingConnection(
-            String service, DialOptions options) {
-        return outgoing(service, options, Framing.BYTES);
-    }
-
-    /** Like {@link #outgoingConnection}, but each element is one payload. */
-    public Flow<ByteString, ByteString, CompletionStage<OutgoingConnection>> outgoingDatagrams(
-            String service, DialOptions options) {
-        return outgoing(service, options, Framing.DATAGRAMS);
-    }
-
-    private Flow<ByteString, ByteString, CompletionStage<OutgoingConnection>> outgoing(
+    public Flow<ByteString, ByteString, CompletionStage<OutgoingConnection>> outgoing(
             String service, DialOptions options, Framing framing) {
         return EdgeConnectionFlow.of(framing, () -> dial(service, options, HeldDials.Progress.UNWATCHED), Dialed::open)
                 .mapMaterializedValue(dialed -> dialed.thenApply(Dialed::connection));
     }
 
     /**
-     * Like the other two, but it {@linkplain HeldDials waits} while no server answers. Materialize it once.
+     * Like {@link #outgoing}, but it {@linkplain HeldDials waits} while no server answers. Materialize it once.
      *
      * @param serviceId finds the service if it was just renamed; empty if the user has asked for this name
      */

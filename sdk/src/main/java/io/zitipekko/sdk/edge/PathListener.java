@@ -15,6 +15,9 @@ public interface PathListener {
     /** A channel for hosting at this router has taken the place of a lost one. */
     default void onHostingAgain(String router) {}
 
+    /** A login has replaced the API session. Channels of the former one stay while they are in use. */
+    default void onNewSession(String id) {}
+
     /** A router drains or is silent, and no other one is connected for dialing. */
     default void onRouterWanted() {}
 }

@@ -26,7 +26,6 @@ import io.zitipekko.transport.pki.Csr;
 import io.zitipekko.transport.pki.KeyPairs;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.SslContexts;
-import io.zitipekko.transport.verified.Verification;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -98,10 +97,11 @@ public final class Enrollment {
      * @throws io.zitipekko.transport.pkcs11.Pkcs11Exception when that key cannot be used; the JWT then stays valid
      */
     public static ZitiIdentityFile withOneTimeToken(String jwt, String hostName, Optional<Pkcs11Url> key) {
-        return withOneTimeToken(jwt, hostName, key, false);
+        return withOneTimeToken(jwt, hostName, key, "");
     }
 
-    static ZitiIdentityFile withOneTimeToken(String jwt, String hostName, Optional<Pkcs11Url> key, boolean ownEnd) {
+    /** @param query our own parameters, each with its {@code &}; may be empty */
+    static ZitiIdentityFile withOneTimeToken(String jwt, String hostName, Optional<Pkcs11Url> key, String query) {
         EnrollmentToken token = parsed(jwt, "ott");
         String bundle = verifiedBundle(token);
         KeyPair keys = KeyPairs.p256(key);
@@ -111,7 +111,7 @@ public final class Enrollment {
                 SslContexts.anonymousClientOfControllers(bundle),
                 "?method=ott&token=" + encoded(token.secret())
                         + (hostName.isEmpty() ? "" : "&name=" + encoded(hostName))
-                        + (ownEnd ? Verification.ownEndParameter() : ""),
+                        + query,
                 List.of(),
                 "application/x-pem-file",
                 csr.pem());

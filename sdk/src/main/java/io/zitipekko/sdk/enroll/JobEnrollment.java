@@ -14,14 +14,16 @@ import io.zitipekko.transport.pki.Csr;
 import io.zitipekko.transport.pki.KeyPairs;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.SslContexts;
+import io.zitipekko.transport.verified.Verification;
 import java.io.IOException;
 import java.net.URI;
 import java.security.KeyPair;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
-/** Gets and ends the identity of a CI job, by a join rule. Its methods block. */
+/** Gets and ends the identity of a CI job or a pod. Its methods block. */
 @Internal
 public final class JobEnrollment {
     private static final String WAY = "/job";
@@ -55,6 +57,16 @@ public final class JobEnrollment {
                         .put("ownEnd", true)
                         .toString());
         return Enrollment.issued(network, answer, keys, bundle);
+    }
+
+    /**
+     * Like {@link #join}, with an enrollment key.
+     *
+     * @param hostName becomes a part of the identity's name
+     */
+    public static ZitiIdentityFile joinWithKey(String enrollmentKey, String hostName) {
+        return Enrollment.withOneTimeToken(
+                enrollmentKey, hostName, Optional.empty(), "&ephemeral=true" + Verification.ownEndParameter());
     }
 
     /**

@@ -16,7 +16,7 @@ public final class OwnEnrollment {
 
     /** Like {@link Enrollment#withOneTimeToken(String, String, Optional)}, and asks for the mark of an own end. */
     public static ZitiIdentityFile withOneTimeToken(String jwt, String hostName, Optional<Pkcs11Url> key) {
-        return Enrollment.withOneTimeToken(jwt, hostName, key, true);
+        return Enrollment.withOneTimeToken(jwt, hostName, key, Verification.ownEndParameter());
     }
 
     /**

@@ -62,6 +62,8 @@ final class Hosting extends AbstractBehavior<Hosting.Command> {
 
     private record PathChanged() implements Command {}
 
+    private record NewSession(String id) implements Command {}
+
     private record Rebind(Terms last, ApiSession current) implements Command {}
 
     private record Bound(Terms terms, EdgeRouterDetail router, RouterBinding listener, BindOptions options)
@@ -157,6 +159,11 @@ final class Hosting extends AbstractBehavior<Hosting.Command> {
             public void onHostingAgain(String router) {
                 self.tell(new PathChanged());
             }
+
+            @Override
+            public void onNewSession(String id) {
+                self.tell(new NewSession(id));
+            }
         });
     }
 
@@ -176,6 +183,7 @@ final class Hosting extends AbstractBehavior<Hosting.Command> {
                 .onMessage(Prepared.class, prepared -> onPrepared(prepared.terms()))
                 .onMessage(NotPrepared.class, this::onNotPrepared)
                 .onMessage(PathChanged.class, _ -> onPathChanged())
+                .onMessage(NewSession.class, this::onNewSession)
                 .onMessage(Rebind.class, this::onRebind)
                 .onMessage(Bound.class, this::onBound)
                 .onMessage(NotBound.class, this::onNotBound)
@@ -336,6 +344,19 @@ final class Hosting extends AbstractBehavior<Hosting.Command> {
         }
         searchAnew();
         return rebind();
+    }
+
+    /** The former session will end, and must not take the last listener with it. */
+    private Behavior<Command> onNewSession(NewSession session) {
+        List<RouterBinding> former = listeners.bound().stream()
+                .filter(listener -> !listener.apiSessionId().equals(session.id()))
+                .toList();
+        if (former.isEmpty()) {
+            return this;
+        }
+        former.forEach(listeners::retire);
+        searchAnew();
+        return round(ROUTER_LIST_AGE);
     }
 
     private Behavior<Command> onLost(Lost lost) {

@@ -1,12 +1,8 @@
 package io.zitipekko.sdk.host;
 
-import io.zitipekko.sdk.edge.EdgeConnectionFlow;
 import io.zitipekko.sdk.edge.Framing;
-import io.zitipekko.sdk.edge.OpenConnection;
 import io.zitipekko.transport.verified.VerifiedPeer;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.stream.javadsl.Flow;
@@ -21,33 +17,12 @@ import org.apache.pekko.util.ByteString;
 public final class IncomingConnection {
     static final int MATERIALIZE_SECONDS = 30;
 
-    private final String service;
-    private final String router;
-    private final String circuitId;
-    private final String callerId;
-    private final Optional<String> dialerIdentityId;
-    private final Optional<String> dialerIdentityName;
-    private final Optional<VerifiedPeer> verifiedDialer;
-    private final ByteString appData;
-    private final boolean encrypted;
-    private final boolean ownFlowControl;
-    private final Supplier<OpenConnection> opener;
-    private final Consumer<String> refusal;
+    private final AcceptedDial dial;
+    private final AcceptedDial.Details details;
 
-    IncomingConnection(OpenDial open, Supplier<OpenConnection> opener, Consumer<String> refusal) {
-        DialRequest dial = open.request();
-        this.verifiedDialer = open.verifiedDialer();
-        this.service = dial.service();
-        this.router = dial.channel().router();
-        this.circuitId = dial.circuitId();
-        this.callerId = verifiedDialer.map(VerifiedPeer::identityName).orElseGet(dial::callerId);
-        this.dialerIdentityId = verifiedDialer.map(VerifiedPeer::identityId).or(dial::dialerIdentityId);
-        this.dialerIdentityName = verifiedDialer.map(VerifiedPeer::identityName).or(dial::dialerIdentityName);
-        this.appData = dial.appData();
-        this.encrypted = open.encrypted();
-        this.ownFlowControl = dial.endsCircuit();
-        this.opener = opener;
-        this.refusal = refusal;
+    IncomingConnection(AcceptedDial dial) {
+        this.dial = dial;
+        this.details = dial.details();
     }
 
     /**
@@ -55,7 +30,7 @@ public final class IncomingConnection {
      * further or late materialization fails.
      */
     public Flow<ByteString, ByteString, NotUsed> flow() {
-        return EdgeConnectionFlow.of(Framing.BYTES, opener);
+        return dial.flows().apply(Framing.BYTES);
     }
 
     /**
@@ -64,7 +39,7 @@ public final class IncomingConnection {
      * the two.
      */
     public Flow<ByteString, ByteString, NotUsed> datagrams() {
-        return EdgeConnectionFlow.of(Framing.DATAGRAMS, opener);
+        return dial.flows().apply(Framing.DATAGRAMS);
     }
 
     /**
@@ -81,61 +56,68 @@ public final class IncomingConnection {
      * Otherwise the connection is closed. Has no effect after the flow is materialized.
      */
     public void refuse(String reason) {
-        refusal.accept(reason);
+        dial.refusal().accept(reason);
+    }
+
+    /** Who is calling. Ask for each request, because the roles may change while the connection is open. */
+    public Caller caller() {
+        return dial.caller().get();
     }
 
     /** The service's name. */
     public String service() {
-        return service;
+        return details.service();
     }
 
     /** The edge router through which the connection came. */
     public String router() {
-        return router;
+        return details.router();
     }
 
     /** The id of the circuit; empty when the router did not send it. */
     public String circuitId() {
-        return circuitId;
+        return details.circuitId();
     }
 
     /** The identity that has proved to be the client; empty unless the connection is verified. */
     public Optional<VerifiedPeer> verifiedDialer() {
-        return verifiedDialer;
+        return Optional.of(caller())
+                .filter(Caller::verified)
+                .map(caller -> new VerifiedPeer(caller.identityId(), caller.identityName()));
     }
 
     /** The client's name: that of {@link #verifiedDialer}, or else its own claim. */
     public String callerId() {
-        return callerId;
+        return details.callerId();
     }
 
     /** The id of the dialing identity: that of {@link #verifiedDialer}, or else the routers' word, if they give one. */
     public Optional<String> dialerIdentityId() {
-        return dialerIdentityId;
+        return Optional.of(caller().identityId()).filter(id -> !id.isEmpty());
     }
 
     /** The name of the dialing identity, from the same source as {@link #dialerIdentityId}. */
     public Optional<String> dialerIdentityName() {
-        return dialerIdentityName;
+        return Optional.of(caller().identityName()).filter(name -> !name.isEmpty());
     }
 
     /** Data that the client sent with its dial; empty when there is none. */
     public ByteString appData() {
-        return appData;
+        return details.appData();
     }
 
     /** Whether the traffic is encrypted from end to end. */
     public boolean encrypted() {
-        return encrypted;
+        return details.encrypted();
     }
 
     /** Whether the connection is itself the end of its circuit, see {@link BindOptions#ownFlowControl}. */
     public boolean ownFlowControl() {
-        return ownFlowControl;
+        return details.ownFlowControl();
     }
 
     @Override
     public String toString() {
-        return "IncomingConnection[service " + service + ", router " + router + ", circuit " + circuitId + "]";
+        return "IncomingConnection[service " + service() + ", router " + router() + ", circuit " + circuitId() + "]";
     }
 }

@@ -49,7 +49,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  *             +-----------------------+
- *   routers ~&gt;|  Dial -&gt; DialSuccess  | ~&gt; out: IncomingConnection
+ *   routers ~&gt;|  Dial -&gt; DialSuccess  | ~&gt; out: AcceptedDial
  *             +-----------------------+
  * </pre>
  *
@@ -64,8 +64,7 @@ import org.slf4j.LoggerFactory;
  */
 @Internal
 public final class IncomingConnections
-        extends AbstractGraphStageWithMaterializedValue<
-                SourceShape<IncomingConnection>, CompletionStage<ServiceBinding>> {
+        extends AbstractGraphStageWithMaterializedValue<SourceShape<AcceptedDial>, CompletionStage<ServiceBinding>> {
     private static final Logger LOG = LoggerFactory.getLogger(IncomingConnections.class);
     static final int MAX_WAITING = 256;
     // The router waits 5 s for an answer. Refuse older dials, because their clients have given up.
@@ -73,8 +72,8 @@ public final class IncomingConnections
 
     private static final String GONE = "the service is no longer hosted here";
 
-    private final Outlet<IncomingConnection> out = Outlet.create("incoming.out");
-    private final SourceShape<IncomingConnection> shape = SourceShape.of(out);
+    private final Outlet<AcceptedDial> out = Outlet.create("incoming.out");
+    private final SourceShape<AcceptedDial> shape = SourceShape.of(out);
     private final ActorSystem system;
     private final ZitiOptions options;
     private final SessionKeeper keeper;
@@ -84,8 +83,10 @@ public final class IncomingConnections
     private final BindOptions bindOptions;
     private final Posture posture;
     private final HostingEnd dialers;
+    private final Optional<Callers> callers;
     private final RefusalLimiter refusals = RefusalLimiter.everyMinute();
 
+    /** @param callers empty for a tunneler, which has no use for their roles */
     public IncomingConnections(
             ActorSystem system,
             ZitiOptions options,
@@ -95,7 +96,9 @@ public final class IncomingConnections
             String service,
             BindOptions bindOptions,
             Posture posture,
-            HostingEnd dialers) {
+            HostingEnd dialers,
+            Optional<Callers> callers) {
+        this.callers = callers;
         this.dialers = dialers;
         this.system = system;
         this.options = options;
@@ -108,7 +111,7 @@ public final class IncomingConnections
     }
 
     @Override
-    public SourceShape<IncomingConnection> shape() {
+    public SourceShape<AcceptedDial> shape() {
         return shape;
     }
 
@@ -130,7 +133,7 @@ public final class IncomingConnections
             if (hosted.whenUnbound().toCompletableFuture().isDone()) {
                 dial.refuse(GONE);
             } else {
-                incoming(dial).ifPresent(clients);
+                incoming(dial).map(AcceptedDial::toConnection).ifPresent(clients);
             }
         })));
     }
@@ -156,7 +159,7 @@ public final class IncomingConnections
         Optional<ResumeRequest> resume =
                 request.message().headers().string(EdgeHeader.CONNECTION_MARKER).flatMap(ResumeRequest::parse);
         CompletionStage<?> checked =
-                resume.isPresent() ? dial.resume(resume.get(), bindOptions) : dial.admit(dialers, bindOptions);
+                resume.isPresent() ? dial.resume(resume.get(), bindOptions) : dial.admit(dialers, callers, bindOptions);
         checked.whenComplete((_, failure) -> {
             if (failure != null) {
                 refuse(dial, ZitiException.unwrapped(failure));
@@ -258,7 +261,7 @@ public final class IncomingConnections
     }
 
     /** The connection for the application; empty when the dial had to be refused. */
-    private Optional<IncomingConnection> incoming(OpenDial dial) {
+    private Optional<AcceptedDial> incoming(OpenDial dial) {
         if (dial.ageNanos() > MAX_AGE_NANOS) {
             dial.refuse("the application did not accept in time");
             return Optional.empty();
@@ -267,8 +270,7 @@ public final class IncomingConnections
             long age = dial.ageNanos();
             Cancellable guard = after(
                     Math.max(0, MAX_AGE_NANOS - age), () -> dial.refuse("the application did not respond in time"));
-            return Optional.of(new IncomingConnection(
-                    dial,
+            return Optional.of(dial.forApplication(
                     () -> {
                         guard.cancel();
                         return dial.accept();
@@ -296,8 +298,7 @@ public final class IncomingConnections
         Cancellable guard = after(
                 TimeUnit.SECONDS.toNanos(IncomingConnection.MATERIALIZE_SECONDS),
                 () -> closing.accept("the application did not accept the connection"));
-        return Optional.of(new IncomingConnection(
-                dial,
+        return Optional.of(dial.forApplication(
                 () -> {
                     if (!used.compareAndSet(false, true)) {
                         throw new IllegalStateException(

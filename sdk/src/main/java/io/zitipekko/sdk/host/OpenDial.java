@@ -7,6 +7,7 @@ import io.zitipekko.sdk.edge.ConnId;
 import io.zitipekko.sdk.edge.DataConnection;
 import io.zitipekko.sdk.edge.EdgeChannel;
 import io.zitipekko.sdk.edge.EdgeConnection;
+import io.zitipekko.sdk.edge.EdgeConnectionFlow;
 import io.zitipekko.sdk.edge.OpenConnection;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
@@ -34,9 +35,12 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +54,7 @@ final class OpenDial {
     private volatile long sinceNanos = System.nanoTime();
     // Null until the dialer is checked.
     private volatile @Nullable Admission admission;
+    private volatile Callers.@Nullable Entry caller;
     private volatile @Nullable Function<Verification, CompletionStage<?>> admitAgain;
     /** The connection, if the router was answered early for a handshake. */
     private volatile @Nullable EdgeConnection early;
@@ -71,8 +76,10 @@ final class OpenDial {
         return dial;
     }
 
-    /** Checks the dialer. Fails with the reason to refuse it. */
-    CompletionStage<Void> admit(HostingEnd dialers, BindOptions options) {
+    /** Checks the dialer, and looks up its roles. Fails with the reason to refuse it. */
+    CompletionStage<Void> admit(HostingEnd dialers, Optional<Callers> callers, BindOptions options) {
+        // The routers' word is nearly always right, so this lookup runs beside the verification.
+        lookUpCaller(callers);
         HostingEnd.Request request = dial.toVerify(options.instance().orElse(""));
         return dialers.admit(request, verification(options), answer -> {
                     EdgeConnection opened = connection();
@@ -80,13 +87,52 @@ final class OpenDial {
                     early = opened;
                     return opened.wire();
                 })
-                .thenAccept(admitted -> {
+                .thenCompose(admitted -> {
                     admitAgain = dialers.again(request, admitted);
                     admission = admitted;
                     if (early != null) {
                         sinceNanos = System.nanoTime();
                     }
+                    return lookUpCaller(callers);
                 });
+    }
+
+    private CompletionStage<Void> lookUpCaller(Optional<Callers> callers) {
+
+        Callers.Entry entry = callers.filter(_ -> dial.detail().verifiable())
+                .flatMap(known -> dialerId().map(id -> known.find(dial.detail().id(), id)))
+                .orElse(null);
+        caller = entry;
+        return entry == null ? CompletableFuture.completedStage(null) : entry.ready();
+    }
+
+    private Optional<String> dialerId() {
+        return verifiedDialer().map(VerifiedPeer::identityId).or(dial::dialerIdentityId);
+    }
+
+    /** @param opener accepts the dial, unless that has happened */
+    AcceptedDial forApplication(Supplier<OpenConnection> opener, Consumer<String> refusal) {
+        Optional<VerifiedPeer> verified = verifiedDialer();
+        Caller named = Caller.withoutRoles(
+                dialerId().orElse(""),
+                verified.map(VerifiedPeer::identityName)
+                        .or(dial::dialerIdentityName)
+                        .orElse(""),
+                verified.isPresent());
+        Callers.Entry entry = caller;
+        return new AcceptedDial(
+                new AcceptedDial.Details(
+                        dial.service(),
+                        dial.channel().router(),
+                        dial.circuitId(),
+                        verified.map(VerifiedPeer::identityName).orElseGet(dial::callerId),
+                        dial.appData(),
+                        encrypted(),
+                        dial.endsCircuit()),
+                entry == null ? () -> named : () -> entry.describe(named),
+                entry == null ? _ -> {} : entry::keepUntil,
+                framing -> EdgeConnectionFlow.of(framing, opener),
+                refusal);
     }
 
     /** Gives an open connection this dial's circuit. The application sees nothing of it. Fails with the reason to refuse. */

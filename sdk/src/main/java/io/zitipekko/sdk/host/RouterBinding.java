@@ -127,6 +127,10 @@ final class RouterBinding implements MessageSink {
         return described != null && serves(described) ? described : service;
     }
 
+    String apiSessionId() {
+        return session.apiSession().id();
+    }
+
     String router() {
         return channel.router();
     }

@@ -57,7 +57,8 @@ public final class ControllerClient {
     private static final int MAX_CONTROLLERS = 32;
 
     /** The POSTs that are safe to repeat, as each GET is. */
-    private static final Pattern POSTED_QUERIES = Pattern.compile("/sessions|/services/[^/]+/(verify-peer|ssh-login)");
+    private static final Pattern POSTED_QUERIES =
+            Pattern.compile("/sessions|/services/[^/]+/(verify-peer|ssh-login|callers)");
 
     private static final Pattern POLLS =
             Pattern.compile("/(controllers|current-api-session/service-updates|ssh)(\\?.*)?");

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.sdk.Internal;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.auth.ServiceDetail;
@@ -27,19 +28,19 @@ import java.util.function.UnaryOperator;
 import org.apache.pekko.util.ByteString;
 
 /** Finds the service behind an address. Thread-safe. */
-final class AddressDial {
+@Internal
+public final class AddressDial {
     /** A service with the options for dialing it by an address. */
-    record Target(String service, DialOptions options) {}
+    public record Target(String service, DialOptions options) {}
 
     private final KnownServices services;
 
-    AddressDial(ZitiContext ziti) {
+    public AddressDial(ZitiContext ziti) {
         this.services = new KnownServices(
                 () -> ziti.services(Intercepts.CONFIG_TYPES)
                         .thenCombine(
-                                ziti.apiSession(),
-                                (listed, session) ->
-                                        new KnownServices.Listed(new Intercepts(listed), session.identityName()))
+                                ziti.identityName(),
+                                (listed, name) -> new KnownServices.Listed(new Intercepts(listed), name))
                         .exceptionallyCompose(failure -> CompletableFuture.failedStage(unknown(failure))),
                 System::nanoTime);
     }
@@ -52,7 +53,7 @@ final class AddressDial {
     }
 
     /** @return fails with {@link IOException} when there is no service, or no controller can say so */
-    CompletionStage<Target> target(InetSocketAddress address) {
+    public CompletionStage<Target> target(InetSocketAddress address) {
         return services.recent()
                 .thenCompose(known -> find(known, address)
                         .map(CompletableFuture::completedStage)
@@ -101,7 +102,7 @@ final class AddressDial {
     }
 
     /** Call this after a failed dial, because the services may have changed. */
-    void forget() {
+    public void forget() {
         services.changed();
     }
 

@@ -1,15 +1,18 @@
 package io.zitipekko.sdk.socket;
 
 import io.zitipekko.sdk.ZitiException;
+import io.zitipekko.sdk.host.CallerAddress;
 import io.zitipekko.sdk.host.IncomingConnection;
 import io.zitipekko.sdk.host.ServiceBinding;
 import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.net.BindException;
+import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
@@ -36,9 +39,9 @@ final class Arrivals {
     /**
      * A connection from a client.
      *
-     * @param dialer name of the dialing identity, verified by its router; empty when the router did not send it
+     * @param peer has the name of the dialing identity, and gives the {@link Caller}
      */
-    record Arrival(BlockingEnd end, String dialer) {}
+    record Arrival(BlockingEnd end, InetSocketAddress peer) {}
 
     /** Runs streams. */
     interface Runner {
@@ -83,11 +86,24 @@ final class Arrivals {
 
     /** Begins to host the service. Returns when the first router offers it. {@link #close} ends the wait. */
     void host() throws IOException {
+        try {
+            startHosting().get();
+        } catch (ExecutionException e) {
+            throw ZitiSocket.failed(e.getCause());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            close();
+            throw new SocketException("Closed by interrupt");
+        }
+    }
+
+    /** Like {@link #host}, but does not wait. */
+    CompletableFuture<ServiceBinding> startHosting() {
         CompletionStage<ServiceBinding> first;
         lock.lock();
         try {
             if (closed) {
-                throw new SocketException("Socket is closed");
+                return CompletableFuture.failedFuture(new SocketException("Socket is closed"));
             }
             var started = runner.run(source.viaMat(KillSwitches.single(), Keep.both())
                     .mapAsync(1, this::arrived)
@@ -102,30 +118,31 @@ final class Arrivals {
         } finally {
             lock.unlock();
         }
-        try {
-            ServiceBinding hosted = first.toCompletableFuture().get();
-            runner.hosted(hosted);
-        } catch (ExecutionException e) {
-            if (wasClosed()) {
-                throw new SocketException("Socket closed");
+        return first.toCompletableFuture().handle((hosted, failure) -> {
+            if (failure != null) {
+                throw new CompletionException(notHosted(ZitiException.unwrapped(failure)));
             }
-            close();
-            Throwable cause = ZitiException.unwrapped(e);
-            BindException refused = new BindException(Cause.text(cause));
-            refused.initCause(cause);
-            throw refused;
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            close();
-            throw new SocketException("Closed by interrupt");
+            runner.hosted(hosted);
+            return hosted;
+        });
+    }
+
+    private IOException notHosted(Throwable cause) {
+        if (wasClosed()) {
+            return new SocketException("Socket closed");
         }
+        close();
+        BindException refused = new BindException(Cause.text(cause));
+        refused.initCause(cause);
+        return refused;
     }
 
     /** @return completes when there is room for another connection */
     private CompletionStage<Done> arrived(IncomingConnection connection) {
         BlockingEnd end = new BlockingEnd();
         runner.run(connection.flow().join(runner.joined(end)));
-        Arrival arrival = new Arrival(end, connection.dialerIdentityName().orElse(""));
+        Arrival arrival = new Arrival(
+                end, new CallerAddress(OverlayAddress.of(connection.caller().identityName()), connection::caller));
         while (true) {
             CompletableFuture<Arrival> asker;
             lock.lock();

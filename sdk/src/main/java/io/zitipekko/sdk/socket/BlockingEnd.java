@@ -150,6 +150,16 @@ final class BlockingEnd {
         return stage;
     }
 
+    /** Whether a read would return at once. */
+    boolean isReadable() {
+        lock.lock();
+        try {
+            return !received.isEmpty() || inputEnded || inputShut || closed || failure != null;
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Number of bytes that can be read without waiting. */
     int available() throws IOException {
         lock.lock();
@@ -193,8 +203,12 @@ final class BlockingEnd {
         wake(told);
     }
 
-    /** Like {@link #write}, but never waits. Returns the number of bytes taken, which is 0 while too many others wait. */
-    int writeNow(ByteBuffer source) throws IOException {
+    /**
+     * Like {@link #write}, but never waits. Small sources share a payload.
+     *
+     * @return the number of bytes taken, which is 0 while too many others wait
+     */
+    int writeNow(ByteBuffer... sources) throws IOException {
         Runnable told;
         int count;
         lock.lock();
@@ -202,10 +216,18 @@ final class BlockingEnd {
             if (!hasRoomToWrite()) {
                 return 0;
             }
-            count = Math.min(CHUNK, source.remaining());
-            ByteBuffer part = source.slice().limit(count);
-            told = count == 0 ? null : add(ByteString.fromByteBuffer(part));
-            source.position(source.position() + count);
+            long offered = 0;
+            for (ByteBuffer source : sources) {
+                offered += source.remaining();
+            }
+            byte[] chunk = new byte[(int) Math.min(CHUNK, offered)];
+            count = 0;
+            for (ByteBuffer source : sources) {
+                int length = Math.min(source.remaining(), chunk.length - count);
+                source.get(chunk, count, length);
+                count += length;
+            }
+            told = count == 0 ? null : add(ByteString.fromArrayUnsafe(chunk));
         } finally {
             lock.unlock();
         }

@@ -1,10 +1,12 @@
 package io.zitipekko.sdk.socket;
 
+import io.zitipekko.sdk.ApplicationLogins;
 import io.zitipekko.sdk.ZitiOptions;
 import io.zitipekko.transport.text.GoDuration;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -27,9 +29,12 @@ final class SharedLogin {
         this.identityFile = identityFile;
     }
 
-    /** Dials for a socket, after the log-in if there is none yet. */
+    /** Dials for a socket. It logs in only if the application has no login with this file. */
     CompletionStage<?> dialed(InetSocketAddress address, BlockingEnd end, int timeoutMillis) {
-        return loggedIn().thenCompose(sockets -> sockets.dialedByAddress(address, end, timeoutMillis));
+        return ApplicationLogins.of(identityFile)
+                .map(CompletableFuture::completedFuture)
+                .orElseGet(this::loggedIn)
+                .thenCompose(sockets -> sockets.dialedByAddress(address, end, timeoutMillis));
     }
 
     private synchronized CompletableFuture<ZitiSockets> loggedIn() {
@@ -54,7 +59,9 @@ final class SharedLogin {
         return ZitiOptions.DEFAULTS
                 .withRenewal(isOn("ziti.renew"))
                 .withDirectPaths(isOn("ziti.direct-paths"))
-                .withResumeTimeout(GoDuration.parse(System.getProperty("ziti.resume-timeout", "0s")));
+                .withResumeTimeout(Optional.ofNullable(System.getProperty("ziti.resume-timeout"))
+                        .map(GoDuration::parse)
+                        .orElse(ZitiOptions.DEFAULTS.resumeTimeout()));
     }
 
     private static boolean isOn(String property) {

@@ -80,8 +80,7 @@ final class ZitiServerChannel extends AsynchronousServerSocketChannel {
             accepting.set(false);
             if (failure != null) {
                 accepted.completeExceptionally(arrivals.wasClosed() ? new AsynchronousCloseException() : failure);
-            } else if (!accepted.complete(
-                    new ZitiChannel(arrival.end(), new InetSocketAddress(OverlayAddress.of(arrival.dialer()), 0)))) {
+            } else if (!accepted.complete(new ZitiChannel(arrival.end(), arrival.peer()))) {
                 arrival.end().close();
             }
         });

@@ -52,7 +52,7 @@ final class ZitiServerSocket extends ServerSocket {
         CompletableFuture<Arrivals.Arrival> next = arrivals.next();
         try {
             Arrivals.Arrival arrival = awaited(next, timeout);
-            return new ZitiSocket(arrival.end(), new InetSocketAddress(OverlayAddress.of(arrival.dialer()), 0));
+            return new ZitiSocket(arrival.end(), arrival.peer());
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
         } catch (InterruptedException _) {

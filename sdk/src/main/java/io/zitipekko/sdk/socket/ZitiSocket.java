@@ -87,7 +87,7 @@ class ZitiSocket extends Socket {
             throw new SocketException("already connected");
         }
         CompletableFuture<?> dialed =
-                dial.to(address, end, timeoutMillis).toCompletableFuture().thenApply(_ -> null);
+                dial(address, timeoutMillis).toCompletableFuture().thenApply(_ -> null);
         try {
             SocketWait.await(CompletableFuture.anyOf(dialed, closing), timeoutMillis);
         } catch (TimeoutException _) {
@@ -103,8 +103,20 @@ class ZitiSocket extends Socket {
             throw new SocketException("Closed by interrupt");
         }
         demandOpen();
+        onConnected(address);
+    }
+
+    final CompletionStage<?> dial(InetSocketAddress address, int timeoutMillis) {
+        return dial.to(address, end, timeoutMillis);
+    }
+
+    final void onConnected(InetSocketAddress address) {
         remote = OverlayAddress.resolved(address);
         connected = true;
+    }
+
+    final BlockingEnd end() {
+        return end;
     }
 
     /** The exception of {@code java.net} for a dial that failed for this reason. */
@@ -213,13 +225,8 @@ class ZitiSocket extends Socket {
 
     @Override
     public void close() {
-        closing.completeExceptionally(new SocketException("Socket closed"));
-        int linger = connected ? options.get(StandardSocketOptions.SO_LINGER) : -1;
-        if (linger == 0) {
-            end.abort();
-        } else {
-            end.close();
-        }
+        closeWithoutWaiting();
+        int linger = linger();
         if (linger > 0) {
             end.stopped()
                     .toCompletableFuture()
@@ -227,6 +234,19 @@ class ZitiSocket extends Socket {
                     .completeOnTimeout(null, linger, TimeUnit.SECONDS)
                     .join();
         }
+    }
+
+    final void closeWithoutWaiting() {
+        closing.completeExceptionally(new SocketException("Socket closed"));
+        if (linger() == 0) {
+            end.abort();
+        } else {
+            end.close();
+        }
+    }
+
+    private int linger() {
+        return connected ? options.get(StandardSocketOptions.SO_LINGER) : -1;
     }
 
     /** Also true after an interrupt that closed the socket, and after the log-out. */

@@ -1,5 +1,6 @@
 package io.zitipekko.sdk.socket;
 
+import io.zitipekko.sdk.ApplicationLogins;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -16,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  *           &amp;socketFactoryArg=/etc/app/client.json
  * </pre>
  *
- * <p>Finds services like {@link ZitiSockets#socketFactory()}. The first connection logs in. All factories with the same
- * file share one log-in, which lasts until {@link #closeAll} or the end of the program.
+ * <p>Finds services like {@link ZitiSockets#socketFactory()}. If the application has logged in with that file, the factory uses
+ * this login, with its options. Otherwise the first connection logs in, until {@link #closeAll} or the end of the program.
  */
 public final class ZitiSocketFactory extends SocketFactory {
     private static final ConcurrentHashMap<Path, SharedLogin> LOGINS = new ConcurrentHashMap<>();
@@ -25,19 +26,25 @@ public final class ZitiSocketFactory extends SocketFactory {
     private final SocketFactory sockets;
 
     /**
-     * For programs that pass no argument. The system property {@code ziti.id} names the identity file.
+     * For programs that pass no argument. Uses the identity file in the system property {@code ziti.id}, or else the application's only
+     * login.
      *
-     * @throws IllegalStateException when there is no such property
+     * @throws IllegalStateException when there is neither
      */
     public ZitiSocketFactory() {
-        this(identityOfTheProgram());
+        String file = System.getProperty("ziti.id");
+        this.sockets = file == null ? ApplicationLogins.only().socketFactory() : socketsOf(file);
     }
 
     /** @param identityFile path of the identity file */
     public ZitiSocketFactory(String identityFile) {
+        this.sockets = socketsOf(identityFile);
+    }
+
+    private static SocketFactory socketsOf(String identityFile) {
         SharedLogin shared =
                 LOGINS.computeIfAbsent(Path.of(identityFile).toAbsolutePath().normalize(), SharedLogin::new);
-        this.sockets = new DialingFactory(() -> new ZitiSocket(shared::dialed));
+        return new DialingFactory(() -> new ZitiSocket(shared::dialed));
     }
 
     /**
@@ -45,24 +52,14 @@ public final class ZitiSocketFactory extends SocketFactory {
      *
      * @return a factory like that of {@link #ZitiSocketFactory()}. The inherited method would give sockets that use the
      *     network of the machine
-     * @throws IllegalStateException when there is no property {@code ziti.id}
+     * @throws IllegalStateException as that constructor does
      */
     public static SocketFactory getDefault() {
         return new ZitiSocketFactory();
     }
 
-    private static String identityOfTheProgram() {
-        String file = System.getProperty("ziti.id");
-        if (file == null) {
-            throw new IllegalStateException(
-                    "no identity (expected: the path of an identity file, in the system property ziti.id or as"
-                            + " the factory's argument)");
-        }
-        return file;
-    }
-
     /**
-     * Closes the sockets of all these factories and logs out. Call it before a web application is unloaded: its threads
+     * Ends the logins that these factories have made themselves, with their sockets. Call it before a web application is unloaded: its threads
      * would stay otherwise. A later connection logs in again.
      */
     public static void closeAll() {

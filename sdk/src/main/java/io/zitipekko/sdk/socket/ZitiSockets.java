@@ -2,6 +2,8 @@ package io.zitipekko.sdk.socket;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.zitipekko.sdk.ApplicationLogins;
+import io.zitipekko.sdk.Join;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.ZitiIdentityFile;
@@ -119,8 +121,21 @@ public final class ZitiSockets implements AutoCloseable {
      * @throws ZitiException when the login fails
      */
     public static ZitiSockets connect(ZitiIdentityFile identity, Credentials credentials, ZitiOptions options) {
+        return withoutFile(system -> ZitiContext.connect(system, identity, credentials, options));
+    }
+
+    /**
+     * Gets a new identity as {@link ZitiContext#join} does, and logs in. Waits for the login.
+     *
+     * @throws ZitiException when the enrollment or the login fails
+     */
+    public static ZitiSockets join(Join join, ZitiOptions options) {
+        return withoutFile(system -> ZitiContext.join(system, join, options));
+    }
+
+    private static ZitiSockets withoutFile(Login login) {
         try {
-            return connected(system -> ZitiContext.connect(system, identity, credentials, options));
+            return connected(login);
         } catch (IOException e) {
             throw new IllegalStateException("no file is read here", e);
         }
@@ -164,6 +179,7 @@ public final class ZitiSockets implements AutoCloseable {
             ZitiSockets sockets = new ZitiSockets(
                     system, login.with(system).toCompletableFuture().get(), true);
             done = true;
+            ApplicationLogins.use(sockets);
             system.getWhenTerminated().thenRun(sockets::onSystemEnded);
             return sockets;
         } catch (ExecutionException e) {
@@ -357,7 +373,7 @@ public final class ZitiSockets implements AutoCloseable {
         return new ZitiServerSocket(service, arrivals(service, options));
     }
 
-    private Arrivals arrivals(String service, BindOptions options) throws SocketException {
+    Arrivals arrivals(String service, BindOptions options) throws SocketException {
         if (ended) {
             throw loggedOut();
         }

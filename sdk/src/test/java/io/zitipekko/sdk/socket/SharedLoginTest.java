@@ -14,8 +14,8 @@ final class SharedLoginTest {
     }
 
     @Test
-    void connectionsResumeOnlyIfASystemPropertyAsksForIt() {
-        assertThat(SharedLogin.options().resumeTimeout()).isZero();
+    void aSystemPropertyChangesTheResumeTimeout() {
+        assertThat(SharedLogin.options().resumeTimeout()).hasSeconds(10);
 
         System.setProperty("ziti.resume-timeout", "2m");
 
