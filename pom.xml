@@ -29,6 +29,10 @@
     <module>api</module>
     <module>api/client</module>
     <module>sdk</module>
+    <module>sdk/netty</module>
+    <module>sdk/pekko-http</module>
+    <module>sdk/micrometer</module>
+    <module>sdk/junit</module>
     <module>gateway</module>
     <module>cluster-config</module>
     <module>cli</module>
@@ -77,6 +81,10 @@
     <acme4j.version>5.1.0</acme4j.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <spring.boot.version>4.2.1</spring.boot.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <reactor.netty.version>1.4.1</reactor.netty.version>
+    <lettuce.version>7.9.0.RELEASE</lettuce.version>
+    <vertx.version>5.2.5</vertx.version>
     <opentelemetry.version>1.69.1</opentelemetry.version>
     <opentelemetry.proto.version>1.11.0-alpha</opentelemetry.proto.version>
     <okhttp.version>5.5.1</okhttp.version>
@@ -160,6 +168,10 @@
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-bodies</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-management-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-sdk</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-netty</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-http</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-micrometer</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-junit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-cli</artifactId><version>${project.version}</version></dependency>
@@ -183,6 +195,10 @@
       <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-serialization-jackson_${scala.binary}</artifactId><version>${pekko.version}</version></dependency>
       <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-slf4j_${scala.binary}</artifactId><version>${pekko.version}</version></dependency>
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.projectreactor.netty</groupId><artifactId>reactor-netty-http</artifactId><version>${reactor.netty.version}</version></dependency>
+      <dependency><groupId>io.lettuce</groupId><artifactId>lettuce-core</artifactId><version>${lettuce.version}</version></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId><version>${vertx.version}</version></dependency>
       <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-bom</artifactId><version>${opentelemetry.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.opentelemetry.proto</groupId><artifactId>opentelemetry-proto</artifactId><version>${opentelemetry.proto.version}</version></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
@@ -548,6 +564,15 @@
       <activation><file><missing>${basedir}/src/test/resources</missing></file></activation>
       <build><plugins>
         <plugin><artifactId>maven-resources-plugin</artifactId><executions><execution><id>default-testResources</id><phase>none</phase></execution></executions></plugin>
+      </plugins></build>
+    </profile>
+    <profile>
+      <!-- The same for a module without tests of its own. -->
+      <id>no-tests</id>
+      <activation><file><missing>${basedir}/src/test</missing></file></activation>
+      <build><plugins>
+        <plugin><artifactId>maven-compiler-plugin</artifactId><executions><execution><id>default-testCompile</id><phase>none</phase></execution></executions></plugin>
+        <plugin><artifactId>maven-surefire-plugin</artifactId><executions><execution><id>default-test</id><phase>none</phase></execution></executions></plugin>
       </plugins></build>
     </profile>
     <profile>

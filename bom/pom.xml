@@ -12,6 +12,10 @@
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-sdk</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-transport</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-spring-boot-starter</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-netty</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-http</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-micrometer</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-junit</artifactId><version>${project.version}</version></dependency>
     </dependencies>
   </dependencyManagement>
   <build>

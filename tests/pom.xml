@@ -16,7 +16,7 @@
     <module>machine</module>
     <module>static</module>
     <module>interop</module>
-    <module>spring</module>
+    <module>stacks</module>
     <module>fuzz</module>
   </modules>
   <properties>

@@ -12,7 +12,7 @@ make_maven() {
   say "building the libraries for applications …"
   (cd "$root" && JAVA_HOME=$java_home "$(maven)" -B -ntp -Dmaven.test.skip=true -Ppublished ${address:+"-Drepository.url=$address"} \
     ${commit:+"-Drepository.commit=${commit%-dirty}"} ${key:+"-Dgpg.keyname=$key"} \
-    -pl bom,sdk,spring-boot-starter -am deploy "-DaltDeploymentRepository=folder::file://$repository") >"$log" 2>&1 \
+    -pl bom,sdk/pekko-http,sdk/junit,spring-boot-starter -am deploy "-DaltDeploymentRepository=folder::file://$repository") >"$log" 2>&1 \
     || { grep -E '^\[ERROR\]' "$log" | head -n 25 >&2; die "the libraries cannot be built"; }
   # Fixtures are for this project's own tests.
   find "$repository" -name '*-tests.jar*' -delete

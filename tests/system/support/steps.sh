@@ -142,6 +142,7 @@ install_tools() {
     command -v "${tool%:*}" >/dev/null || missing+=("${tool#*:}")
   done
   compgen -G '/usr/lib/*/pkcs11/libtpm2_pkcs11.so' >/dev/null || missing+=(libtpm2-pkcs11-1)
+  command -v redis-server >/dev/null || missing+=(redis-server)
   compgen -G '/usr/lib/postgresql/*/bin/postgres' >/dev/null || missing+=(postgresql)
   [ -x /usr/bin/time ] || missing+=(time)
   command -v chromedriver >/dev/null || missing+=(chromium chromium-driver)

@@ -4,7 +4,9 @@ import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.sdk.socket.ZitiSockets;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
+import jakarta.servlet.ServletConnection;
 import java.io.IOException;
+import java.net.SocketAddress;
 import java.nio.channels.AsynchronousServerSocketChannel;
 import java.nio.channels.AsynchronousSocketChannel;
 import java.nio.channels.NetworkChannel;
@@ -13,6 +15,7 @@ import java.util.concurrent.ExecutionException;
 import org.apache.tomcat.util.net.Acceptor;
 import org.apache.tomcat.util.net.Nio2Channel;
 import org.apache.tomcat.util.net.Nio2Endpoint;
+import org.apache.tomcat.util.net.SocketBufferHandler;
 import org.apache.tomcat.util.net.SocketEvent;
 import org.apache.tomcat.util.net.SocketWrapperBase;
 import org.jspecify.annotations.Nullable;
@@ -110,7 +113,7 @@ final class ServiceEndpoint extends Nio2Endpoint {
                 AsynchronousSocketChannel socket = open.accept().get();
                 if (isPaused()) {
                     destroySocket(socket);
-                } else if (!setSocketOptions(socket)) {
+                } else if (!serve(socket)) {
                     closeSocket(socket);
                 }
             } catch (ExecutionException e) {
@@ -124,6 +127,34 @@ final class ServiceEndpoint extends Nio2Endpoint {
                 return;
             }
         }
+    }
+
+    /** As {@link #setSocketOptions}, but with a wrapper that tells requests their caller. */
+    private boolean serve(AsynchronousSocketChannel socket) {
+        Nio2Channel channel = createChannel(new SocketBufferHandler(
+                socketProperties.getAppReadBufSize(),
+                socketProperties.getAppWriteBufSize(),
+                socketProperties.getDirectBuffer()));
+        SocketWrapperBase<Nio2Channel> wrapper;
+        try {
+            SocketAddress remote = socket.getRemoteAddress();
+            wrapper = new Nio2SocketWrapper(channel, this) {
+                @Override
+                public ServletConnection getServletConnection(String protocol, String protocolConnectionId) {
+                    return new CallerConnection(super.getServletConnection(protocol, protocolConnectionId), remote);
+                }
+            };
+            channel.reset(socket, wrapper);
+        } catch (IOException e) {
+            LOG.debug("a connection has closed before its first request", e);
+            destroySocket(socket);
+            return true;
+        }
+        connections.put(socket, wrapper);
+        wrapper.setReadTimeout(getConnectionTimeout());
+        wrapper.setWriteTimeout(getConnectionTimeout());
+        wrapper.setKeepAliveLeft(getMaxKeepAliveRequests());
+        return processSocket(wrapper, SocketEvent.OPEN_READ, true);
     }
 
     @Override

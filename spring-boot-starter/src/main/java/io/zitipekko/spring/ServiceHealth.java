@@ -21,11 +21,7 @@ record ServiceHealth(boolean up, Map<String, Object> details) {
         Map<String, Object> details = new LinkedHashMap<>();
         details.put(
                 "identity",
-                sockets.context()
-                        .apiSession()
-                        .toCompletableFuture()
-                        .get(PATIENCE_SECONDS, TimeUnit.SECONDS)
-                        .identityName());
+                sockets.context().identityName().toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS));
         boolean up = true;
         for (ServiceBinding hosted : sockets.hosted()) {
             List<String> routers = hosted.routers();

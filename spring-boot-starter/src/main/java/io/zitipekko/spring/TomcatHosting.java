@@ -26,6 +26,7 @@ class TomcatHosting {
             factory.setProtocol(ServiceProtocol.class.getName());
             // There is no port. Logs show this one.
             factory.setPort(0);
+            factory.addEngineValves(new CallerValve());
             factory.addConnectorCustomizers(connector -> ServiceHosting.host(connector, sockets, service, environment));
         };
     }

@@ -1,5 +1,8 @@
 package io.zitipekko.spring;
 
+import io.zitipekko.sdk.socket.ZitiSockets;
+import java.util.Set;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -16,28 +19,32 @@ import org.springframework.core.env.Environment;
 @ConditionalOnClass(WebServerFactory.class)
 @ConditionalOnProperty("ziti.service-name")
 public class ZitiServiceOnlyAutoConfiguration {
-    private static final String TOMCAT = "org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory";
+    private static final Set<String> SUPPORTED = Set.of(
+            "org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory",
+            "org.springframework.boot.reactor.netty.NettyReactiveWebServerFactory");
 
     @Bean
-    WebServerFactoryCustomizer<WebServerFactory> zitiServiceOnly(Environment environment) {
+    WebServerFactoryCustomizer<WebServerFactory> zitiServiceOnly(
+            Environment environment, ObjectProvider<ZitiSockets> login) {
         return factory -> {
             String service = "ziti.service-name is '" + environment.getProperty("ziti.service-name") + "', but ";
-            if (!environment.containsProperty("ziti.id")) {
+            if (login.getIfAvailable() == null) {
                 throw new IllegalStateException(service + "ziti.id is missing (expected: the identity file of the"
-                        + " application). The web server would open a port");
+                        + " application, or ziti.join.key-file or ziti.join.rule). The web server would open a port");
             }
-            if (!isTomcat(factory.getClass())) {
-                throw new IllegalStateException(service + "the web server comes from "
-                        + factory.getClass().getName()
-                        + " (expected: the servlet web server Tomcat of Spring Boot 4). It would open a port");
+            if (!isSupported(factory.getClass())) {
+                throw new IllegalStateException(
+                        service + "the web server comes from "
+                                + factory.getClass().getName()
+                                + " (expected: Spring Boot 4 with Spring MVC on Tomcat, or WebFlux on Reactor Netty). It would open a port");
             }
         };
     }
 
     /** Compares names, because the class is missing where another web server is used. */
-    private static boolean isTomcat(Class<?> factory) {
+    private static boolean isSupported(Class<?> factory) {
         for (Class<?> type = factory; type != null; type = type.getSuperclass()) {
-            if (TOMCAT.equals(type.getName())) {
+            if (SUPPORTED.contains(type.getName())) {
                 return true;
             }
         }

@@ -3,8 +3,10 @@ package io.zitipekko.spring;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.zitipekko.sdk.socket.ZitiSockets;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -35,7 +37,8 @@ final class ServiceOnlyTest {
         environment
                 .getPropertySources()
                 .addFirst(new MapPropertySource("test", Map.of("ziti.service-name", "shop", "ziti.id", "shop.json")));
-        var check = new ZitiServiceOnlyAutoConfiguration().zitiServiceOnly(environment);
+        var check = new ZitiServiceOnlyAutoConfiguration()
+                .zitiServiceOnly(environment, new StaticListableBeanFactory().getBeanProvider(ZitiSockets.class));
 
         assertThatThrownBy(() -> check.customize(new WebServerFactory() {})).hasMessageContaining("Tomcat");
         assertThatCode(() -> check.customize(tomcat)).doesNotThrowAnyException();

@@ -5,10 +5,15 @@ import io.opentelemetry.sdk.OpenTelemetrySdk;
 import io.opentelemetry.sdk.testing.exporter.InMemorySpanExporter;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
+import io.zitipekko.sdk.host.Caller;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.concurrent.CountDownLatch;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.security.autoconfigure.UserDetailsServiceAutoConfiguration;
+import org.springframework.boot.security.autoconfigure.actuate.web.servlet.ManagementWebSecurityAutoConfiguration;
+import org.springframework.boot.security.autoconfigure.web.servlet.SecurityFilterAutoConfiguration;
+import org.springframework.boot.security.autoconfigure.web.servlet.ServletWebSecurityAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -17,7 +22,13 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** An ordinary web application. Only its properties name the network. */
 @SpringBootConfiguration
-@EnableAutoConfiguration
+@EnableAutoConfiguration(
+        exclude = {
+            ServletWebSecurityAutoConfiguration.class,
+            SecurityFilterAutoConfiguration.class,
+            ManagementWebSecurityAutoConfiguration.class,
+            UserDetailsServiceAutoConfiguration.class
+        })
 @RestController
 class SampleApplication {
     final CountDownLatch asked = new CountDownLatch(1);
@@ -36,6 +47,12 @@ class SampleApplication {
     @GetMapping("/hello")
     String hello(HttpServletRequest request) {
         return "hello, " + request.getRemoteHost();
+    }
+
+    @GetMapping("/caller")
+    String caller(HttpServletRequest request) {
+        return ((Caller) request.getUserPrincipal()).identityName() + ", billing: " + request.isUserInRole("billing")
+                + ", admin: " + request.isUserInRole("admin");
     }
 
     @PostMapping("/echo")
