@@ -22,7 +22,7 @@ run() { # GROUP:ARTIFACT:VERSION...: each run has an identity and a service of i
   local name=app$((++runs)) path
   path=$(resolve "$@" | tr : '\n' | grep -v "${lacking:-^$}" | paste -sd:)
   "$program" invite $name -o $name.jwt >/dev/null 2>&1
-  "$program" expose $name --on $name --to 80 --allow $name --verified >/dev/null 2>&1
+  "$program" expose $name --on $name --allow $name --verified >/dev/null 2>&1
   timeout 120 "${bin}java" -XX:TieredStopAtLevel=1 -cp "$path:classes" Application $name.jwt $name >run.log 2>&1 || true
 }
 works() { run "$@"; grep -x 'it works' run.log || fail "it does not work with $*: $(grep -m 3 -E 'Error|Exception' run.log)"; }

@@ -26,6 +26,7 @@ const KINDS = [
   ['port', 'TCP or UDP', 'A database or any other server.'],
   ['web', 'Web app', 'A browser alone can open it. The controller sees its plain text.'],
   ['ssh', 'SSH', 'People log in as themselves, with no key to copy.'],
+  ['app', 'Application', 'It hosts the service itself with the SDK, so there is no target.'],
 ];
 
 /** @type {Record<string, string>} */
@@ -63,8 +64,9 @@ const differ = (one, other) => JSON.stringify([one].flat().sort()) !== JSON.stri
 const exposed = (service) => get('network/exposed', { service });
 
 /** @param {Api.ExposedService} reach */
-const reached = ({ addresses, ports, unenrolledHosts = [], refusals = [], ssh, web }) => [
+const reached = ({ addresses, ports, unenrolledHosts = [], refusals = [], application, ssh, web }) => [
   ssh?.logins.length ? p('People log in with ', el('code', {}, `ssh ${ssh.logins[0]}`), '.') : p(`Clients reach it at ${addresses.join(' and ')}, port ${ports.join(',')}.`),
+  ...(application ? [p('It has no target, so an application must host it with the SDK.')] : []),
   ...(web ? [p(`Browsers open it at ${web.url}, once the DNS record *.${web.domain} leads to this network’s servers.`)] : []),
   ...(web?.advice ? [el('p', { class: 'error' }, sentence(web.advice))] : []),
   ...refusals.map(({ host, reason }) => el('p', { class: 'error' }, 'Its host ', own(host), ` will not host it: ${reason}.`)),
@@ -80,15 +82,17 @@ function serviceFields() {
   const verified = el('select', { name: 'verified' }, ...Object.entries(VERIFIED).map(([value, text]) => el('option', { value }, text)));
   const direct = input('direct', { type: 'checkbox' });
   const healthCheck = input('healthCheck', { type: 'checkbox' });
-  const target = field(LABELS.to, texts.to, 'As the hosts reach it, such as 127.0.0.1:5432, udp:10.0.0.2:53 or the subnet 10.0.0.0/24. A web app may have a URL, such as https://nas.lan.');
+  const target = field(LABELS.to, texts.to, 'As the hosts reach it, such as 127.0.0.1:5432, udp:10.0.0.2:53 or the subnet 10.0.0.0/24. A web app may have a URL, such as https://nas.lan, or no target if it hosts the service itself with the SDK.');
   const user = field(LABELS.ssh, texts.ssh, 'Such as deploy. Each host must allow this user, which its invitation can do.');
   const webName = field(LABELS.webName, texts.webName, 'The first label of its URL, if that is not the service’s name.');
-  const port = field(LABELS.port, texts.port, 'The one that clients use, if that is not the target’s.');
+  const port = field(LABELS.port, texts.port, 'The one that clients use, if that is not the target’s. Without a target, the default is 80.');
   const except = field(LABELS.except, texts.except, 'Parts of a subnet that clients must not reach, such as 10.0.0.5 or 10.0.0.6:22. Separate several with spaces.');
   const kind = () => kinds.find((each) => each.checked)?.value;
 
   function adapt() {
-    target.hidden = port.hidden = except.hidden = texts.to.disabled = texts.except.disabled = texts.port.disabled = kind() === 'ssh';
+    target.hidden = except.hidden = texts.to.disabled = texts.except.disabled = kind() === 'ssh' || kind() === 'app';
+    texts.to.required = kind() !== 'web';
+    port.hidden = texts.port.disabled = kind() === 'ssh';
     user.hidden = texts.ssh.disabled = kind() !== 'ssh';
     webName.hidden = kind() !== 'web';
   }
@@ -97,7 +101,7 @@ function serviceFields() {
   function fill(options) {
     for (const [key, each] of Object.entries(texts)) each.value = [options[/** @type {keyof Api.FileExposed} */ (key)] ?? []].flat().join(', ');
     for (const [key, each] of Object.entries(lists)) each.set([options[/** @type {keyof Api.FileExposed} */ (key)] ?? []].flat().map(String));
-    kinds[options.ssh ? 2 : options.web ? 1 : 0].checked = true;
+    kinds[options.ssh ? 2 : options.web ? 1 : options.on && !options.to ? 3 : 0].checked = true;
     verified.value = String(options.verified ?? 'auto');
     direct.checked = options.direct !== false;
     healthCheck.checked = options.healthCheck !== false;

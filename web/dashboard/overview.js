@@ -103,7 +103,7 @@ const GAPS = {
   leavers: ['Somebody who leaves keeps their access until their next login is due.', 'settings'],
   expired: ['Expired certificates can still log in.'],
   unconfirmed: ['A removed router has not confirmed that it has stopped.', 'network'],
-  verification: ['Some devices cannot prove who they are, and no trusted router connects them.', 'services'],
+  verification: ['Some devices need not prove who they are, and no trusted router connects them.', 'services'],
   unverified: ['Some services do not verify who connects.', 'services'],
   scim: ['SCIM could not deactivate some people, because they are not linked.', 'settings'],
   skipped: ['A part of what the provider has sent by SCIM could not be stored.', 'settings'],

@@ -61,7 +61,7 @@ export function oneService(service) {
   const about = [
     ['Status', (row) => working(row.status, true)],
     ['Address', (row) => lines(row.addresses.total > 0 ? addresses(row.addresses) : muted('None: programs use its name'), KINDS[row.kind] ?? '')],
-    ['Target', (row) => (row.targets.total > 0 ? addresses(row.targets) : muted('Chosen by its hosts'))],
+    ['Target', (row) => (row.targets.total > 0 ? addresses(row.targets) : muted('None: an application hosts it'))],
     ['Except', ({ details }) => (details.except.total > 0 ? addresses(details.except) : '')],
     ['Path', ({ details }) => (details.noDirect ? el('span', { title: sentence(details.noDirect) }, 'Through routers') : 'Direct where possible')],
     ['Security', security],

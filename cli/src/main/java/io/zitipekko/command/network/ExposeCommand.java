@@ -39,7 +39,8 @@ import picocli.CommandLine.Option;
         name = "expose",
         description = "Make a server reachable as a private service. Creates the service with its configs and policies."
                 + " A second call changes the options that it names; '' clears one.",
-        footer = "%nExample:%n  ziti-pekko expose db --on db1 --to 127.0.0.1:5432 --allow '#staff'")
+        footer = "%nExamples:%n  ziti-pekko expose db --on db1 --to 127.0.0.1:5432 --allow '#staff'"
+                + "%n  ziti-pekko expose shop --on '#shop' --allow '#billing'")
 public final class ExposeCommand extends ServiceCommand {
     @Option(
             names = "--on",
@@ -53,7 +54,8 @@ public final class ExposeCommand extends ServiceCommand {
             names = "--to",
             paramLabel = "TARGET",
             description = "Where the hosts connect to: 5432, 10.0.0.5:5432, udp:10.0.0.2:53, tcp+udp:nas.lan:8000-8100,"
-                    + " a subnet such as 10.0.0.0/24, or for a web app a URL such as https://nas.lan:8443/start/.")
+                    + " a subnet such as 10.0.0.0/24, or for a web app a URL such as https://nas.lan:8443/start/."
+                    + " Without it, an application must host the service with the SDK.")
     @Nullable
     String to;
 
@@ -117,7 +119,10 @@ public final class ExposeCommand extends ServiceCommand {
     @Nullable
     List<String> name;
 
-    @Option(names = "--port", paramLabel = "PORT", description = "The port that clients use (default: the target's).")
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description = "The port that clients use (default: the target's, or 80 without --to).")
     @Nullable
     String port;
 
@@ -144,7 +149,7 @@ public final class ExposeCommand extends ServiceCommand {
             paramLabel = "WHEN",
             preprocessor = WithoutValue.class,
             description = "Require both ends of each connection to prove their identity, so that no router can read or"
-                    + " forge it: true, false, or auto (default), which requires it while 'up' has enrolled all ends."
+                    + " forge it: true, false, or auto (default), which requires it only from those that can."
                     + " Without a value: true. OpenZiti's SDKs and tunnelers cannot use the service then.")
     @Nullable
     String verified;
@@ -387,19 +392,28 @@ public final class ExposeCommand extends ServiceCommand {
                         () -> PlanOutput.println(
                                 "Clients reach " + current + " at " + String.join(" and ", exposed.addresses())
                                         + (ports.matches("\\d+") ? ", port " : ", ports ") + ports + "."));
+        boolean application = exposed.application().orElse(false);
+        if (application) {
+            PlanOutput.println(
+                    "An application must host it with the SDK. For a server that a tunneler connects to, add: "
+                            + PlanOutput.command("expose", current, "--to", "HOST:PORT"));
+        }
         exposed.web().ifPresent(app -> printApp(app, current));
         if (!current.equals(service) && String.join(",", exposed.addresses()).equalsIgnoreCase(service + ".ziti")) {
             PlanOutput.println("To move it to " + current.toLowerCase(Locale.ROOT) + ".ziti: "
                     + PlanOutput.command("expose", current, "--name", ""));
         }
         if (exposed.autoVerified().orElse(false) && !new PlanOutput(report, true, false).isLifted()) {
-            PlanOutput.println("Between machines that have joined with 'up', its connections must be verified.");
+            PlanOutput.println("Between our own clients and SDKs, its connections must be verified.");
         }
         exposed.unenrolledHosts()
                 .orElse(List.of())
-                .forEach(host -> PlanOutput.println(
-                        "Its host " + host + " has not enrolled yet: run 'up' there with its token. For a new token: "
-                                + PlanOutput.command("invite", host)));
+                .forEach(host -> PlanOutput.println("Its host " + host + " has not enrolled yet: "
+                        + (application
+                                ? "run 'enroll' with its token, and give the application the identity file. For a new token: "
+                                        + PlanOutput.command("invite", host, "-o", "token.jwt")
+                                : "run 'up' there with its token. For a new token: "
+                                        + PlanOutput.command("invite", host))));
         exposed.refusals()
                 .orElse(List.of())
                 .forEach(refusal -> Invocation.err()

@@ -62,11 +62,12 @@ final class PlanOutput {
         printGrants(out);
         if (isLifted()) {
             out.accept(
-                    "Verification is disabled for identities that 'up' has not enrolled, because no trusted router connects them:");
+                    "Verification is optional for these identities, because OpenZiti's programs may use them, and no trusted router connects them:");
             printEffect(report.lifted(), "! %s may %s %s without proof", out);
             printEffect(report.liftedByGrants(), "! %s may %s %s without proof, until a grant ends", out);
-            out.accept(
-                    "  A hostile router could pose as them. Name the routers that you trust with 'trusted-routers --add ROUTER'.");
+            out.accept("  Our SDK still verifies its own connections, but a hostile router could pose as them.");
+            out.accept("  If all ends use our client or SDK, require proof with 'expose SERVICE --verified'.");
+            out.accept("  Otherwise name the routers that you trust with 'trusted-routers --add ROUTER'.");
             out.accept("");
         }
     }
@@ -110,6 +111,12 @@ final class PlanOutput {
             change.fields()
                     .forEach((name, field) -> println("    " + name + ": "
                             + (action.equals("create") ? text(field.to()) : difference(field.from(), field.to()))));
+            // Further configs may hold a target.
+            if (action.equals("create")
+                    && change.kind().equals("expose")
+                    && Stream.of("to", "ssh", "configs").noneMatch(change.fields()::containsKey)) {
+                println("    to: (not set, so an application must host it)");
+            }
         }
         long unlisted = report.unlisted();
         if (unlisted > 0) {

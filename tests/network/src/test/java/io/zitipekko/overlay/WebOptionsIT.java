@@ -5,8 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.nimbusds.jwt.SignedJWT;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.Configs;
+import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.web.WebSecrets;
+import io.zitipekko.local.LocalNetwork;
+import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.identity.TestPki;
 import io.zitipekko.transport.identity.pem.Pem;
@@ -24,6 +30,10 @@ import java.util.stream.Stream;
 import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -71,6 +81,41 @@ final class WebOptionsIT {
         assertThat(file).content().contains(url, "webHost: db.lan", "webGroups: false");
         assertThat(net.cli.run("plan", file.toString())).contains("No changes");
         assertThat(net.cli.refusal("expose", "db", "--web-host", "a\r\nB: c")).contains("--web-host");
+    }
+
+    @Test
+    void anApplicationHostsAWebAppThatATunnelerWithTheSameRightLeavesAlone() throws IOException {
+        LocalNetwork network = net.overlay.network();
+        ZitiIdentityFile identity = network.enrollIdentity("shop1");
+
+        assertThat(net.cli.run("expose", "shop", "--on", "shop1,host1", "--web", "--allow", "group:staff"))
+                .contains("An application must host it", "Browsers open it")
+                .doesNotContain("tried");
+
+        ByteString response = ByteString.fromString("HTTP/1.1 200 OK\r\nContent-Length: 4\r\n\r\nshop");
+        ActorSystem<Void> system = net.overlay.applications();
+        MiniOverlay.await(net.overlay
+                .connect(identity)
+                .bind("shop", BindOptions.DEFAULTS)
+                .to(Sink.foreach(connection ->
+                        connection.handleWith(Flow.<ByteString>create().map(_ -> response), system)))
+                .run(system));
+        await().atMost(MiniOverlay.PATIENCE)
+                .ignoreExceptions()
+                .until(() -> net.browser()
+                                .get(net.origin("shop") + "/.ziti/jwks.json")
+                                .status()
+                        == 200);
+
+        assertThat(net.visitor("shop", "cy").navigate(net.origin("shop") + "/").body())
+                .isEqualTo("shop");
+        ServiceId shop = net.view()
+                .find(Services.TYPE, Services.BY_NAME, "shop")
+                .orElseThrow()
+                .id();
+        assertThat(network.controller().context().fabric().terminators(shop))
+                .extracting(status -> status.terminator().hostId())
+                .containsOnly(new IdentityId(net.overlay.identityId("shop1")));
     }
 
     @Test

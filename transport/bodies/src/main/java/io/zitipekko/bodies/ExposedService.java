@@ -10,9 +10,13 @@ import org.jspecify.annotations.Nullable;
 /** How clients reach a service of {@code expose}. */
 @RecordBuilder
 public record ExposedService(
-        String target,
+        @Doc("Empty if it has none.") String target,
         List<String> addresses,
         List<String> ports,
+
+        @Doc("Whether an application must host it with an SDK, because it has no target.")
+        Optional<Boolean> application,
+
         Optional<List<String>> unenrolledHosts,
         Optional<List<String>> clients,
         Optional<Boolean> autoVerified,

@@ -695,7 +695,7 @@ class ChangeHistoryTest {
 
         assertThat(liftings(query()))
                 .containsExactly(
-                        "verification of clients is required again", "verification of clients is disabled for 'bob'");
+                        "verification of clients is required again", "verification of clients is optional for 'bob'");
     }
 
     @Test
@@ -710,8 +710,8 @@ class ChangeHistoryTest {
         assertThat(liftings(query().service(new Named("db", ""))))
                 .containsExactly(
                         "verification of clients is required again",
-                        "verification of clients is also disabled for 'eve'",
-                        "verification of clients is disabled for 'bob'");
+                        "verification of clients is also optional for 'eve'",
+                        "verification of clients is optional for 'bob'");
         assertThat(liftings(query().device(new Named("eve", "")))).hasSize(1);
     }
 
@@ -729,9 +729,9 @@ class ChangeHistoryTest {
 
         assertThat(liftings(query().service(new Named("db", ""))))
                 .containsExactly(
-                        "verification of clients is disabled for 'bob'",
+                        "verification of clients is optional for 'bob'",
                         "verification of hosts is required again",
-                        "verification of hosts is disabled for 'bob'");
+                        "verification of hosts is optional for 'bob'");
     }
 
     @Test
@@ -748,7 +748,7 @@ class ChangeHistoryTest {
         assertThat(liftings(query().service(new Named("db", ""))))
                 .satisfiesExactly(
                         last -> assertThat(last).isEqualTo("verification of clients is required again"),
-                        first -> assertThat(first).startsWith("verification of clients is disabled for 'alice"));
+                        first -> assertThat(first).startsWith("verification of clients is optional for 'alice"));
     }
 
     @Test
@@ -763,7 +763,7 @@ class ChangeHistoryTest {
 
         assertThat(liftings(query().device(new Named("bob", "")))).hasSize(2);
         assertThat(liftings(query().device(new Named("eve", ""))))
-                .containsExactly("verification of clients of 'db', 'web' is also disabled for 'eve'");
+                .containsExactly("verification of clients of 'db', 'web' is also optional for 'eve'");
     }
 
     @Test
@@ -776,7 +776,7 @@ class ChangeHistoryTest {
                         ExternalJwtSigners.TYPE,
                         Samples.signer("s", "s").withUseExternalId(false).withEnabled(true)));
 
-        assertThat(liftings(query())).containsExactly("verification of clients is disabled for 'bob'");
+        assertThat(liftings(query())).containsExactly("verification of clients is optional for 'bob'");
     }
 
     @Test
@@ -789,7 +789,7 @@ class ChangeHistoryTest {
 
         commit(CLIENT, OwnEnds.after(key, false, model.view()).get(0));
 
-        assertThat(liftings(query())).containsExactly("verification of clients is disabled for 'bob'");
+        assertThat(liftings(query())).containsExactly("verification of clients is optional for 'bob'");
     }
 
     private static ServicePolicy policy(PolicyType type, String who) {

@@ -7,6 +7,7 @@ import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.destination.ServiceTargets;
 import io.zitipekko.actors.model.entity.EdgeRouterPolicy;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Identity;
@@ -206,7 +207,7 @@ final class ChangeList {
     /** How clients reach a service, and which of its hosts have yet to enroll. */
     static ExposedServiceBuilder reach(Exposure exposure, ModelView view) {
         ExposedServiceBuilder out = ExposedServiceBuilder.builder()
-                .target(exposure.target().toString())
+                .target(exposure.hasTarget() ? exposure.target().toString() : "")
                 .addresses(exposure.addresses())
                 .ports(exposure.ports().stream().map(Object::toString).toList());
         view.find(Services.TYPE, Services.BY_NAME, exposure.service()).ifPresent(service -> {
@@ -217,6 +218,7 @@ final class ChangeList {
                     host -> host.type().equals(Identities.TYPE_DEFAULT)
                             && view.findAll(Authenticators.TYPE, Authenticators.BY_IDENTITY, host.id())
                                     .isEmpty()));
+            out.application(Optional.of(ServiceTargets.needsApplication(view, service)));
             out.autoVerified(Optional.of(AutoVerification.isOn(view, service)));
             out.clients(names(view, service, PolicyType.DIAL, client -> client.disabledAt() == null));
             view.policies().policiesOf(service.id()).stream()

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * A service in short form, and the ordinary entities that it stands for. CONTRIBUTING.md shows how to add a key.
  *
  * @param fields checked by their {@link Shape}
+ * @param target only a stand-in for one TCP port, unless the service {@linkplain #hasTarget has one}
  * @param addresses under which clients reach the service
  * @param ports that clients use
  * @param web the config of a web app
@@ -52,6 +53,8 @@ record Exposure(
     static final String DIAL = ExposedParts.DIAL;
     static final String ROUTERS = ExposedParts.ROUTERS;
     static final String REQUESTS = ExposedParts.REQUESTS;
+
+    private static final String APPLICATION_PORT = "80";
 
     /** The most entities that one service has. */
     static final int PARTS = 11;
@@ -81,15 +84,16 @@ record Exposure(
             }
             return Optional.of(exposure).filter(_ -> findings.count() == before);
         }
-        if (!fields.has("to")) {
-            if (!findings.hasProblem(at.key("to")) && !findings.hasProblem(at.key("ssh"))) {
-                findings.problem(at.key("to"), Reason.predicate("is required"));
-            }
+        if (findings.hasProblem(at.key("to")) || findings.hasProblem(at.key("ssh"))) {
+            return Optional.empty();
+        }
+        if (!fields.has("to") && !fields.path("except").isEmpty()) {
+            findings.problem(at.key("except"), Reason.predicate("needs a target: give one, or clear the exceptions"));
             return Optional.empty();
         }
         String key = "to";
         try {
-            Target target = Target.parse(WebExposure.target(fields.path(key).asText()));
+            Target target = Target.parse(WebExposure.target(fields.path(key).asText(APPLICATION_PORT)));
             key = "except";
             texts(fields.path(key)).forEach(text -> checkException(text, target));
             key = "port";
@@ -107,7 +111,7 @@ record Exposure(
     }
 
     static Exposure ofSsh(String service, ObjectNode fields, SshExposure ssh) {
-        Target sshd = Target.parse(Integer.toString(SshNames.PORT));
+        Target sshd = standIn(true);
         List<String> addresses = List.of((ssh.perMachine() ? "*." : "") + SshNames.address(service));
         return new Exposure(service, fields, sshd, addresses, sshd.ports(), Optional.empty(), Optional.of(ssh));
     }
@@ -148,6 +152,10 @@ record Exposure(
         return addresses.stream().distinct().toList();
     }
 
+    static Target standIn(boolean ssh) {
+        return Target.parse(ssh ? Integer.toString(SshNames.PORT) : APPLICATION_PORT);
+    }
+
     static String usualAddress(String service, Target target) {
         return target.hasManyAddresses() ? target.address() : service.toLowerCase(Locale.ROOT) + ".ziti";
     }
@@ -169,6 +177,16 @@ record Exposure(
         return all;
     }
 
+    /** Whether tunnelers connect to {@link #target}. */
+    boolean hasTarget() {
+        return fields.has("to");
+    }
+
+    /** Whether an application hosts it with an SDK. Without a host config, no tunneler does, whatever its roles. */
+    boolean isOfApplication() {
+        return !hasTarget() && ssh.isEmpty();
+    }
+
     List<String> list(String key) {
         return texts(
                 fields.has(key)
@@ -184,8 +202,10 @@ record Exposure(
 
     List<Entry> parts() {
         List<String> self = List.of("@" + service);
-        List<String> configs =
-                new ArrayList<>(List.of("@" + service + INTERCEPT, "@" + service + (ssh.isPresent() ? SSH : HOST)));
+        List<String> configs = new ArrayList<>(List.of("@" + service + INTERCEPT));
+        if (!isOfApplication()) {
+            configs.add("@" + service + (ssh.isPresent() ? SSH : HOST));
+        }
         List<String> except = list("except");
         if (!except.isEmpty()) {
             configs.add("@" + service + EXCEPT);
@@ -207,8 +227,10 @@ record Exposure(
         List<Entry> parts = new ArrayList<>(PARTS);
         parts.add(config(INTERCEPT, "intercept.v1", intercept));
         // Without a host.v1, no tunneler that is unaware of SSH hosts the service.
-        parts.add(ssh.map(login -> config(SSH, SshNames.CONFIG_TYPE, login.config()))
-                .orElseGet(() -> config(HOST, "host.v1", hostConfig())));
+        ssh.ifPresent(login -> parts.add(config(SSH, SshNames.CONFIG_TYPE, login.config())));
+        if (hasTarget()) {
+            parts.add(config(HOST, "host.v1", hostConfig()));
+        }
         if (!except.isEmpty()) {
             parts.add(config(EXCEPT, ExceptedTargets.CONFIG_TYPE, ExceptedTargets.config(except)));
         }

@@ -26,7 +26,6 @@ import io.zitipekko.api.http.Json;
 import io.zitipekko.api.http.answer.ApiError;
 import io.zitipekko.bodies.destination.Target;
 import io.zitipekko.transport.refusal.PlainText;
-import io.zitipekko.transport.ssh.SshNames;
 import io.zitipekko.transport.text.DayDuration;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -135,27 +134,29 @@ final class Exposures {
     private Optional<ObjectNode> derived(String name) {
         Service service = entities.find(Services.TYPE, Services.BY_NAME, name).orElse(null);
         Optional<SshService> ssh = ownConfig(name, Exposure.SSH).flatMap(_ -> SshService.named(entities, name));
-        Config host = entities.find(
-                        Configs.TYPE, Configs.BY_NAME, name + (ssh.isPresent() ? Exposure.SSH : Exposure.HOST))
-                .orElse(null);
+        Optional<ConfigId> hosting = ownConfig(name, ssh.isPresent() ? Exposure.SSH : Exposure.HOST);
+        Optional<JsonNode> host = hosting.filter(_ -> ssh.isEmpty())
+                .flatMap(id -> entities.get(Configs.TYPE, id))
+                .map(Config::data);
         Config intercept = entities.find(Configs.TYPE, Configs.BY_NAME, name + Exposure.INTERCEPT)
                 .orElse(null);
         ServicePolicy bind = entities.find(ServicePolicies.TYPE, ServicePolicies.BY_NAME, name + Exposure.BIND)
                 .orElse(null);
         ServicePolicy dial = entities.find(ServicePolicies.TYPE, ServicePolicies.BY_NAME, name + Exposure.DIAL)
                 .orElse(null);
-        if (service == null || host == null || intercept == null || bind == null || dial == null) {
+        if (service == null || intercept == null || bind == null || dial == null) {
             return Optional.empty();
         }
         Target target;
         try {
-            target = ssh.isPresent() ? Target.parse(Integer.toString(SshNames.PORT)) : Target.of(host.data());
+            target = host.map(Target::of).orElseGet(() -> Exposure.standIn(ssh.isPresent()));
         } catch (IllegalArgumentException changedByHand) {
             return Optional.empty();
         }
         ObjectNode out = Json.object();
         out.set("on", brief(names(Sections.IDENTITIES, bind.identityRoles())));
-        ssh.ifPresentOrElse(login -> out.put("ssh", login.user()), () -> out.put("to", target.toString()));
+        ssh.ifPresent(login -> out.put("ssh", login.user()));
+        host.ifPresent(_ -> out.put("to", target.toString()));
         Optional<ConfigId> except = ownConfig(name, Exposure.EXCEPT);
         except.ifPresent(_ -> set(out, "except", ServiceTargets.excepted(entities, service)));
         set(out, "allow", names(Sections.IDENTITIES, dial.identityRoles()));
@@ -194,7 +195,7 @@ final class Exposures {
         if (verified.isPresent() || AutoVerification.isOff(service)) {
             out.put("verified", verified.isPresent());
         }
-        if (host.data().has("portChecks")) {
+        if (host.filter(data -> data.has("portChecks")).isPresent()) {
             out.put("healthCheck", false);
         }
         if (DirectRule.isOff(service)) {
@@ -204,7 +205,7 @@ final class Exposures {
                 out,
                 "configs",
                 service.configs().stream()
-                        .filter(id -> !id.equals(host.id())
+                        .filter(id -> !hosting.equals(Optional.of(id))
                                 && !id.equals(intercept.id())
                                 && !verified.equals(Optional.of(id))
                                 && !web.equals(Optional.of(id))

@@ -227,7 +227,9 @@ public final class NetworkRoutes {
                                 .findFirst()
                                 .map(Map.Entry::getKey)))
                 .flatMap(name -> view.find(Services.TYPE, Services.BY_NAME, name));
-        if (!body.trial().orElse(false) || exposed.isEmpty() || service.isEmpty()) {
+        if (!body.trial().orElse(false)
+                || exposed.filter(one -> !one.target().isEmpty()).isEmpty()
+                || service.isEmpty()) {
             return CompletableFuture.completedStage(plan);
         }
         return new HostLimits(view, context.fabric(), context.identities())
@@ -246,6 +248,8 @@ public final class NetworkRoutes {
         ExposedService.Web web = exposed.flatMap(ExposedService::web).orElse(null);
         if (!body.trial().orElse(false)
                 || web == null
+                // Only a tunneler makes the trial.
+                || exposed.flatMap(ExposedService::application).orElse(false)
                 || exposed.flatMap(ExposedService::refusals).isPresent()) {
             return CompletableFuture.completedStage(plan);
         }

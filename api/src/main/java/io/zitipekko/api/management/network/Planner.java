@@ -4,9 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.status.LostCircuit;
 import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.destination.Overlaps;
+import io.zitipekko.actors.model.destination.ServiceTargets;
 import io.zitipekko.actors.model.entity.AuthPolicy;
 import io.zitipekko.actors.model.entity.Ca;
 import io.zitipekko.actors.model.entity.Config;
@@ -40,6 +42,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -139,16 +142,30 @@ final class Planner {
                 && exposed.stream().anyMatch(exposure -> exposure.ssh().isPresent())) {
             SshExposure.check(exposed, reading.view(), new SshAccess(draft.view(), reading.now()), findings);
         }
-        if (findings.count() == 0) {}
+
         if (findings.count() == 0) {
             new Warnings(sections, draft.entities(), reading.fabric(), findings).check(file, exposed);
             exposed.forEach(exposure -> MovedAddress.check(exposure, reading.view(), findings));
+            exposed.forEach(this::warnOfLostTarget);
             warnOfApps(exposed);
             effects = Optional.of(
                     effects(tests, exposed).kept(kept.listed(request)).build());
         }
         PlanBody report = new PlanBody(findings.problems(), findings.warnings(), effects);
         return new Plan(draft.changes(), report, findings.count() == 0, losses, recorded);
+    }
+
+    /** A key that is left out of a file by mistake would otherwise take a service down without a word. */
+    private void warnOfLostTarget(Exposure exposure) {
+        Predicate<Entities> needsApplication = state -> state.find(Services.TYPE, Services.BY_NAME, exposure.service())
+                .map(service -> ServiceTargets.needsApplication(state, service))
+                .orElse(true);
+        if (!needsApplication.test(reading.view()) && needsApplication.test(draft.entities())) {
+            findings.warning(
+                    Exposure.place(exposure.service()).key("to"),
+                    Reason.predicate("is not set, so tunnelers stop hosting '" + exposure.service()
+                            + "': an application must host it with the SDK"));
+        }
     }
 
     private void warnOfApps(List<Exposure> exposed) {
@@ -179,7 +196,7 @@ final class Planner {
                     Place.FILE,
                     "'" + service.name() + "' will refuse " + refused.getFirst()
                             + (refused.size() == 1 ? "" : " and " + (refused.size() - 1) + " more")
-                            + ", although a policy allows them: only our own client can make verified connections");
+                            + ", although a policy allows them, unless they use our client or SDK: only those can make verified connections");
         }
     }
 

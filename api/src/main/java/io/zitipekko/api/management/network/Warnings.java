@@ -3,6 +3,7 @@ package io.zitipekko.api.management.network;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.model.Entities;
+import io.zitipekko.actors.model.destination.ServiceTargets;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.RoleExpression;
@@ -10,12 +11,12 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.EdgeRouterPolicies;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.ServicePolicies;
+import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.GroupNames;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.actors.model.type.people.Subject;
 import io.zitipekko.actors.model.type.people.Suggestions;
-import io.zitipekko.actors.model.type.ssh.SshService;
 import io.zitipekko.bodies.destination.PortRange;
 import io.zitipekko.transport.text.Reason;
 import io.zitipekko.transport.text.SimilarNames;
@@ -24,6 +25,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -59,7 +61,9 @@ final class Warnings {
         file.entries(Sections.IDENTITIES).forEach(this::checkDisabled);
         file.entries(Sections.SERVICE_POLICIES).stream()
                 .filter(entry -> entry.exposed() == null
-                        || SshService.named(entities, entry.exposed()).isEmpty())
+                        || entities.find(Services.TYPE, Services.BY_NAME, entry.exposed())
+                                .flatMap(service -> ServiceTargets.hostConfig(entities, service, Optional.empty()))
+                                .isPresent())
                 .forEach(this::checkHosts);
         checkPostureOfExport(file);
         checkFtp(exposed);

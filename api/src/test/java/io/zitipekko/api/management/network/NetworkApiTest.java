@@ -97,6 +97,38 @@ class NetworkApiTest {
     }
 
     @Test
+    void aServiceWithoutATargetHasNoHostConfigUntilItGetsOne() {
+        JsonNode made = apply("{'expose': {'shop': {'on': 'db1', 'allow': 'bob'}}}", "");
+
+        assertThat(made.at("/exposed/application").asBoolean()).isTrue();
+        assertThat(made.path("warnings")).isEmpty();
+        assertThat(world.filtered("configs", "name=\"shop.host\"").data()).isEmpty();
+        assertThat(config("shop.intercept").at("/portRanges/0/low").asInt()).isEqualTo(80);
+        assertExportsChangeNothing();
+
+        apply("{'expose': {'shop': {'port': 8080, 'allow': ['alice'], 'web': true}}}", ", 'merge': true, 'add': true");
+
+        assertThat(world.get("network").data().at("/expose/shop"))
+                .isEqualTo(json("{'on': 'db1', 'allow': ['alice', 'bob'], 'port': 8080, 'web': true}"));
+        assertExportsChangeNothing();
+
+        JsonNode targeted = apply("{'expose': {'shop': {'to': 9000}}}", ", 'merge': true");
+
+        assertThat(targeted.at("/exposed/application").asBoolean()).isFalse();
+        assertThat(config("shop.host").path("port").asInt()).isEqualTo(9000);
+
+        JsonNode cleared = apply("{'expose': {'shop': {'to': null}}}", ", 'merge': true");
+
+        assertThat(cleared.path("warnings").toString()).contains("tunnelers stop hosting 'shop'");
+        assertThat(world.filtered("configs", "name=\"shop.host\"").data()).isEmpty();
+        assertThat(problems("{'expose': {'shop': {'on': 'db1', 'except': '10.0.0.5'}}}", ""))
+                .singleElement()
+                .asString()
+                .contains("needs a target");
+        apply("{}", ", 'unexpose': ['shop']");
+    }
+
+    @Test
     void theKeyVerifiedAddsAndRemovesAConfig() {
         apply("{'expose': {'vault': {'on': 'db1', 'to': 8200, 'verified': true}}}", "");
 

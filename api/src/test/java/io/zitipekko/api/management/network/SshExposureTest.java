@@ -129,7 +129,6 @@ class SshExposureTest {
                     db1   | 'on': 'db1', 'ssh': 'root', 'name': '*.ziti'        | ends in .ziti
                     db1   | 'on': '#web', 'ssh': 'root', 'name': 'a.ziti'       | each machine keeps its own name
                     my db | 'on': 'db1', 'ssh': 'root'                          | is part of its address
-                    db1   | 'on': 'db1', 'ssh': ''                              | is required
                     """)
     void aMistakeIsRefusedWithAdvice(String service, String fields, String advice) {
         assertThat(problems(service, fields)).contains(advice);

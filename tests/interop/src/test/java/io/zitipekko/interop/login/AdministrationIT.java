@@ -349,6 +349,23 @@ final class AdministrationIT extends AdministratorsBrowser {
 
     @Test
     @Order(7)
+    void aServiceGoesFromATargetToAnApplicationAndBack() throws IOException {
+        byOther("{'file': {'identities': {'pod': {}}, 'expose': {'shop': {'on': 'pod', 'to': 80}}}}");
+        open("expose?service=shop", "Target");
+        browser.click("[value=app]");
+        press("Preview", "expose shop --to ''", "tunnelers stop hosting");
+        press("Apply", "an application must host it");
+
+        open("service?name=shop", "None: an application hosts it");
+        open("expose?service=shop", "Who may reach it");
+        browser.click("[value=port]");
+        browser.fill("[name=to]", "80");
+        press("Preview", "expose shop --to 80");
+        byOther("{'unexpose': ['shop']}");
+    }
+
+    @Test
+    @Order(7)
     void aServiceChangesItsKindAndKeepsWhatTheFormDoesNotShow() throws IOException {
         byOther("{'file': {'identities': {'box': {'roleAttributes': '<img src=x>'}}, 'expose': {'shell':"
                 + " {'on': 'box', 'to': 2222, 'port': 22, 'roleAttributes': 'kept', 'verified': true}}}}");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.overlay.Commands;
 import io.zitipekko.overlay.MiniOverlay;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -47,6 +49,52 @@ class NetworkFileIT {
     @AfterAll
     static void stop() {
         overlay.close();
+    }
+
+    @Test
+    void theReportsOnAServiceOfAnApplicationAdviseNoTunneler() throws IOException {
+        String tunneler = "'up|ziti-pekko up|127\\.0\\.0\\.1:80\\b";
+        network.enrollIdentity("billing");
+        cli.run("edge", "create", "identity", "shop0");
+
+        assertThat(cli.run("expose", "shop", "--on", "shop0", "--allow", "billing"))
+                .contains(
+                        "to: (not set, so an application must host it)",
+                        "shop.ziti, port 80",
+                        "An application must host it",
+                        "run 'enroll'")
+                .doesNotContainPattern(tunneler);
+        assertThat(cli.attempt("explain", "billing", "shop").out())
+                .contains("enroll shop0.jwt")
+                .doesNotContainPattern(tunneler);
+        assertThat(cli.attempt("status").out())
+                .contains("an application must host it")
+                .doesNotContainPattern(tunneler);
+
+        network.enrollIdentity("shop1");
+        assertThat(cli.run("expose", "shop", "--on", "shop1"))
+                .contains("Verification is optional", "shop1 may host shop without proof", "--verified")
+                .doesNotContainPattern(tunneler);
+        try (ZitiSockets host = ZitiSockets.connect(network.home().identityFile("shop1"));
+                ZitiSockets client = ZitiSockets.connect(network.home().identityFile("billing"))) {
+            assertThat(cli.attempt("explain", "billing", "shop").out())
+                    .contains("start the application")
+                    .doesNotContainPattern(tunneler);
+            try (ServerSocket server = host.listen("shop");
+                    Socket _ = client.dial("shop");
+                    Socket _ = server.accept()) {
+                assertThat(network.controller().context().fabric().circuits()).anyMatch(CircuitStatus::verified);
+
+                assertThat(cli.attempt("explain", "billing", "shop").out())
+                        .contains("accepted a trial connection")
+                        .doesNotContainPattern(tunneler);
+                assertThat(cli.attempt("status").out()).doesNotContainPattern(tunneler);
+                Commands.Result verified = cli.attempt("expose", "shop", "--verified");
+                assertThat(verified.out() + verified.err()).doesNotContain("optional", "without proof", "will refuse");
+            }
+        }
+        cli.run("unexpose", "shop");
+        Stream.of("shop0", "shop1", "billing").forEach(name -> cli.run("edge", "delete", "identity", name));
     }
 
     @Test

@@ -543,7 +543,7 @@ class ServerIT {
         String token = invite("web1");
         int port = FreePorts.neighbors(1);
         String expose = "expose web --on web1 --to " + port + " --allow #web";
-        assertThat(run(expose.split(" "))).contains("must be verified").doesNotContain("is disabled for");
+        assertThat(run(expose.split(" "))).contains("must be verified").doesNotContain("is optional for");
         String wendy = up("wendy", invite("wendy --role web")).toString();
         up("robot", invite("robots --uses 1 --role web"));
         ServerSocket listening = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
@@ -554,7 +554,7 @@ class ServerIT {
 
             assertThat(explain()).contains("accepted a trial connection", "verification required (auto)");
             assertThat(run("ping", "web", "-i", wendy)).contains("verified, post-quantum");
-            assertThat(status()).doesNotContain("is disabled for");
+            assertThat(status()).doesNotContain("is optional for");
             assertThat(needsNoProof(wendy, "Bind")).isFalse();
 
             Path dave = Files.writeString(folder.resolve("dave.jwt"), invite("dave"));
@@ -564,7 +564,7 @@ class ServerIT {
 
             assertThat(run("plan", file.toString())).doesNotContain(lifts);
             run("apply", file.toString());
-            assertThat(status()).doesNotContain("is disabled for");
+            assertThat(status()).doesNotContain("is optional for");
 
             assertThat(run("expose", "--verified", "web")).contains("verified: (not set) -> true");
             assertThat(run("expose", "web", "--no-verified")).contains("verified: true -> false");
@@ -624,7 +624,7 @@ class ServerIT {
             assertThat(list("edge-routers", "name=\"office\"").findValue("supportedProtocols"))
                     .isEmpty();
             assertThat(run("expose", "lan", "--on", "office", "--to", "1", "--dry-run"))
-                    .doesNotContain("is disabled for");
+                    .doesNotContain("is optional for");
 
             int port = lan.socket().getLocalPort();
             run("expose", "nas", "--on", "office", "--to", "127.0.0.1:" + port, "--allow", "router1");

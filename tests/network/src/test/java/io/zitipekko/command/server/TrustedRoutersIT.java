@@ -102,7 +102,7 @@ final class TrustedRoutersIT {
 
         assertThat(exposed + cli.run("grant", "person:alice", "prod", "--for", "1h", "--reason", "incident"))
                 .doesNotContain("without proof", "disables", "will not work", "trusted");
-        assertThat(cli.attempt("status").out()).doesNotContain("is disabled for", "trusted-routers");
+        assertThat(cli.attempt("status").out()).doesNotContain("is optional for", "trusted-routers");
         assertThat(cli.run("trusted-routers"))
                 .contains("router1, in the process of controller ctrl1")
                 .doesNotContain("branch");
@@ -123,11 +123,11 @@ final class TrustedRoutersIT {
         try {
             assertThat(exposed).contains("may dial stock without proof", "trusted-routers --add");
             assertThat(routersFor("stock")).containsExactly("branch");
-            assertThat(cli.attempt("status").out()).contains("verification of 'stock' is disabled for '" + phoneName);
+            assertThat(cli.attempt("status").out()).contains("verification of 'stock' is optional for '" + phoneName);
 
             assertThat(cli.run("trusted-routers", "--add", "branch")).contains("branch");
 
-            assertThat(cli.attempt("status").out()).doesNotContain("is disabled for");
+            assertThat(cli.attempt("status").out()).doesNotContain("is optional for");
             await().untilAsserted(() -> assertThat(cli.run("history", "--kind", "change"))
                     .contains("verification of clients is required again"));
         } finally {

@@ -29,7 +29,7 @@ public final class Gaps {
         SKIPPED("the work of correcting the provider's data"),
         UNBOUND("device codes, and OpenZiti's tunnelers that join by URL"),
         LEAVERS("the setup of SCIM, or a login each day"),
-        VERIFICATION("guarding those routers as you guard a controller"),
+        VERIFICATION("access for OpenZiti's programs, or else guarding those routers as you guard a controller"),
         UNVERIFIED("OpenZiti's SDKs and tunnelers then use only trusted routers for these services, if they have one"),
         ROOT("keeping one file elsewhere, and fetching it for a rotation"),
         TARGETS("each new target needs the host's owner"),

@@ -10,6 +10,7 @@ import io.zitipekko.actors.controller.status.TerminatorStatus;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.QuorumLease;
+import io.zitipekko.actors.model.destination.ServiceTargets;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
@@ -19,6 +20,7 @@ import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.policy.ClientKind;
 import io.zitipekko.actors.model.policy.verdict.Verdicts;
 import io.zitipekko.actors.model.type.Authenticators;
+import io.zitipekko.actors.model.type.ExposedParts;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.people.Devices;
@@ -155,6 +157,9 @@ public final class Health {
                                     .orElseGet(() -> onlyDevices(view, service)))
                             .or(() -> offlineHost(view, fabric, service))
                             .or(() -> refusal)
+                            .or(() -> Optional.of("it has no target, so an application must host it")
+                                    .filter(_ -> ExposedParts.serviceOf(service) != null
+                                            && ServiceTargets.needsApplication(view, service)))
                             .map(reason -> ": " + reason)
                             .orElse("");
         }
@@ -214,6 +219,7 @@ public final class Health {
     private static Optional<String> onlyDevices(ModelView view, Service service) {
         return hosts(view, service)
                 .findFirst()
+                .filter(_ -> !ServiceTargets.needsApplication(view, service))
                 .filter(_ -> hosts(view, service)
                         .allMatch(id -> Devices.owner(view, id).isPresent()))
                 .map(first -> Names.quoted(Names.identity(view, first))

@@ -22,9 +22,11 @@ import io.zitipekko.actors.model.policy.ClientKind;
 import io.zitipekko.actors.model.policy.Instances;
 import io.zitipekko.actors.model.policy.Vouching;
 import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.ExposedParts;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.access.Grants;
+import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.actors.model.type.ssh.SshService;
 import io.zitipekko.actors.model.type.web.WebApps;
 import io.zitipekko.transport.refusal.PlainText;
@@ -301,7 +303,16 @@ record PolicySteps(ModelView view, FabricDirectory fabric, Service service, Opti
         Optional<Step> unwilling = ssh.flatMap(login -> SshSteps.host(view, login, host));
         for (Step need : needs) {
             if (need.result() == Step.Result.FAILED) {
-                return HOST.failed(text + ": " + need.text()).fixLike(need, need.advice());
+                Step fault = HOST.failed(text + ": " + need.text());
+                // The usual invitation prints a command that starts a tunneler.
+                return need.kind() == Step.Kind.ENROLLMENT
+                                && ServiceTargets.needsApplication(view, service)
+                                && LoginPeriods.provider(view, host.id()).isEmpty()
+                        ? fault.fix(
+                                "Invite it, and give its application the identity file:",
+                                Fixes.line("invite", fixes().ref(host), "-o", Fixes.stem(host.name()) + ".jwt"),
+                                Fixes.line("enroll", Fixes.stem(host.name()) + ".jwt"))
+                        : fault.fixLike(need, need.advice());
             }
         }
         if (unwilling.isPresent()) {
@@ -309,6 +320,12 @@ record PolicySteps(ModelView view, FabricDirectory fabric, Service service, Opti
         }
         boolean configured = ssh.isPresent()
                 || ServiceTargets.hostConfig(view, service, Optional.of(host)).isPresent();
+        if (!configured && ExposedParts.serviceOf(service) != null) {
+            return HOST.failed(text + (isRouter(host) || fabric.isConnected(host.id()) ? "" : ": it is offline"))
+                    .fix(
+                            "The service has no target, so start the application that hosts it. If that is running, read its log. To let tunnelers host it instead:",
+                            Fixes.line("expose", service.name().replaceAll("\\p{C}", "?"), "--to", "HOST:PORT"));
+        }
         if (isRouter(host)) {
             return configured
                     ? HOST.failed(text)

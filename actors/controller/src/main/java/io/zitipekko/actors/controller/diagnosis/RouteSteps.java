@@ -25,6 +25,7 @@ import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.actors.model.policy.VerifiedServices;
 import io.zitipekko.actors.model.policy.Vouching;
 import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.ExposedParts;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.ssh.SshService;
 import io.zitipekko.bodies.destination.Destination;
@@ -343,6 +344,11 @@ record RouteSteps(
                         : TARGET.ok(host + accepted).own("the host" + accepted);
             }
             String reason = RefusalText.reason(result.get().reason());
+            if (result.get().router().equals(terminator.routerId())
+                    && ExposedParts.serviceOf(service) != null
+                    && ServiceTargets.needsApplication(view, service)) {
+                return TARGET.failed(host + " failed: " + PlainText.of(reason)).fix("Read the log of its application.");
+            }
             if (result.get().router().equals(terminator.routerId())
                     && result.get().isUnanswered()) {
                 return TARGET.failed(host + " did not answer the trial connection in time")

@@ -66,6 +66,6 @@ public final class ServiceProtection {
 
     private static String liftedBy(Stream<String> lifters) {
         String names = Names.some(lifters);
-        return names.isEmpty() ? "" : "; no proof from " + names;
+        return names.isEmpty() ? "" : "; proof is optional for " + names;
     }
 }

@@ -37,10 +37,16 @@ final class VerificationGaps {
         }
         return services.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Gaps.Kind.VERIFICATION.gap("of " + Names.some(services.stream()) + " is disabled for "
-                        + Names.some(lifters.stream().flatMap(List::stream).distinct(), MOST_IDENTITIES)
-                        + ": each cannot prove itself, and it or its peer may use no trusted router. Name the routers"
-                        + " that you trust with 'trusted-routers --add ROUTER', or allow one in the router policies"));
+                : Optional.of(
+                        Gaps.Kind.VERIFICATION.gap(
+                                "of " + Names.some(services.stream()) + " is optional for "
+                                        + Names.some(
+                                                lifters.stream()
+                                                        .flatMap(List::stream)
+                                                        .distinct(),
+                                                MOST_IDENTITIES)
+                                        + ": OpenZiti's programs may use each, and it or its peer has no trusted router. If all ends use our client or SDK,"
+                                        + " run 'expose SERVICE --verified'. Otherwise name the routers that you trust with 'trusted-routers --add ROUTER', or allow one in the router policies"));
     }
 
     static Optional<Gap> optional(ModelView view) {

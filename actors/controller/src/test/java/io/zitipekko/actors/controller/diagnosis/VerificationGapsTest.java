@@ -57,7 +57,7 @@ final class VerificationGapsTest {
         expose("lan", "@office");
 
         assertThat(VerificationGaps.lifted(model.view()).orElseThrow().text())
-                .contains("of 'menu', 'till', 'wiki' is disabled for 'alice-phone-", "'clerk', 'kiosk':")
+                .contains("of 'menu', 'till', 'wiki' is optional for 'alice-phone-", "'clerk', 'kiosk':")
                 .contains("'trusted-routers --add ROUTER'");
 
         change(TrustedRouters.add(model.view(), Samples.router("edge", false), "", THEN));

@@ -8,6 +8,7 @@ import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.ConfigId;
 import io.zitipekko.actors.model.type.ConfigTypes;
 import io.zitipekko.actors.model.type.Configs;
+import io.zitipekko.actors.model.type.ssh.SshService;
 import io.zitipekko.bodies.destination.Addresses;
 import io.zitipekko.bodies.destination.Destination;
 import io.zitipekko.bodies.destination.DialedAddress;
@@ -48,6 +49,12 @@ public final class ServiceTargets {
         return HOST_TYPES.stream()
                 .flatMap(type -> config(entities, service, host, type).stream())
                 .findFirst();
+    }
+
+    /** Whether no tunneler hosts the service, because it has no config for that. An application does so with an SDK. */
+    public static boolean needsApplication(Entities entities, Service service) {
+        return hostConfig(entities, service, Optional.empty()).isEmpty()
+                && SshService.of(entities, service).isEmpty();
     }
 
     /** The targets that are cut out of the service, as they were written. */

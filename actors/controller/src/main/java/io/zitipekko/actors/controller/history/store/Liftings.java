@@ -192,7 +192,7 @@ final class Liftings {
                 further.computeIfAbsent(new Lifters(side.type(), added), _ -> new ArrayList<>())
                         .add(service);
             } else {
-                liftings.add(lifted(service, side.type(), " is disabled", added));
+                liftings.add(lifted(service, side.type(), " is optional", added));
             }
         }));
         further.forEach((lifters, all) -> {
@@ -202,7 +202,7 @@ final class Liftings {
             liftings.add(lifted(
                     all.size() == 1 ? all.getFirst() : null,
                     lifters.type(),
-                    which + " is also disabled",
+                    which + " is also optional",
                     lifters.names()));
         });
         return liftings;
