@@ -15,15 +15,19 @@ import io.zitipekko.actors.controller.event.access.AccessRefused;
 import io.zitipekko.actors.controller.event.access.AuthenticationEvent;
 import io.zitipekko.actors.controller.event.access.WebRequest;
 import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
+import io.zitipekko.actors.controller.event.fabric.DirectBytes;
 import io.zitipekko.actors.controller.event.fabric.MetricsEvent;
 import io.zitipekko.actors.controller.event.fabric.RouterEvent;
+import io.zitipekko.actors.controller.event.fabric.UsageEvent;
 import io.zitipekko.actors.controller.event.output.Webhook;
 import io.zitipekko.actors.controller.history.History;
 import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.fleet.FleetNode;
+import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.EdgeRouter;
+import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
@@ -45,7 +49,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
@@ -68,8 +71,7 @@ public final class ControllerMetrics implements AutoCloseable {
     private final SharedResult<HealthBody> health;
     private final NodeMeters meters;
     private final Timer dialTime;
-    private final ServiceFailures failures;
-    private final ServiceFailures webFailures;
+    private final ServiceMeters services;
     private final Set<String> causes = ConcurrentHashMap.newKeySet();
     private final Map<String, MetricsEvent> reports = new ConcurrentHashMap<>();
     private final EventBus.Subscription subscription;
@@ -95,12 +97,7 @@ public final class ControllerMetrics implements AutoCloseable {
                 "Seconds until the signing CA expires",
                 () -> authority.get().toSeconds());
         MeterRegistry registry = meters.registry();
-        this.failures =
-                new ServiceFailures(registry, "ziti.service.dial.failures", "Failed dials by service and result");
-        this.webFailures = new ServiceFailures(
-                registry,
-                "ziti.web.failures",
-                "Requests that got no response from their web app, by service and result");
+        this.services = new ServiceMeters(registry);
         this.dialTime = Timer.builder("ziti.dial.time")
                 .description("Time to create a circuit")
                 .register(registry);
@@ -216,21 +213,20 @@ public final class ControllerMetrics implements AutoCloseable {
         if (event instanceof CircuitEvent circuit) {
             if (circuit.eventType().equals("created")) {
                 dials("SUCCESS").increment();
+                serviceName(circuit.serviceId()).ifPresent(services::dialed);
                 if (circuit.creationTime() != null) {
                     dialTime.record(circuit.creationTime());
                 }
             } else if (circuit.eventType().equals("failed") && !circuit.triedAgain()) {
                 String result = bounded(circuit.failureCause());
                 dials(result).increment();
-                // The event has the service as it was addressed: with the instance before an '@'.
-                String id = circuit.serviceId().substring(circuit.serviceId().lastIndexOf('@') + 1);
-                Optional.of(id)
-                        .filter(EntityId::isPossible)
-                        .flatMap(known -> controller.model().view().get(Services.TYPE, new ServiceId(known)))
-                        .ifPresent(service -> failures.count(service.name(), result));
+                serviceName(circuit.serviceId()).ifPresent(service -> services.dialFailed(service, result));
             }
         } else if (event instanceof WebRequest request && request.cause() != null && request.service() != null) {
-            webFailures.count(request.service().name(), request.cause().label());
+            services.webFailed(request.service().name(), request.cause().label());
+        } else if (event instanceof UsageEvent usage) {
+            // Other controllers get a UsageCopy, so a sum over the cluster has each byte once.
+            usage.circuits().forEach(this::count);
         } else if (event instanceof AuthenticationEvent login) {
             logins(login.method(), login.eventType()).increment();
         } else if (event instanceof AccessRefused refused) {
@@ -241,6 +237,25 @@ public final class ControllerMetrics implements AutoCloseable {
             // Scrapes do the same, but there may be none.
             forgetDisconnected();
         }
+    }
+
+    /** Only the client's end counts, because the host's has the same bytes again. */
+    private void count(UsageEvent.Circuit usage) {
+        DirectBytes direct = DirectBytes.ofClient(usage);
+        long toHost = usage.bounded("ingress.rx") + direct.toHost();
+        long toClient = usage.bounded("ingress.tx") + direct.toClient();
+        if (toHost + toClient > 0) {
+            serviceName(usage.tags().getOrDefault("serviceId", ""))
+                    .ifPresent(service -> services.moved(service, toHost, toClient));
+        }
+    }
+
+    /** @param addressed the service's id, with the dialed instance before an '@' */
+    private Optional<String> serviceName(String addressed) {
+        return Optional.of(addressed.substring(addressed.lastIndexOf('@') + 1))
+                .filter(EntityId::isPossible)
+                .flatMap(id -> controller.model().view().get(Services.TYPE, new ServiceId(id)))
+                .map(Service::name);
     }
 
     /**
@@ -368,13 +383,14 @@ public final class ControllerMetrics implements AutoCloseable {
      */
     public String scrape(boolean times) {
         PrometheusText text = new PrometheusText();
-        Predicate<String> exists = name -> controller
-                .model()
-                .view()
-                .find(Services.TYPE, Services.BY_NAME, name)
-                .isPresent();
-        failures.retain(exists);
-        webFailures.retain(exists);
+        ModelView view = controller.model().view();
+        services.update(
+                controller.fabric().circuits().stream()
+                        .flatMap(circuit -> view.get(Services.TYPE, circuit.serviceId()).stream())
+                        .collect(Collectors.groupingBy(Service::name, Collectors.counting())),
+                name -> view.find(Services.TYPE, Services.BY_NAME, name)
+                        .filter(service -> service.name().equals(name))
+                        .isPresent());
         forgetDisconnected();
         reports.values()
                 .forEach(

@@ -9,6 +9,8 @@ import io.zitipekko.actors.controller.event.Event;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.event.access.WebRequest;
 import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
+import io.zitipekko.actors.controller.event.fabric.UsageCopy;
+import io.zitipekko.actors.controller.event.fabric.UsageEvent;
 import io.zitipekko.actors.controller.history.History;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.model.Change;
@@ -34,6 +36,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -120,8 +123,7 @@ class ControllerMetricsTest {
                 .containsPattern(" 1(\\.0)?$");
     }
 
-    @Test
-    void aFailedDialAndAFailedWebRequestNameTheirService() {
+    private Service wiki() {
         Service wiki = ServiceBuilder.builder()
                 .id(new ServiceId("s1"))
                 .meta(Entity.Meta.created(Instant.EPOCH, Map.of()))
@@ -130,6 +132,12 @@ class ControllerMetricsTest {
         model.propose(new Proposal(List.of(new Change.Put<>(Services.TYPE, wiki, null)), Proposal.Author.CONTROLLER))
                 .toCompletableFuture()
                 .join();
+        return wiki;
+    }
+
+    @Test
+    void aFailedDialAndAFailedWebRequestNameTheirService() {
+        Service wiki = wiki();
 
         String text = scrape(new CircuitEvent(
                 Instant.EPOCH,
@@ -163,21 +171,79 @@ class ControllerMetricsTest {
     }
 
     @Test
-    void failingServicesHaveABoundedNumberOfSeries() {
+    void servicesBeyondTheLimitShareOneLabelUntilThereIsRoom() {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
-        ServiceFailures failures = new ServiceFailures(registry, "ziti.service.dial.failures", "Failed dials");
-        for (int i = 0; i < ServiceFailures.MAX_SERIES + 7; i++) {
-            failures.count("service-" + i, "NO_PATH");
-        }
+        ServiceMeters meters = new ServiceMeters(registry);
 
-        assertThat(registry.getMeters()).hasSize(ServiceFailures.MAX_SERIES + 1);
+        for (int i = 0; i < ServiceMeters.MAX_SERVICES + 7; i++) {
+            meters.dialFailed("service-" + i, "NO_PATH");
+        }
+        meters.update(Map.of("late", 2L, "later", 3L), _ -> true);
+
+        assertThat(labels(registry)).hasSize(ServiceMeters.MAX_SERVICES + 1);
         assertThat(registry.get("ziti.service.dial.failures")
                         .tag("service", "")
                         .counter()
                         .count())
                 .isEqualTo(7);
-        failures.retain("service-1"::equals);
-        assertThat(registry.getMeters()).hasSize(2);
+        assertThat(registry.get("ziti.service.connections")
+                        .tag("service", "")
+                        .gauge()
+                        .value())
+                .isEqualTo(5);
+
+        meters.update(Map.of("late", 2L), Set.of("service-1", "late")::contains);
+
+        assertThat(labels(registry)).containsExactlyInAnyOrder("", "service-1", "late");
+        assertThat(registry.get("ziti.service.connections")
+                        .tag("service", "")
+                        .gauge()
+                        .value())
+                .isZero();
+    }
+
+    private static List<String> labels(SimpleMeterRegistry registry) {
+        return registry.getMeters().stream()
+                .map(meter -> meter.getId().getTag("service"))
+                .distinct()
+                .toList();
+    }
+
+    @Test
+    void theBytesOfAServiceCountOnceAndIncludeDirectPaths() {
+        wiki();
+        UsageEvent usage = new UsageEvent(
+                Instant.EPOCH,
+                "r1",
+                0,
+                Duration.ofMinutes(1),
+                List.of(
+                        new UsageEvent.Circuit(
+                                "c1",
+                                Map.of("serviceId", "east@s1"),
+                                Map.of(
+                                        "ingress.rx",
+                                        1L,
+                                        "ingress.tx",
+                                        2L,
+                                        "egress.tx",
+                                        1L,
+                                        "egress.rx",
+                                        2L,
+                                        "direct.ingress.rx",
+                                        10L,
+                                        "direct.ingress.tx",
+                                        20L,
+                                        "direct.egress.tx",
+                                        10L)),
+                        new UsageEvent.Circuit("c2", Map.of("serviceId", "unknown"), Map.of("ingress.rx", 5L))));
+
+        assertThat(scrape(usage, new UsageCopy(usage))
+                        .lines()
+                        .filter(line -> line.startsWith("ziti_service_bytes_total")))
+                .containsExactlyInAnyOrder(
+                        "ziti_service_bytes_total{direction=\"to_host\",service=\"wiki\",source_id=\"ctrl-1\"} 11.0",
+                        "ziti_service_bytes_total{direction=\"to_client\",service=\"wiki\",source_id=\"ctrl-1\"} 22.0");
     }
 
     @Test

@@ -205,6 +205,19 @@ final class MonitoringIT {
     }
 
     @Test
+    void theControllerHasTheDialAndItsBytesByService() {
+        String labels = "service=\"echo\",source_id=\"[^\"]+\"} ";
+        await().atMost(MiniOverlay.PATIENCE)
+                .untilAsserted(() -> assertThat(get(
+                                "https://localhost:" + overlay.network().home().controllerPort(0), "/metrics", 200))
+                        .containsPattern("ziti_service_dials_total\\{result=\"success\"," + labels + "1.0")
+                        .containsPattern("ziti_service_connections\\{" + labels + "0.0")
+                        .containsPattern("ziti_service_bytes_total\\{direction=\"to_host\"," + labels + "10\\d{4}\\.0")
+                        .containsPattern(
+                                "ziti_service_bytes_total\\{direction=\"to_client\"," + labels + "10\\d{4}\\.0"));
+    }
+
+    @Test
     void theFileOfEventsCountsTheEntities() {
         await().atMost(MiniOverlay.PATIENCE).untilAsserted(() -> {
             try (Stream<String> lines = Files.lines(events)) {
