@@ -52,6 +52,7 @@ nav:
       - Network file: guides/network-file.md
   - Operate:
       - High availability: guides/high-availability.md
+      - Two sites: guides/two-sites.md
       - Router fleets: guides/fleets.md
       - Networking: guides/networking.md
       - Kubernetes and Docker: guides/kubernetes-and-docker.md
