@@ -1,7 +1,6 @@
 package io.zitipekko.api.specification;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.api.management.network.Shape;
@@ -24,9 +23,9 @@ final class FileSchemas {
     }
 
     private static ObjectNode inApi(JsonNode node) {
-        ObjectNode out = variant(node, types(node).getFirst(), FileSchemas::inApi);
+        ObjectNode out = withoutFields(node, FileSchemas::inApi);
         node.path("properties").properties().forEach(field -> {
-            if (!field.getValue().has("readOnly") && !field.getValue().has("x-openziti")) {
+            if (isSetting(field.getValue())) {
                 Schemas.put(out, field.getValue().path("x-api").asText(field.getKey()), inApi(field.getValue()), true);
             }
         });
@@ -40,7 +39,10 @@ final class FileSchemas {
                                 : node.has("x-keys") ? text.replace("name", "id") : text);
     }
 
-    /** A whole file. */
+    /**
+     * A whole file, as the export writes it: each value has the first of its types. The routes accept the others too, but generated Java
+     * clients fail at unions.
+     */
     static ObjectNode file(Schemas schemas) {
         return inFile(FILE, schemas);
     }
@@ -52,26 +54,26 @@ final class FileSchemas {
                     "File" + Descriptions.capitalized(pointer.substring(pointer.lastIndexOf('/') + 1)),
                     () -> inFile(FILE.at(pointer), schemas));
         }
-        ArrayNode variants = Json.array();
-        types(node).forEach(type -> variants.add(variant(node, type, inner -> inFile(inner, schemas))));
-        ObjectNode out = variants.size() == 1 ? (ObjectNode) variants.get(0) : Json.object();
-        if (variants.size() > 1) {
-            out.set("oneOf", variants);
-        }
+        ObjectNode out = withoutFields(node, inner -> inFile(inner, schemas));
         node.path("properties").properties().forEach(field -> {
-            if (!field.getValue().has("readOnly") || field.getValue().has("x-openziti")) {
+            if (isSetting(field.getValue())) {
+                ObjectNode value = inFile(field.getValue(), schemas);
+                // A merge keeps a list that the file lacks, and a generated client would send a required one empty.
                 Schemas.put(
-                        out,
-                        field.getKey(),
-                        inFile(field.getValue(), schemas),
-                        Schemas.isRequired(node, field.getKey()));
+                        out, field.getKey(), value, Schemas.isRequired(node, field.getKey()) && !value.has("items"));
             }
         });
         return described(out, node, text -> text);
     }
 
-    /** The schema for one of a node's types, without fields. It has no default, because generated clients would send that in each PATCH. */
-    private static ObjectNode variant(JsonNode node, String type, Function<JsonNode, ObjectNode> inner) {
+    private static boolean isSetting(JsonNode field) {
+        return !field.has("readOnly") && !field.has("x-openziti");
+    }
+
+    /** The schema for the first of a node's types, without fields. It has no default, because generated clients would send that in each PATCH. */
+    private static ObjectNode withoutFields(JsonNode node, Function<JsonNode, ObjectNode> inner) {
+        JsonNode types = node.path("type");
+        String type = (types.isArray() ? types.path(0) : types).asText();
         if (type.equals("array")) {
             return Schemas.listOf(inner.apply(node.path("items")));
         }
@@ -91,13 +93,6 @@ final class FileSchemas {
         return node.has("description")
                 ? out.put("description", text.apply(node.path("description").asText()))
                 : out;
-    }
-
-    private static List<String> types(JsonNode node) {
-        JsonNode type = node.path("type");
-        return type.isTextual()
-                ? List.of(type.asText())
-                : texts(type).stream().filter(name -> !name.equals("null")).toList();
     }
 
     private static List<String> texts(JsonNode list) {

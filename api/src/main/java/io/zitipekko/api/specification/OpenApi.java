@@ -74,6 +74,8 @@ public final class OpenApi {
         components.set("responses", api.errors);
         components.set("schemas", api.schemas.components());
         api.schemas.admitNull(out);
+        Schemas.admitFurtherFields(components);
+        paths.findValues("responses").forEach(Schemas::admitFurtherFields);
         return out;
     }
 
@@ -120,12 +122,13 @@ public final class OpenApi {
                                     Schemas.isRequired(all, field.getKey()),
                                     (ObjectNode) field.getValue()));
                 }
-                case "body", "body?" ->
+                case "body", "body?" -> {
+                    ObjectNode body = schemas.of(line.word(1), line);
+                    schemas.letOmit(body);
                     out.putObject("requestBody")
                             .put("required", line.word(0).equals("body"))
-                            .set(
-                                    "content",
-                                    content(operation.media().read().subList(0, 1), schemas.of(line.word(1), line)));
+                            .set("content", content(operation.media().read().subList(0, 1), body));
+                }
                 default ->
                     responses.set(line.word(0), response(line, operation.media().written()));
             }
@@ -149,6 +152,7 @@ public final class OpenApi {
         List<String> json = List.of(ApiResponse.JSON);
         return switch (line.word(1)) {
             case "none" -> out;
+            case "page" -> out.set("content", Json.object().set(written.getFirst(), Json.object()));
             case "error" -> out.set("content", content(json, schemas.of("ErrorResponse")));
             case "empty" ->
                 out.set("content", content(json, schemas.named("EmptyResponse", () -> data(Schemas.typed("object")))));
@@ -162,7 +166,7 @@ public final class OpenApi {
                                 schemas.of(type, fields)));
             default ->
                 throw new IllegalArgumentException(
-                        line.words() + " (expected: STATUS data|list|bare|empty|error|none)");
+                        line.words() + " (expected: STATUS data|list|bare|page|empty|error|none)");
         };
     }
 

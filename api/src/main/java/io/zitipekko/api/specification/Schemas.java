@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Turns described types into the schemas of OpenAPI 3.0, and collects the named ones that a document uses. Not thread-safe. */
 final class Schemas {
@@ -195,6 +196,34 @@ final class Schemas {
 
     static ObjectNode nullable(ObjectNode schema) {
         return extensible(schema).put("nullable", true);
+    }
+
+    /**
+     * Makes the optional lists and maps of a request's schema nullable, which the routes read as absent. Generated Java clients would
+     * otherwise send them empty, so that each PATCH would clear them.
+     */
+    void letOmit(JsonNode schema) {
+        if (schema.has("$ref")) {
+            letOmit(components.required(schema.path("$ref").asText().substring(REFERENCE.length())));
+        }
+        schema.path("properties").properties().forEach(field -> {
+            JsonNode value = field.getValue();
+            if ((value.has("items") || value.has("additionalProperties")) && !isRequired(schema, field.getKey())) {
+                nullable((ObjectNode) value);
+            }
+            letOmit(value);
+        });
+        Stream.of(schema.path("items"), schema.path("additionalProperties"), schema.at("/allOf/0"))
+                .filter(JsonNode::isObject)
+                .forEach(this::letOmit);
+    }
+
+    /** Spells out OpenAPI's default, without which a generated Java client refuses the new fields of a later release. */
+    static void admitFurtherFields(JsonNode node) {
+        node.forEach(Schemas::admitFurtherFields);
+        if (node instanceof ObjectNode schema && schema.path("type").isTextual() && schema.has("properties")) {
+            schema.put("additionalProperties", true);
+        }
     }
 
     /**

@@ -32,8 +32,7 @@ public final class DocumentCheck {
     private static final Set<String> IGNORED = Set.of(
             "POST /edge/management/v1/grants: body.grantedBy is not described",
             "POST /edge/management/v1/identities: body.unknown is not described",
-            "POST /edge/management/v1/identities/{id}/enable: body is not described",
-            "POST /edge/management/v1/network/apply: body.file.edgeRouters[].hostname is not described");
+            "POST /edge/management/v1/identities/{id}/enable: body is not described");
 
     /** The switches of 0.7.0. Routes read them only to refuse the unsafe value. */
     private static final String REFUSED =
@@ -94,6 +93,12 @@ public final class DocumentCheck {
                 described
                         .path("parameters")
                         .forEach(parameter -> read.remove(parameter.path("name").asText()));
+                // The document leaves out OpenZiti's format of the export.
+                if (operation.path().equals("/network")
+                        && read.remove("format")
+                        && request.parameter("format").isPresent()) {
+                    return response;
+                }
                 read.forEach(name -> report.accept("parameter '" + name + "' is not described"));
                 checkResponse(response, described, schemas).forEach(report);
                 checkBody(request, described, schemas).forEach(report);

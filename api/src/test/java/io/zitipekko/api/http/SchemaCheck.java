@@ -21,16 +21,6 @@ record SchemaCheck(JsonNode document) {
         if (schema.has("allOf")) {
             return differences(at, value, schema.path("allOf").path(0));
         }
-        if (schema.has("oneOf")) {
-            return differences(
-                    at,
-                    value,
-                    schema.path("oneOf")
-                            .valueStream()
-                            .filter(one -> fits(value, one))
-                            .findFirst()
-                            .orElse(schema.path("oneOf").path(0)));
-        }
         if (!schema.has("type")) {
             return List.of();
         }
@@ -51,7 +41,7 @@ record SchemaCheck(JsonNode document) {
                 .forEach(name -> found.add(at + "." + name.asText() + " is missing"));
         value.properties().forEach(field -> {
             JsonNode named = schema.path("properties").path(field.getKey());
-            JsonNode inner = named.isMissingNode() ? schema.path("additionalProperties") : named;
+            JsonNode inner = schema.has("properties") ? named : schema.path("additionalProperties");
             found.addAll(
                     inner.isMissingNode()
                             ? List.of(at + "." + field.getKey() + UNKNOWN)

@@ -246,7 +246,7 @@ class GroupSpellingsTest {
     }
 
     private String exported() {
-        return world.get("network").data().at("/expose/db/allow").asText();
+        return world.get("network").data().at("/expose/db/allow/0").asText();
     }
 
     /** Returns the key of the group. */

@@ -424,7 +424,8 @@ class NamesApiTest {
 
     private String exported() {
         JsonNode allowed = world.get("network").data().at("/expose/db/allow");
-        return allowed.asText();
+        assertThat(allowed).hasSize(1);
+        return allowed.get(0).asText();
     }
 
     private String gap(String name) {

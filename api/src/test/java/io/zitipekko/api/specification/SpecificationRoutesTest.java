@@ -98,9 +98,7 @@ class SpecificationRoutesTest {
     void nullIsAdmittedOnlyInTheWayThatOpenApiDefines() {
         for (String base : List.of("/edge/management/v1", "/edge/client/v1", "/fabric/v1")) {
             assertThat(openApi(base).findParents("nullable")).isNotEmpty().allSatisfy(schema -> {
-                assertThat(schema.has("allOf") || schema.has("oneOf"))
-                        .as("%s", schema)
-                        .isFalse();
+                assertThat(schema.has("allOf")).as("%s", schema).isFalse();
                 assertThat(!schema.has("enum")
                                 || schema.get("enum").valueStream().anyMatch(JsonNode::isNull))
                         .as("%s", schema)
@@ -136,6 +134,37 @@ class SpecificationRoutesTest {
         assertThat(schemas.findValues("default"))
                 .as("a generated client would send them in each PATCH")
                 .isEmpty();
+    }
+
+    @Test
+    void noDocumentHasAUnion() {
+        for (String base : List.of("/edge/management/v1", "/edge/client/v1", "/fabric/v1")) {
+            assertThat(openApi(base).findValues("oneOf"))
+                    .as("generated Java clients fail at them")
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void theOptionalListsAndMapsOfARequestAreNullable() {
+        JsonNode schemas = openApi("/edge/management/v1").at("/components/schemas");
+
+        assertThat(List.of(
+                        "/ServicePatch/properties/roleAttributes",
+                        "/ServicePatch/properties/tags",
+                        "/AuthPolicyPatch/properties/primary/properties/extJwt/properties/allowedSigners",
+                        "/FileIdentity/properties/appData"))
+                .as("a generated Java client would send them empty")
+                .allMatch(field -> schemas.at(field + "/nullable").asBoolean());
+        assertThat(schemas.at("/CaCreate/properties/identityRoles").has("nullable"))
+                .isFalse();
+    }
+
+    @Test
+    void eachObjectAdmitsTheFieldsOfALaterRelease() {
+        assertThat(openApi("/edge/management/v1").at("/components/schemas").findParents("properties"))
+                .isNotEmpty()
+                .allMatch(object -> object.path("additionalProperties").booleanValue());
     }
 
     private JsonNode openApi(String base) {

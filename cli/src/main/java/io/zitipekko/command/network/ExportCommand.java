@@ -1,6 +1,8 @@
 package io.zitipekko.command.network;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.api.management.network.Shape;
 import io.zitipekko.command.edge.login.SavedLogin;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +42,18 @@ public final class ExportCommand implements Runnable {
                         : YamlOutput.of(JsonNodeFactory.instance
                                 .objectNode()
                                 .put("name", name)
-                                .setAll(new NetworkApi(SavedLogin.load()).export(false))),
+                                .setAll(brief(new NetworkApi(SavedLogin.load()).export(false)))),
                 file);
+    }
+
+    /** Under {@code expose}, people write a single entry without its list: {@code on: db1}. */
+    private static ObjectNode brief(ObjectNode network) {
+        for (JsonNode service : network.path("expose")) {
+            service.properties().stream()
+                    .filter(field ->
+                            field.getValue().isArray() && field.getValue().size() == 1)
+                    .forEach(field -> field.setValue(field.getValue().get(0)));
+        }
+        return network;
     }
 }

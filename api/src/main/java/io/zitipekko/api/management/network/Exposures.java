@@ -99,6 +99,23 @@ final class Exposures {
         return shortForm(service, exposure -> exposure);
     }
 
+    /** The short form for a file that the API returns. Each list is one, even of a single entry, because generated clients need one type. */
+    Optional<ObjectNode> exported(String service) {
+        return shortForm(service).map(form -> {
+            ObjectNode out = Json.object();
+            form.properties()
+                    .forEach(field -> out.set(
+                            field.getKey(),
+                            field.getValue().isTextual()
+                                            && Exposure.SHAPE
+                                                    .member(field.getKey())
+                                                    .allows("array")
+                                    ? Json.array().add(field.getValue())
+                                    : field.getValue()));
+            return out;
+        });
+    }
+
     /** The short form that a command may change. An SSH service keeps its machines' addresses when all but one are deleted. */
     Optional<ObjectNode> toMerge(String service) {
         return shortForm(service)

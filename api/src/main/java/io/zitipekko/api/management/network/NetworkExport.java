@@ -35,7 +35,7 @@ final class NetworkExport {
         Exposures exposures = new Exposures(sections, forms, view);
         exposures
                 .services()
-                .forEach(service -> exposures.shortForm(service).ifPresent(form -> shortForms.put(service, form)));
+                .forEach(service -> exposures.exported(service).ifPresent(form -> shortForms.put(service, form)));
         Stored.all(sections, view).forEach(stored -> {
             String exposed = ExposedParts.serviceOf(stored.entity());
             if (exposed == null || !shortForms.containsKey(exposed)) {

@@ -65,7 +65,7 @@ final class SubnetProposal {
                     wide.name());
         }
         this.shortForm = new Exposures(sections, new EntityForms(sections, reading), view)
-                .shortForm(wide.name())
+                .exported(wide.name())
                 .orElseThrow(() -> ApiErrors.couldNotValidate(
                         "service",
                         "was made or changed by other commands than 'expose', so no proposal can replace it",
@@ -231,10 +231,7 @@ final class SubnetProposal {
     }
 
     private Stream<String> list(String key) {
-        JsonNode value = shortForm.path(key);
-        return value.isTextual()
-                ? Stream.of(value.asText())
-                : value.valueStream().map(JsonNode::asText);
+        return shortForm.path(key).valueStream().map(JsonNode::asText);
     }
 
     /** Somebody may have reached such a target only because the wide service had left it open. */

@@ -89,7 +89,7 @@ class NetworkApiTest {
         assertThat(pairs(changed, "gains")).containsExactly("bob Dial db");
         assertThat(pairs(changed, "loses")).containsExactly("alice Dial db");
         assertThat(world.get("network").data().at("/expose/db"))
-                .isEqualTo(json("{'on': 'db1', 'to': '127.0.0.1:5432', 'allow': 'bob'}"));
+                .isEqualTo(json("{'on': ['db1'], 'to': '127.0.0.1:5432', 'allow': ['bob']}"));
 
         apply("{}", ", 'unexpose': ['db']");
 
@@ -150,13 +150,13 @@ class NetworkApiTest {
         apply("{'expose': {'vault': {'verified': 'auto'}}}", ", 'merge': true");
 
         assertThat(world.get("network").data().at("/expose/vault"))
-                .isEqualTo(json("{'on': 'db1', 'to': '127.0.0.1:8200'}"));
+                .isEqualTo(json("{'on': ['db1'], 'to': '127.0.0.1:8200'}"));
         apply("{}", ", 'unexpose': ['vault']");
     }
 
     @Test
     void requestPoliciesComeFromTheShortFormOrTheirOwnSection() {
-        String shortForm = "{'on': 'db1', 'to': '127.0.0.1:22', 'requesters': '#staff', 'approvers': 'bob'}";
+        String shortForm = "{'on': ['db1'], 'to': '127.0.0.1:22', 'requesters': ['#staff'], 'approvers': ['bob']}";
         JsonNode made = apply("{'expose': {'ssh': " + shortForm + "}}", "");
 
         assertThat(pairs(made, "gains")).containsExactly("db1 Bind ssh");

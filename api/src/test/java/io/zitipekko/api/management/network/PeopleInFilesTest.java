@@ -91,7 +91,7 @@ class PeopleInFilesTest {
         }
 
         world.delete("people/" + bob).ok();
-        assertThat(export().at("/expose/db/allow").asText()).isEqualTo("group:eng");
+        assertThat(export().at("/expose/db/allow/0").asText()).isEqualTo("group:eng");
     }
 
     @Test
@@ -168,7 +168,7 @@ class PeopleInFilesTest {
         assertThat(dialers()).containsExactly("group:eng");
 
         invite("ann", "eng").id();
-        assertThat(export().at("/expose/db/allow").asText()).isEqualTo("@group:eng");
+        assertThat(export().at("/expose/db/allow/0").asText()).isEqualTo("@group:eng");
         expose("'group:eng'", "").ok();
 
         assertThat(dialers()).singleElement().asString().startsWith("ann-");

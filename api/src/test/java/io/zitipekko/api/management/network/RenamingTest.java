@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.api.http.Json;
 import io.zitipekko.api.management.ManagementWorld;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -72,7 +73,8 @@ class RenamingTest {
         }
 
         JsonNode export = WORLD.get("network").data();
-        assertThat(export.at("/expose/docs")).isEqualTo(expected.put("name", "wiki.ziti"));
+        assertThat(export.at("/expose/docs"))
+                .isEqualTo(expected.set("name", Json.array().add("wiki.ziti")));
         assertThat(export.fieldNames()).toIterable().containsExactlyInAnyOrder("edgeRouters", "identities", "expose");
         assertThat(WORLD.post("network/plan", "{\"file\": " + export + "}")
                         .data()

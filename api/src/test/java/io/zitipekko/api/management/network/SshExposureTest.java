@@ -84,7 +84,7 @@ class SshExposureTest {
                 .contains("'addresses':['db1-root.ziti']", "'low':22", "'high':22")
                 .doesNotContain("dialOptions");
         assertThat(report.at("/exposed/ssh/logins")).map(JsonNode::asText).containsExactly("root@db1.ziti");
-        assertThat(exported("db1-root")).isEqualTo("{'on':'db1','ssh':'root','allow':'alice','name':'db1.ziti'}");
+        assertThat(exported("db1-root")).isEqualTo("{'on':['db1'],'ssh':'root','allow':['alice'],'name':['db1.ziti']}");
 
         post("network/apply", "{'unexpose': ['db1-root'], 'file': {}}").ok();
         assertThat(WORLD.get("configs").names()).isEmpty();
@@ -165,9 +165,9 @@ class SshExposureTest {
         }
 
         assertThat(config("new.intercept")).contains("['new.ziti']");
-        assertThat(exported("new")).isEqualTo("{'on':'db1','ssh':'root','allow':'alice','name':'old.ziti'}");
+        assertThat(exported("new")).isEqualTo("{'on':['db1'],'ssh':'root','allow':['alice'],'name':['old.ziti']}");
         assertThat(config("front.intercept")).contains("['*.front.ziti']");
-        assertThat(exported("front")).isEqualTo("{'on':'#web','ssh':'root','allow':'alice'}");
+        assertThat(exported("front")).isEqualTo("{'on':['#web'],'ssh':'root','allow':['alice']}");
         assertThat(WORLD.patch("services/" + id("services", "new"), "{\"name\": \"my db\"}")
                         .text())
                 .contains("is part of its address");
