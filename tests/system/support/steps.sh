@@ -220,6 +220,11 @@ install_provider() { # FOLDER NPM-OPTION...
 install_api_tools() { # FOLDER
   python3 -m venv "$1"
   "$1/bin/pip" -q --disable-pip-version-check install -r "$root/tests/system/api/requirements.txt"
+  (cd "$1" && cp "$root/tests/system/api/java/pom.xml" . && MAVEN_OPTS=-XX:TieredStopAtLevel=1 mvn -B -ntp -q \
+    org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies -DoutputDirectory=jars -Dmdep.stripVersion)
+  mv "$1/jars/openapi-generator-cli.jar" "$1"
+  # Under sudo, the PATH may lack the JDK.
+  ln -s "$(command -v "${JAVA_HOME:+$JAVA_HOME/bin/}java")" "$(command -v "${JAVA_HOME:+$JAVA_HOME/bin/}javac")" "$1/bin"
 }
 
 # The scripts that check packages only read this folder, so one build serves them all.
