@@ -8,6 +8,13 @@
   <properties><module.name>io.zitipekko.bench</module.name><checked.phase>${analysis.phase}</checked.phase><distribution.cleanup.phase>prepare-package</distribution.cleanup.phase></properties>
   <dependencies>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-cli</artifactId></dependency>
+    <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-netty</artifactId></dependency>
+    <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-http</artifactId></dependency>
+    <dependency>
+      <!-- It has the workload of 'bench sdk'. OpenZiti's SDK runs in a JVM of its own. -->
+      <groupId>io.zitipekko</groupId><artifactId>ziti-pekko-tests-java-sdk-driver</artifactId><version>1</version>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId></dependency>
     <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId></dependency>
     <dependency><groupId>org.knowm.xchart</groupId><artifactId>xchart</artifactId></dependency>

@@ -31,6 +31,7 @@ import io.zitipekko.bench.path.SessionsBench;
 import io.zitipekko.bench.revocation.RevocationBench;
 import io.zitipekko.bench.scale.ScaleBench;
 import io.zitipekko.bench.scale.SlowReaderBench;
+import io.zitipekko.bench.sdk.SdkBench;
 import io.zitipekko.bench.soak.SoakBench;
 import io.zitipekko.bench.tunnel.TunnelBench;
 import io.zitipekko.bench.versus.VersusBench;
@@ -48,6 +49,7 @@ final class Benches {
             new OnePortBench(),
             new RoundTripBench(),
             new DialBench(),
+            new SdkBench(),
             new LoginBench(),
             new BindBench(),
             new WriteBench(),

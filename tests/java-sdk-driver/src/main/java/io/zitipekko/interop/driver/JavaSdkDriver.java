@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -42,6 +43,7 @@ import org.openziti.identity.Enroller;
  * talk    STORE.p12 SERVICE TEXT                sends TEXT and reads the echo, over and over on one connection, until a line is typed
  * closed  STORE.p12 SERVICE                     sends "bye" and waits for the end of the stream
  * refused STORE.p12 SERVICE                     expects that the dial fails
+ * measure CLIENT.json HOST.json SERVICE WARMUP ROUND ROUNDS   both ends of {@link EchoRates}
  * </pre>
  */
 public final class JavaSdkDriver {
@@ -66,7 +68,9 @@ public final class JavaSdkDriver {
             failure.printStackTrace(System.out);
             Runtime.getRuntime().halt(1);
         });
-        runTlsOnOneThread();
+        if (!args[0].equals("measure")) {
+            runTlsOnOneThread();
+        }
         switch (args[0]) {
             case "enroll":
                 enroll(Path.of(args[1]), Path.of(args[2]));
@@ -82,6 +86,9 @@ public final class JavaSdkDriver {
                 break;
             case "closed":
                 closedByHost(context(args[1]), args[2]);
+                break;
+            case "measure":
+                measure(args);
                 break;
             case "refused":
                 refused(context(args[1]), args[2]);
@@ -298,6 +305,27 @@ public final class JavaSdkDriver {
             System.out.println("@round " + ++rounds);
         }
         connection.close();
+    }
+
+    private static void measure(String[] args) throws Exception {
+        String service = args[3];
+        ZitiContext host = context(args[2]);
+        await(host, service);
+        AsynchronousServerSocketChannel server = host.openServer().bind(new ZitiAddress.Bind(service), 128);
+        var _ = Executors.newSingleThreadExecutor().submit(() -> {
+            echo(server.accept().get());
+            return null;
+        });
+        ZitiContext client = context(args[1]);
+        await(client, service);
+        // The SDK does not tell when its terminator exists.
+        Thread.sleep(2_000);
+        ZitiConnection connection = connect(client, service);
+        EchoRates.print(
+                EchoRates.of(connection.getInputStream(), connection.getOutputStream()),
+                Duration.parse(args[4]),
+                Duration.parse(args[5]),
+                Integer.parseInt(args[6]));
     }
 
     private static void closedByHost(ZitiContext context, String service) throws Exception {
