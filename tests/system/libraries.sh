@@ -17,13 +17,14 @@ resolve() { # GROUP:ARTIFACT:VERSION...: prints the class path
   mvn -B -ntp -q org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath -Dmdep.outputFile=path >&2
   cat path
 }
+read -ra guides_options < <(sed -n 's/^java \(--enable-native-access.*\) -jar app.jar$/\1/p' "$root/docs/guides/java-sdk.md")
 runs=0
 run() { # GROUP:ARTIFACT:VERSION...: each run has an identity and a service of its own, whose connections must be verified
   local name=app$((++runs)) path
   path=$(resolve "$@" | tr : '\n' | grep -v "${lacking:-^$}" | paste -sd:)
   "$program" invite $name -o $name.jwt >/dev/null 2>&1
   "$program" expose $name --on $name --allow $name --verified >/dev/null 2>&1
-  timeout 120 "${bin}java" -XX:TieredStopAtLevel=1 -cp "$path:classes" Application $name.jwt $name >run.log 2>&1 || true
+  timeout 120 "${bin}java" -XX:TieredStopAtLevel=1 "${guides_options[@]}" -cp "$path:classes" Application $name.jwt $name >run.log 2>&1 || true
 }
 works() { run "$@"; grep -x 'it works' run.log || fail "it does not work with $*: $(grep -m 3 -E 'Error|Exception' run.log)"; }
 is_named() { run "${@:2}"; grep -m 1 -F "$1" run.log || fail "the failure does not say '$1': $(head -n 5 run.log)"; } # TEXT ARTIFACT...
@@ -45,6 +46,10 @@ echo '<web-app metadata-complete="true"><absolute-ordering/><listener><listener-
 # The options are those of Tomcat's own scripts.
 beside tomcat "${bin}java" -XX:TieredStopAtLevel=1 -XX:SoftRefLRUPolicyMSPerMB=0 -Dziti.id=shop.json -cp "$tomcat:classes" \
   --add-opens={java.base/java.{lang,io,util,util.concurrent},java.rmi/sun.rmi.transport}=ALL-UNNAMED Redeployments "$work/shop"
+
+say "no warning of the JVM with the guide's options"
+works "$sdk"
+! grep '^WARNING' run.log || fail "the JVM has printed these warnings"
 
 say "the oldest versions, before and after the SDK"
 old=(

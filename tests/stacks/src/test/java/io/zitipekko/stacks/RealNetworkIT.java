@@ -30,6 +30,8 @@ import io.zitipekko.sdk.socket.ZitiSockets;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.http.HttpClient;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,6 +46,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 
 /** The contract on a real network, and what only such a network has. */
 @Tag("slow")
@@ -181,6 +185,20 @@ final class RealNetworkIT extends NetworkContract {
         }
         assertThat(identities("pods-")).isEmpty();
         assertThat(folder).isDirectoryNotContaining(file -> !file.equals(key));
+    }
+
+    @Test
+    void theStarterJoinsAndHostsWithoutAnIdentityFile() throws Exception {
+        Path key = invite("boot", "--uses", "5", "--role", "hosts");
+        try (var _ = new SpringApplicationBuilder(SpringStacks.WebFlux.class)
+                        .web(WebApplicationType.REACTIVE)
+                        .run("--ziti.join.key-file=" + key, "--ziti.service-name=" + service);
+                HttpClient http = client.httpClient()) {
+            assertThat(http.send(SpringStacks.post(service, "hello").build(), HttpResponse.BodyHandlers.ofString())
+                            .body())
+                    .isEqualTo(alice + "[billing, eu] verified: hello");
+        }
+        assertThat(identities("boot-")).isEmpty();
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.zitipekko.sdk;
+package io.zitipekko.stacks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The examples in docs/guides/java-*.md compile, and each fits on a screen. */
-final class ManualTest {
+final class GuideExamplesIT {
     private static final Pattern EXAMPLE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
     private static final int MOST_LINES = 20;
     /** The examples leave out the imports of the JDK. */
@@ -35,6 +35,13 @@ final class ManualTest {
                     "static java.nio.charset.StandardCharsets.UTF_8")
             .map(name -> "import " + name + ";\n")
             .collect(Collectors.joining());
+
+    /** Later examples use what the first ones have shown. */
+    private static final String LOGIN = """
+            io.zitipekko.sdk.socket.ZitiSockets ziti;
+            io.zitipekko.sdk.ZitiContext context;
+            org.apache.pekko.actor.ActorSystem system;
+            """;
 
     @TempDir
     Path classes;
@@ -92,7 +99,8 @@ final class ManualTest {
                 example.lines().filter(line -> line.startsWith("import ")).collect(Collectors.joining("\n"));
         String body =
                 example.lines().filter(line -> !line.startsWith("import ")).collect(Collectors.joining("\n"));
-        String text = JDK + imports + "\nclass " + name + " { void run() throws Exception {\n" + body + "\n} }";
+        String text =
+                JDK + imports + "\nclass " + name + " {\n" + LOGIN + "void run() throws Exception {\n" + body + "\n} }";
         return new SimpleJavaFileObject(URI.create("string:///" + name + ".java"), JavaFileObject.Kind.SOURCE) {
             @Override
             public CharSequence getCharContent(boolean ignoreEncodingErrors) {
