@@ -2,7 +2,7 @@ package io.zitipekko.spring;
 
 import io.zitipekko.sdk.socket.ZitiSockets;
 import java.util.Set;
-import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -24,11 +24,10 @@ public class ZitiServiceOnlyAutoConfiguration {
             "org.springframework.boot.reactor.netty.NettyReactiveWebServerFactory");
 
     @Bean
-    WebServerFactoryCustomizer<WebServerFactory> zitiServiceOnly(
-            Environment environment, ObjectProvider<ZitiSockets> login) {
+    WebServerFactoryCustomizer<WebServerFactory> zitiServiceOnly(Environment environment, ListableBeanFactory beans) {
         return factory -> {
             String service = "ziti.service-name is '" + environment.getProperty("ziti.service-name") + "', but ";
-            if (login.getIfAvailable() == null) {
+            if (beans.getBeanNamesForType(ZitiSockets.class).length == 0) {
                 throw new IllegalStateException(service + "ziti.id is missing (expected: the identity file of the"
                         + " application, or ziti.join.key-file or ziti.join.rule). The web server would open a port");
             }

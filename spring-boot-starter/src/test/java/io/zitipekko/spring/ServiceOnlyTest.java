@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.zitipekko.sdk.socket.ZitiSockets;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.springframework.beans.factory.support.StaticListableBeanFactory;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -34,11 +35,10 @@ final class ServiceOnlyTest {
     void doesNotStartWithAnotherWebServer() {
         WebServerFactory tomcat = new TomcatServletWebServerFactory();
         StandardEnvironment environment = new StandardEnvironment();
-        environment
-                .getPropertySources()
-                .addFirst(new MapPropertySource("test", Map.of("ziti.service-name", "shop", "ziti.id", "shop.json")));
-        var check = new ZitiServiceOnlyAutoConfiguration()
-                .zitiServiceOnly(environment, new StaticListableBeanFactory().getBeanProvider(ZitiSockets.class));
+        environment.getPropertySources().addFirst(new MapPropertySource("test", Map.of("ziti.service-name", "shop")));
+        DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
+        beans.registerBeanDefinition("login", new RootBeanDefinition(ZitiSockets.class));
+        var check = new ZitiServiceOnlyAutoConfiguration().zitiServiceOnly(environment, beans);
 
         assertThatThrownBy(() -> check.customize(new WebServerFactory() {})).hasMessageContaining("Tomcat");
         assertThatCode(() -> check.customize(tomcat)).doesNotThrowAnyException();

@@ -109,7 +109,7 @@ class NetworkApiTest {
         apply("{'expose': {'shop': {'port': 8080, 'allow': ['alice'], 'web': true}}}", ", 'merge': true, 'add': true");
 
         assertThat(world.get("network").data().at("/expose/shop"))
-                .isEqualTo(json("{'on': 'db1', 'allow': ['alice', 'bob'], 'port': 8080, 'web': true}"));
+                .isEqualTo(json("{'on': ['db1'], 'allow': ['alice', 'bob'], 'port': 8080, 'web': true}"));
         assertExportsChangeNothing();
 
         JsonNode targeted = apply("{'expose': {'shop': {'to': 9000}}}", ", 'merge': true");
