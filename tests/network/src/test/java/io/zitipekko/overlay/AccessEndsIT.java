@@ -254,7 +254,7 @@ final class AccessEndsIT {
                     .forEach(policy -> patch("service-policies", policy, "{'postureCheckRoles': ['@" + check + "']}"));
         });
         row(
-                "No policy lets the device use the router to which it is connected",
+                "No policy lets the device use any router of the service",
                 MACHINE,
                 Set.of(ROUTER_NOT_PERMITTED),
                 victim -> delete("edge-router-policies", victim.routerPolicy));

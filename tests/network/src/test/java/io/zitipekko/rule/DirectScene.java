@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.zitipekko.overlay.DirectEcho;
 import io.zitipekko.overlay.MiniOverlay;
 import io.zitipekko.overlay.OverlayCircuit;
+import io.zitipekko.sdk.TunnelerView;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.dial.DialOptions;
 import io.zitipekko.sdk.host.BindOptions;
@@ -16,6 +17,7 @@ import java.util.function.Supplier;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.util.ByteString;
+import org.awaitility.Awaitility;
 
 /** A second login of a scene's client and host, by our SDK, with two connections on a direct path. One has just opened, and its dial is its lease. */
 final class DirectScene implements AutoCloseable {
@@ -24,6 +26,7 @@ final class DirectScene implements AutoCloseable {
 
     private final ZitiContext client;
     private final ZitiContext host;
+    private final OverlayCircuit renewed;
     private final List<CompletableFuture<?>> ends = new CopyOnWriteArrayList<>();
 
     DirectScene(RuleScene scene) {
@@ -42,7 +45,7 @@ final class DirectScene implements AutoCloseable {
                 client,
                 scene.name,
                 DialOptions.DEFAULTS.withVerified(true).withInstance(INSTANCE)));
-        OverlayCircuit renewed = open.get();
+        renewed = open.get();
         DirectEcho.awaitDirect(client, scene.name, renewed);
         ends.add(renewed.ended().toCompletableFuture());
         ends.add(DirectEcho.startDirect(client, scene.name, open).ended().toCompletableFuture());
@@ -59,6 +62,17 @@ final class DirectScene implements AutoCloseable {
     void assertBothEndsClose() {
         assertThat(CompletableFuture.allOf(ends.toArray(CompletableFuture[]::new)))
                 .succeedsWithin(Duration.ofSeconds(1));
+    }
+
+    /** Both connections have left their circuits, and go on. */
+    void assertResumes() {
+        Awaitility.await()
+                .atMost(MiniOverlay.PATIENCE)
+                .until(() -> TunnelerView.of(client).waiting().counts().resumed().values().stream()
+                                .mapToLong(Long::longValue)
+                                .sum()
+                        >= 2);
+        renewed.assertEchoes("through the other router");
     }
 
     @Override

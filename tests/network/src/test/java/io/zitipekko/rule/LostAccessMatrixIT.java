@@ -631,12 +631,13 @@ final class LostAccessMatrixIT {
         }
     }
 
-    /** Leaves out the rows about one login of the scene, because our SDK has its own, and those that only add a load. */
+    /** Leaves out the rows about one login of the scene, because our SDK has its own, those that only add a load, and those that leave a router. */
     static Stream<Row> directRows() {
         Set<String> seen = new HashSet<>();
         return Stream.concat(rows(), tokenRows())
-                .filter(row ->
-                        !row.event().matches(".*(session|token|logs out|logged out|device does not pass|has held).*"))
+                .filter(row -> !row.event()
+                        .matches(
+                                ".*(session|token|logs out|logged out|device does not pass|has held|another router).*"))
                 .filter(row -> seen.add(row.event()));
     }
 
@@ -647,6 +648,20 @@ final class LostAccessMatrixIT {
                 DirectScene direct = new DirectScene(scene)) {
             row.happens().accept(scene);
             direct.assertBothEndsClose();
+        }
+    }
+
+    static Stream<Row> rowsThatLeaveARouter() {
+        return rows().filter(row -> row.event().endsWith("another router"));
+    }
+
+    @ParameterizedTest(name = "on a direct path: {0}")
+    @MethodSource("rowsThatLeaveARouter")
+    void resumesThroughTheRouterThatIsLeft(Row row) {
+        try (RuleScene scene = RuleScene.byToken(overlay);
+                DirectScene direct = new DirectScene(scene)) {
+            row.happens().accept(scene);
+            direct.assertResumes();
         }
     }
 

@@ -95,7 +95,11 @@ public final class CircuitAccess {
                                                 + use.router().orElseThrow() + " for the service";
                                     default -> cause.text();
                                 },
-                        cause == EndCause.ROUTER_NOT_PERMITTED));
+                        // Without another router, the connection has nowhere to resume.
+                        cause == EndCause.ROUTER_NOT_PERMITTED
+                                && !view.policies()
+                                        .routers(identity, use.service(), use.type())
+                                        .isEmpty()));
     }
 
     private static boolean mayServe(RouterId router, ModelView view) {
