@@ -153,7 +153,10 @@ final class OverlayAccess implements NetworkAccess {
         this.dialer = new Dialer(keeper, catalog, channels, ofThisMachine ? posture : Posture.SILENT, local);
         this.gateways = new GatewayDialer(system, client, controllerCheck, keeper, catalog, posture);
         this.dialers = new HostingEnd(local);
-        this.callers = new Callers(Timers.of(system), this::post);
+        // A refused lookup of roles does not end the login, whose listeners may still work.
+        this.callers = new Callers(
+                Timers.of(system),
+                (path, body) -> keeper.session().thenCompose(now -> client.post("/" + path, body, now.token())));
         this.watches = new Watches(system, keeper, catalog, channels, returning);
         channels.listen(new Paths());
         channels.peers().controllers(client.controllers());
