@@ -148,7 +148,7 @@ final class GrantsAtRoutersIT {
             }
         }
         await().atMost(PATIENCE)
-                .until(() -> TunnelerView.of(host).waiting().counts().lost().equals(Map.of(Lost.ACCESS_LOST, 1L)));
+                .until(() -> TunnelerView.of(host).waiting().counts().lost().equals(Map.of(Lost.ACCESS_LOST, 2L)));
         allowed.assertEchoes("a policy allows it");
         extended.assertEchoes("its grant was extended");
     }

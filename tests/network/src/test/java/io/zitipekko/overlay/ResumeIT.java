@@ -451,13 +451,14 @@ final class ResumeIT {
 
     @Test
     void aConnectionResumesOnlyIfBothEndsHaveTheOption() {
-        host("plain-host", "classic", ZitiOptions.DEFAULTS);
+        ZitiOptions plain = ZitiOptions.DEFAULTS.withResumeTimeout(Duration.ZERO);
+        host("plain-host", "classic", plain);
         OverlayCircuit toPlainHost = echoing(client("heidi"), "classic");
-        OverlayCircuit ofPlainClient = echoing(overlay.connect(overlay.client("ivan")), ECHO);
+        OverlayCircuit ofPlainClient = echoing(overlay.connect(overlay.client("ivan"), plain), ECHO);
 
         restart(HOST_ROUTER);
 
-        toPlainHost.assertEnds("its host has not turned resuming on");
-        ofPlainClient.assertEnds("its dialer has not turned resuming on");
+        toPlainHost.assertEnds("its host has turned resuming off");
+        ofPlainClient.assertEnds("its dialer has turned resuming off");
     }
 }
