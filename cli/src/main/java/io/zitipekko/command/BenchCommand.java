@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
         footer = {"", "The first run builds the benchmarks. After that, this help also lists their options."})
 public final class BenchCommand implements Runnable {
     public static final String BENCHES =
-            "startup, cli, footprint, throughput, rtt, dial, login, memory, bind, write, list, revocation,"
+            "startup, cli, footprint, throughput, rtt, dial, sdk, login, memory, bind, write, list, revocation,"
                     + " crowd, restart, scale, slow-reader, fleet, people, grants, delay, paths, sessions, office,"
                     + " distance, tunnel, gateway, versus, cluster, faults, soak (default: all)";
 
