@@ -52,8 +52,14 @@ public final class TestNetwork implements BeforeAllCallback, AfterEachCallback, 
      * Adds an identity, or gives the one of this name these roles instead of its own. A revoked identity is replaced by a new one.
      *
      * @param roles role attributes, without {@code #}
+     * @throws IllegalArgumentException if a role begins with {@code #}
      */
     public TestIdentity identity(String name, String... roles) {
+        for (String role : roles) {
+            if (role.startsWith("#")) {
+                throw new IllegalArgumentException("role '" + role + "' (expected: '" + role.substring(1) + "')");
+            }
+        }
         TestIdentity identity;
         synchronized (identities) {
             identity = identities.compute(

@@ -32,13 +32,13 @@ public final class ZitiSocketFactory extends SocketFactory {
      * @throws IllegalStateException when there is neither
      */
     public ZitiSocketFactory() {
-        String file = System.getProperty("ziti.id");
-        this.sockets = file == null ? ApplicationLogins.only().socketFactory() : socketsOf(file);
+        this(null);
     }
 
-    /** @param identityFile path of the identity file */
-    public ZitiSocketFactory(String identityFile) {
-        this.sockets = socketsOf(identityFile);
+    /** @param identityFile path of the identity file. PostgreSQL's driver passes null for none, which is {@link #ZitiSocketFactory()} */
+    public ZitiSocketFactory(@Nullable String identityFile) {
+        String file = identityFile == null ? System.getProperty("ziti.id") : identityFile;
+        this.sockets = file == null ? ApplicationLogins.only().socketFactory() : socketsOf(file);
     }
 
     private static SocketFactory socketsOf(String identityFile) {

@@ -72,6 +72,11 @@ final class InMemoryNetworkIT extends NetworkContract {
     }
 
     @Test
+    void aRoleThatIsWrittenAsInAPolicyIsRefused() {
+        assertThatThrownBy(() -> network.identity("alice", "#billing")).hasMessageContaining("expected: 'billing'");
+    }
+
+    @Test
     void namesThatUsersTypeDoNotGrowTheMetricsWithoutEnd() {
         MeterRegistry metrics = new SimpleMeterRegistry();
         new ZitiMetrics(client.context()).bindTo(metrics);

@@ -10,6 +10,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.zitipekko.micrometer.ZitiMetrics;
 import io.zitipekko.sdk.ZitiException;
+import io.zitipekko.sdk.auth.ServiceDetail;
 import io.zitipekko.sdk.dial.DialOptions;
 import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.sdk.host.Caller;
@@ -177,6 +178,21 @@ abstract class NetworkContract {
             assertThatThrownBy(() -> accepted.getInputStream().read()).isInstanceOf(SocketException.class);
             assertThatThrownBy(() -> client.dial(service)).isInstanceOf(ConnectException.class);
         }
+    }
+
+    @Test
+    void aNewServiceArrivesAsAChange() throws Exception {
+        var changes = client.context().serviceChanges(List.of()).runWith(Sink.queue(), system());
+        assertThat(Stack.await(changes.pull()).orElseThrow().added())
+                .map(ServiceDetail::name)
+                .contains(service);
+
+        addService(service + "-new", "billing");
+
+        assertThat(Stack.await(changes.pull()).orElseThrow().added())
+                .map(ServiceDetail::name)
+                .containsExactly(service + "-new");
+        changes.cancel();
     }
 
     @Test

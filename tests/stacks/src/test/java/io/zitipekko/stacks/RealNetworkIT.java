@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -212,6 +213,21 @@ final class RealNetworkIT extends NetworkContract {
     }
 
     @Test
+    void aKeyInPlaceOfItsFileIsNotShown() throws Exception {
+        String key = Files.readString(invite("pasted")).strip();
+
+        assertThatThrownBy(() -> ZitiSockets.join(Join.withKey(Path.of(key)), ZitiOptions.DEFAULTS))
+                .hasMessageContaining("save the token in a file")
+                .satisfies(
+                        failure -> assertThat(Throwables.getStackTrace(failure)).doesNotContain(key));
+    }
+
+    @Test
+    void aServiceThatIsDialedByItsAddressIsSuggested() {
+        assertThatThrownBy(() -> client.dial(service + ".ziti")).hasMessageContaining("similar names: " + service);
+    }
+
+    @Test
     void aPodJoinsByARuleAndGoesOnHostingAndDialingPastItsLifetime() throws Exception {
         RSAKey key = new RSAKeyGenerator(2048).keyID("k8s").generate();
         Path keys = Files.writeString(folder.resolve("jwks.json"), new JWKSet(key).toString());
@@ -274,7 +290,8 @@ final class RealNetworkIT extends NetworkContract {
             assertThat(metrics.get("ziti.connections").gauge().value()).isOne();
             assertThat(metrics.get("ziti.certificate.remaining").timeGauge().value(TimeUnit.DAYS))
                     .isBetween(364.0, 366.0);
-            assertThatThrownBy(ZitiSocketFactory::new)
+            // PostgreSQL's driver passes null if the URL has no argument.
+            assertThatThrownBy(() -> new ZitiSocketFactory(null))
                     .as("this JVM has several logins")
                     .hasMessageContaining("logins");
         }

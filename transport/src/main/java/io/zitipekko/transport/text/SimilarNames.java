@@ -7,7 +7,7 @@ import java.util.Locale;
 
 /**
  * Finds names that the user may have meant. At most a third of their characters differ, or they begin with the wanted
- * name.
+ * name, or they are its first label, as {@code shop} is of {@code shop.ziti}.
  */
 public final class SimilarNames {
     private static final int MOST = 3;
@@ -28,7 +28,8 @@ public final class SimilarNames {
                 .distinct()
                 .map(name -> new Candidate(name, distance(text, name.toLowerCase(Locale.ROOT))))
                 .filter(candidate -> candidate.distance() <= Math.max(1, text.length() / 3)
-                        || candidate.name().toLowerCase(Locale.ROOT).startsWith(text))
+                        || candidate.name().toLowerCase(Locale.ROOT).startsWith(text)
+                        || text.startsWith(candidate.name().toLowerCase(Locale.ROOT) + "."))
                 .sorted(Comparator.comparingInt(Candidate::distance).thenComparing(Candidate::name))
                 .limit(MOST)
                 .map(Candidate::name)
