@@ -26,7 +26,6 @@
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-grpc-runtime_${scala.binary}</artifactId><version>1.1.1</version><scope>test</scope></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-discovery_${scala.binary}</artifactId><version>${pekko.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-http-cors_${scala.binary}</artifactId><version>${pekko.http.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.lettuce</groupId><artifactId>lettuce-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>7.1.0</version><scope>test</scope></dependency>

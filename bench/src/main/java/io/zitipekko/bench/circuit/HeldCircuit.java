@@ -4,6 +4,7 @@ import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.dial.DialOptions;
 import io.zitipekko.sdk.dial.Dialer;
 import io.zitipekko.sdk.dial.OutgoingConnection;
+import io.zitipekko.sdk.edge.Framing;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -49,7 +50,8 @@ public final class HeldCircuit {
 
     /** Opens a circuit without any traffic through another dialer. */
     public static HeldCircuit dial(ClassicActorSystemProvider system, Dialer dialer, String service) {
-        return run(system, CircuitTask.ECHO, Source.maybe(), options -> dialer.outgoingConnection(service, options));
+        return run(
+                system, CircuitTask.ECHO, Source.maybe(), options -> dialer.outgoing(service, options, Framing.BYTES));
     }
 
     /** Opens a circuit that sends without end to a host that does not read. */
