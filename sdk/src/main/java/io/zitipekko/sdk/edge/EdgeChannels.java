@@ -486,7 +486,7 @@ public final class EdgeChannels {
         channels()
                 .filter(channel -> !channel.belongsTo(session.id()) && channel.isIdle())
                 .forEach(channel -> channel.channel().close("there is a newer API session"));
-        listeners.forEach(listener -> listener.onNewSession(session.id()));
+        listeners.forEach(listener -> listener.onNewSession(session.identityId()));
     }
 
     /** Number of written bytes that the peers of circuits have not acknowledged. */

@@ -16,7 +16,7 @@ public interface PathListener {
     default void onHostingAgain(String router) {}
 
     /** A login has replaced the API session. Channels of the former one stay while they are in use. */
-    default void onNewSession(String id) {}
+    default void onNewSession(String identityId) {}
 
     /** A router drains or is silent, and no other one is connected for dialing. */
     default void onRouterWanted() {}

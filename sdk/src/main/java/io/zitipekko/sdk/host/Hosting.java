@@ -62,7 +62,7 @@ final class Hosting extends AbstractBehavior<Hosting.Command> {
 
     private record PathChanged() implements Command {}
 
-    private record NewSession(String id) implements Command {}
+    private record NewSession(String identityId) implements Command {}
 
     private record Rebind(Terms last, ApiSession current) implements Command {}
 
@@ -161,8 +161,8 @@ final class Hosting extends AbstractBehavior<Hosting.Command> {
             }
 
             @Override
-            public void onNewSession(String id) {
-                self.tell(new NewSession(id));
+            public void onNewSession(String identityId) {
+                self.tell(new NewSession(identityId));
             }
         });
     }
@@ -346,10 +346,10 @@ final class Hosting extends AbstractBehavior<Hosting.Command> {
         return rebind();
     }
 
-    /** The former session will end, and must not take the last listener with it. */
+    /** An application that has joined again has a new identity. The former one will expire, and must not take the last listener with it. */
     private Behavior<Command> onNewSession(NewSession session) {
         List<RouterBinding> former = listeners.bound().stream()
-                .filter(listener -> !listener.apiSessionId().equals(session.id()))
+                .filter(listener -> !listener.identityId().equals(session.identityId()))
                 .toList();
         if (former.isEmpty()) {
             return this;

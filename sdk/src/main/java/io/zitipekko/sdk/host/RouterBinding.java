@@ -127,8 +127,8 @@ final class RouterBinding implements MessageSink {
         return described != null && serves(described) ? described : service;
     }
 
-    String apiSessionId() {
-        return session.apiSession().id();
+    String identityId() {
+        return session.apiSession().identityId();
     }
 
     String router() {
