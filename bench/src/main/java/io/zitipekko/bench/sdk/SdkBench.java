@@ -3,6 +3,7 @@ package io.zitipekko.bench.sdk;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.zitipekko.bench.Bench;
+import io.zitipekko.bench.BenchException;
 import io.zitipekko.bench.Setting;
 import io.zitipekko.bench.Sizes;
 import io.zitipekko.bench.process.Launcher;
@@ -76,6 +77,7 @@ public final class SdkBench implements Bench {
                         ? List.of(
                                 driver.resolve("classes") + File.pathSeparator + driver.resolve("sdk") + File.separator
                                         + "*",
+                                "--add-opens=java.base/java.net=ALL-UNNAMED",
                                 "io.zitipekko.interop.driver.JavaSdkDriver",
                                 "measure")
                         : List.of(
@@ -101,13 +103,15 @@ public final class SdkBench implements Bench {
         Rounds rounds = new Rounds();
         try (RunningProcess application = java.startPiped("sdk." + row, command.toArray(String[]::new));
                 BufferedReader lines = application.process().inputReader(UTF_8)) {
-            lines.lines()
-                    .filter(line -> line.startsWith("@rates "))
-                    .map(line -> line.split(" "))
-                    .forEach(rates -> {
-                        rounds.add("sdk." + row + ".small", "1/s", Double.parseDouble(rates[1]));
-                        rounds.add("sdk." + row + ".bulk", "MB/s", Double.parseDouble(rates[2]));
-                    });
+            for (String line : lines.lines().toList()) {
+                String[] words = line.split(" ");
+                if (words[0].equals("@rates")) {
+                    rounds.add("sdk." + row + ".small", "1/s", Double.parseDouble(words[1]));
+                    rounds.add("sdk." + row + ".bulk", "MB/s", Double.parseDouble(words[2]));
+                } else if (words[0].equals("@failed")) {
+                    throw new BenchException("sdk." + row + ": " + line);
+                }
+            }
             application.awaitSuccess();
         }
         rounds.figures().forEach(setting.report()::add);
