@@ -28,6 +28,10 @@ final class IdentityJson {
 
     /** @throws IllegalArgumentException when the text is not a JSON object; the message never quotes the text */
     static ObjectNode parse(String text) {
+        if (text.stripLeading().startsWith("eyJ")) {
+            throw new IllegalArgumentException(
+                    "a token, not JSON: enroll it, or join with it if it is an enrollment key");
+        }
         JsonNode root;
         try {
             root = JsonText.parse(text.startsWith("\uFEFF") ? text.substring(1) : text);

@@ -134,4 +134,10 @@ class ZitiIdentityFileTest {
         assertThatThrownBy(() -> ZitiIdentityFile.parse("{\"ztAPI\":\"http://c\"}"))
                 .hasMessageContaining("https://");
     }
+
+    @Test
+    void aTokenInPlaceOfAnIdentityIsToldWhatToDo() {
+        assertThatThrownBy(() -> ZitiIdentityFile.parse("eyJhbGciOiJFUzI1NiJ9.e30.c2ln\n"))
+                .hasMessageContaining("enroll it");
+    }
 }

@@ -5,6 +5,8 @@ import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.sdk.host.Caller;
 import io.zitipekko.sdk.socket.ZitiSockets;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -27,6 +29,8 @@ import reactor.netty.http.server.HttpServerRequest;
 @ConditionalOnClass({HttpServerRequest.class, NettyReactiveWebServerFactory.class})
 @ConditionalOnProperty("ziti.service-name")
 class ReactorHosting {
+    private static final Logger LOG = LoggerFactory.getLogger(ReactorHosting.class);
+
     @Bean
     @Order(Ordered.LOWEST_PRECEDENCE)
     WebServerFactoryCustomizer<NettyReactiveWebServerFactory> zitiReactiveService(
@@ -35,7 +39,8 @@ class ReactorHosting {
         return factory -> {
             // Spring Boot would replace our loops with these after all customizers have run, and so open a port.
             factory.setResourceFactory(null);
-            factory.addServerCustomizers(server -> ZitiReactor.host(server, sockets, service, options));
+            factory.addServerCustomizers(server -> ZitiReactor.host(server, sockets, service, options)
+                    .doOnBound(_ -> LOG.info("The web server hosts service '{}' and opens no port", service)));
         };
     }
 
