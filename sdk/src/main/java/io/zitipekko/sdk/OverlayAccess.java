@@ -258,7 +258,7 @@ final class OverlayAccess implements NetworkAccess {
             try {
                 stored.adopt();
             } catch (IOException e) {
-                // The log-in works, and the certificate still waits beside the file for the next start.
+                // The login works, and the certificate still waits beside the file for the next start.
                 LOG.warn("the renewed certificate cannot be stored: {}", Explanation.of(e));
             }
             return ziti;
