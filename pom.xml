@@ -174,6 +174,7 @@
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-junit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-node</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-tunneler-service</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-cli</artifactId><version>${project.version}</version></dependency>
       <!-- Fixtures that tests of other modules use. -->
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-transport</artifactId><version>${project.version}</version><type>test-jar</type></dependency>

@@ -6,7 +6,7 @@
   <name>ziti-pekko cli: the command line and the distribution</name>
   <properties><module.name>io.zitipekko.cli</module.name><distribution.phase>package</distribution.phase><distribution.cleanup.phase>prepare-package</distribution.cleanup.phase><test.patience>60</test.patience></properties>
   <dependencies>
-    <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-node</artifactId></dependency>
+    <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-tunneler-service</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>

@@ -7,6 +7,7 @@
   <packaging>pom</packaging>
   <modules>
     <module>node</module>
+    <module>tunneler-service</module>
   </modules>
   <!-- Conditions of whole networks take longer. -->
   <properties><test.patience>60</test.patience></properties>

@@ -25,6 +25,7 @@
                 <root>${project.basedir}/../../api/client/src/main/java</root>
                 <root>${project.basedir}/../../gateway/src/main/java</root>
                 <root>${project.basedir}/../../cluster-config/node/src/main/java</root>
+                <root>${project.basedir}/../../cluster-config/tunneler-service/src/main/java</root>
                 <root>${project.basedir}/../../cli/src/main/java</root>
               </compileSourceRoots>
             </configuration>

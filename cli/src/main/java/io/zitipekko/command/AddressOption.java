@@ -1,5 +1,7 @@
 package io.zitipekko.command;
 
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.TerminalText;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.IpLiteral;
 import io.zitipekko.transport.address.TransportAddress;

@@ -1,5 +1,7 @@
 package io.zitipekko.command;
 
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Launcher;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IModelTransformer;

@@ -1,5 +1,6 @@
 package io.zitipekko.command;
 
+import io.zitipekko.terminal.Invocation;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

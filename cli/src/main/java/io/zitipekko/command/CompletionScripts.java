@@ -1,5 +1,6 @@
 package io.zitipekko.command;
 
+import io.zitipekko.terminal.CommandFailure;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;

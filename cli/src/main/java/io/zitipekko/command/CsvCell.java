@@ -1,5 +1,6 @@
 package io.zitipekko.command;
 
+import io.zitipekko.terminal.TerminalText;
 import java.util.regex.Pattern;
 
 /**

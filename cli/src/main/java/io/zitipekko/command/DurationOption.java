@@ -1,5 +1,6 @@
 package io.zitipekko.command;
 
+import io.zitipekko.terminal.CommandFailure;
 import io.zitipekko.transport.text.DayDuration;
 import java.time.Duration;
 

@@ -3,6 +3,8 @@ package io.zitipekko.command;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.zitipekko.sdk.json.JsonText;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.TerminalText;
 import picocli.CommandLine.Option;
 
 /** The option {@code -j} of commands that call the controller's API. */

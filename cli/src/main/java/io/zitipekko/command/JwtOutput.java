@@ -1,6 +1,7 @@
 package io.zitipekko.command;
 
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.terminal.Invocation;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.function.Consumer;

@@ -1,5 +1,6 @@
 package io.zitipekko.command;
 
+import io.zitipekko.terminal.CommandFailure;
 import io.zitipekko.transport.pkcs11.Pkcs11Url;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;

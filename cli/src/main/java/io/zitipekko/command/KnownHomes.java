@@ -1,6 +1,7 @@
 package io.zitipekko.command;
 
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.io.UncheckedIOException;

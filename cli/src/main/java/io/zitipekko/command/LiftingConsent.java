@@ -1,6 +1,9 @@
 package io.zitipekko.command;
 
 import io.zitipekko.bodies.GrantBody;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.TerminalText;
 import java.io.Console;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.zitipekko.command;
 
+import io.zitipekko.terminal.Launcher;
 import java.util.List;
 import picocli.CommandLine.Model.UsageMessageSpec;
 

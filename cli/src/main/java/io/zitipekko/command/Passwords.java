@@ -1,5 +1,7 @@
 package io.zitipekko.command;
 
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package io.zitipekko.command;
 import io.zitipekko.command.local.ConnectCommand;
 import io.zitipekko.command.local.StatusScreen;
 import io.zitipekko.command.systemd.Rollback;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.system.InstalledFiles;
 import io.zitipekko.transport.text.Explanation;
 import java.nio.file.Path;

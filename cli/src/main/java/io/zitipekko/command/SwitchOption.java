@@ -1,5 +1,6 @@
 package io.zitipekko.command;
 
+import io.zitipekko.terminal.CommandFailure;
 import java.util.Locale;
 
 /** Reads the value of an option that is {@code on} or {@code off}, in small or capital letters. OpenZiti also has {@code true} and {@code false}. */

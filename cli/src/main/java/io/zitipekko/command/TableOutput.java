@@ -1,5 +1,6 @@
 package io.zitipekko.command;
 
+import io.zitipekko.terminal.Invocation;
 import picocli.CommandLine.Option;
 
 /** The option {@code --csv} of commands that print a table. */

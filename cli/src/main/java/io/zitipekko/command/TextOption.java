@@ -1,5 +1,7 @@
 package io.zitipekko.command;
 
+import io.zitipekko.terminal.CommandFailure;
+
 /** Reads texts that scripts mostly take from a variable. */
 public final class TextOption {
     private TextOption() {}

@@ -1,5 +1,7 @@
 package io.zitipekko.command;
 
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.identity.pem.WholeFile;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.PastedToken;

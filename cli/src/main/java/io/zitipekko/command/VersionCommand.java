@@ -1,5 +1,6 @@
 package io.zitipekko.command;
 
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.version.ProductVersion;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -3,6 +3,7 @@ package io.zitipekko.command;
 import com.sun.jna.Function;
 import com.sun.jna.Pointer;
 import com.sun.jna.ptr.IntByReference;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.system.NativeCode;
 import io.zitipekko.transport.text.Cause;
 import java.util.List;

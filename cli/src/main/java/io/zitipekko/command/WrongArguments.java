@@ -1,5 +1,6 @@
 package io.zitipekko.command;
 
+import io.zitipekko.terminal.Launcher;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SimilarNames;
 import java.io.PrintWriter;

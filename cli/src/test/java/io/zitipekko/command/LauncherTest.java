@@ -56,6 +56,7 @@ class LauncherTest {
                 "sdk",
                 "gateway",
                 "cluster-config/node",
+                "cluster-config/tunneler-service",
                 "cli",
                 "bench")) {
             Files.createDirectories(folder.resolve("tree").resolve(module).resolve("src/main"));

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.zitipekko.bodies.GrantBody;
 import io.zitipekko.bodies.json.Bodies;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;

@@ -3,6 +3,8 @@ package io.zitipekko.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.sdk.ZitiException;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.NetworkText;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

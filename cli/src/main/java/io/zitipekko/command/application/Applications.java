@@ -1,8 +1,6 @@
 package io.zitipekko.command.application;
 
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.credentials.CredentialOptions;
-import io.zitipekko.command.run.Foreground;
 import io.zitipekko.node.LocalSystem;
 import io.zitipekko.node.trace.TracedSystem;
 import io.zitipekko.sdk.ReadIdentity;
@@ -11,6 +9,8 @@ import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.ZitiOptions;
 import io.zitipekko.sdk.auth.Credentials;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Foreground;
 import io.zitipekko.transport.address.ControllerUrl;
 import io.zitipekko.transport.provider.NativeCryptography;
 import io.zitipekko.transport.text.Explanation;

@@ -1,8 +1,8 @@
 package io.zitipekko.command.application;
 
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.DurationOption;
 import io.zitipekko.sdk.ZitiOptions;
+import io.zitipekko.terminal.CommandFailure;
 import io.zitipekko.transport.resume.WaitingConnections;
 import java.time.Duration;
 import java.util.Optional;

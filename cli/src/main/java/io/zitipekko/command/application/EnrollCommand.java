@@ -1,7 +1,5 @@
 package io.zitipekko.command.application;
 
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.KeyOption;
 import io.zitipekko.command.Passwords;
 import io.zitipekko.command.TokenFile;
@@ -12,6 +10,8 @@ import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.auth.Credentials;
 import io.zitipekko.sdk.enroll.Enrollment;
 import io.zitipekko.sdk.enroll.OwnEnrollment;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.address.ControllerUrl;
 import io.zitipekko.transport.identity.pem.WholeFile;
 import io.zitipekko.transport.pkcs11.Pkcs11Url;

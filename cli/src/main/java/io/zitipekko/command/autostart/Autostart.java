@@ -1,7 +1,7 @@
 package io.zitipekko.command.autostart;
 
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.systemd.ServiceUser;
+import io.zitipekko.terminal.CommandFailure;
 import io.zitipekko.transport.system.OperatingSystem;
 import java.io.IOException;
 import java.nio.file.Files;

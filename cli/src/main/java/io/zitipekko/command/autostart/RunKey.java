@@ -1,9 +1,9 @@
 package io.zitipekko.command.autostart;
 
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.Launcher;
 import io.zitipekko.command.systemd.SystemProgram;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.Launcher;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

@@ -1,9 +1,9 @@
 package io.zitipekko.command.autostart;
 
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.systemd.SystemProgram;
 import io.zitipekko.command.systemd.Unit;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.terminal.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,13 +2,13 @@ package io.zitipekko.command.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.DurationOption;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.logging.SetLogLevelCommand;
 import io.zitipekko.node.FirstPassword;
 import io.zitipekko.node.agent.AgentFolder;
 import io.zitipekko.node.agent.AgentSocket;
 import io.zitipekko.node.cluster.MemberCall;
+import io.zitipekko.terminal.Invocation;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;

@@ -2,10 +2,10 @@ package io.zitipekko.command.cluster;
 
 import io.zitipekko.bodies.RestoreBody;
 import io.zitipekko.bodies.json.Bodies;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.TerminalText;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

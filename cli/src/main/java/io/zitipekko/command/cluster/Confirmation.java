@@ -1,7 +1,7 @@
 package io.zitipekko.command.cluster;
 
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import java.io.Console;
 
 /** The question before a step that cannot be undone. */

@@ -1,13 +1,13 @@
 package io.zitipekko.command.cluster;
 
 import io.zitipekko.command.AgentTarget;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.TableOutput;
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.node.agent.AgentProcess;
 import io.zitipekko.node.agent.RouterRequest;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.TerminalText;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

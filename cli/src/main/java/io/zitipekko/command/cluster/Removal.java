@@ -1,8 +1,8 @@
 package io.zitipekko.command.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.TerminalText;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.TerminalText;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 

@@ -1,7 +1,5 @@
 package io.zitipekko.command.create;
 
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.TokenFile;
 import io.zitipekko.command.WithoutLogin;
@@ -10,6 +8,8 @@ import io.zitipekko.command.fabric.FabricCreation;
 import io.zitipekko.config.FleetLines;
 import io.zitipekko.config.MinimalConfigs;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.pem.WholeFile;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.zitipekko.command.create;
 
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.config.MinimalConfigs;
+import io.zitipekko.terminal.CommandFailure;
 import io.zitipekko.transport.address.HostPort;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.zitipekko.command.credentials;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.zitipekko.command.Invocation;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,10 +1,6 @@
 package io.zitipekko.command.credentials;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.Launcher;
-import io.zitipekko.command.NetworkText;
 import io.zitipekko.command.Passwords;
 import io.zitipekko.command.TokenFile;
 import io.zitipekko.management.ManagementClient;
@@ -14,6 +10,10 @@ import io.zitipekko.sdk.http.HttpsCalls;
 import io.zitipekko.sdk.login.LoginKind;
 import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.sdk.login.OneTimeCodeRequest;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.Launcher;
+import io.zitipekko.terminal.NetworkText;
 import io.zitipekko.transport.address.ControllerUrl;
 import io.zitipekko.transport.identity.LoginNonce;
 import io.zitipekko.transport.identity.LoginNonce.Purpose;

@@ -1,17 +1,17 @@
 package io.zitipekko.command.credentials;
 
-import io.zitipekko.command.Launcher;
-import io.zitipekko.command.NetworkText;
-import io.zitipekko.command.joined.NetworksFile;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.enroll.NetworkUrl;
 import io.zitipekko.sdk.http.HttpAnswer;
+import io.zitipekko.terminal.Launcher;
+import io.zitipekko.terminal.NetworkText;
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.LoginRefusal;
 import io.zitipekko.transport.identity.LoginRefusal.Reason;
 import io.zitipekko.transport.text.ConnectionFailure;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.ServerMismatch;
+import io.zitipekko.tunneler.service.NetworksFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;

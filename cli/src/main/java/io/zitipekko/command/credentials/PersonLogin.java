@@ -2,12 +2,11 @@ package io.zitipekko.command.credentials;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.NetworkText;
-import io.zitipekko.command.joined.NetworksFile;
 import io.zitipekko.sdk.auth.SessionToken;
 import io.zitipekko.sdk.http.HttpAnswer;
 import io.zitipekko.sdk.json.JsonText;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.NetworkText;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.identity.LoginNonce;
 import io.zitipekko.transport.identity.LoginRefusal;
@@ -15,6 +14,9 @@ import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.system.MachineName;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.SslContexts;
+import io.zitipekko.tunneler.protocol.Response;
+import io.zitipekko.tunneler.service.NetworksFile;
+import io.zitipekko.tunneler.service.SsoLogins;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -54,7 +56,8 @@ public record PersonLogin(
         Duration period,
         JsonNode signer,
         Optional<LoginRefusal> obstacle,
-        boolean clocksDiffer) {
+        boolean clocksDiffer)
+        implements SsoLogins.Login {
     /** Where the client API tells it. */
     public static final String PATH = "/sso/login";
 
@@ -174,9 +177,9 @@ public record PersonLogin(
         return renewedWith(token);
     }
 
-    /** For a process that logs in for this device, but cannot read its key. */
-    public LoginTicket ticket() {
-        return new LoginTicket(
+    @Override
+    public Response.LoginTicket ticket() {
+        return LoginTickets.write(
                 controller,
                 signer,
                 SslContexts.anchorsOf(calls.tls()),
@@ -184,7 +187,7 @@ public record PersonLogin(
                 AccountChoice.ofDevice(file).demand());
     }
 
-    /** Starts a new period with the provider's token. */
+    @Override
     public PersonLogin renewedWith(String token) throws IOException {
         String path = PATH + "?host=" + URLEncoder.encode(MachineName.read(), StandardCharsets.UTF_8);
         PersonLogin renewed = read(
@@ -200,12 +203,12 @@ public record PersonLogin(
         return Collections.min(List.of(LONGEST_NOTICE, period.dividedBy(4)));
     }
 
-    /** Whether it has expired, or will soon, and a new one would help. */
+    @Override
     public boolean isDue(Instant now) {
         return obstacle.isEmpty() && !now.isBefore(expiresAt.minus(notice()));
     }
 
-    /** @param command logs in again */
+    @Override
     public String describe(Instant now, String command) {
         if (obstacle.isPresent()) {
             return LoginState.advise(obstacle.get(), command, file);

@@ -1,10 +1,10 @@
 package io.zitipekko.command.edge;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.edge.login.SavedLogin;
+import io.zitipekko.terminal.Invocation;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

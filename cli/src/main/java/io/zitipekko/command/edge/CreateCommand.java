@@ -1,7 +1,6 @@
 package io.zitipekko.command.edge;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.JwtOutput;
 import io.zitipekko.command.RoleAttributes;
 import io.zitipekko.command.Subcommands;
@@ -13,6 +12,7 @@ import io.zitipekko.command.edge.access.PostureCheckCreation;
 import io.zitipekko.command.edge.access.RevocationCommands;
 import io.zitipekko.command.edge.access.SignerCommands;
 import io.zitipekko.management.ManagementClient;
+import io.zitipekko.terminal.CommandFailure;
 import java.nio.file.Path;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

@@ -2,9 +2,9 @@ package io.zitipekko.command.edge;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.JwtOutput;
 import io.zitipekko.management.ManagementClient;
+import io.zitipekko.terminal.CommandFailure;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -1,7 +1,7 @@
 package io.zitipekko.command.edge;
 
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.management.ManagementClient;
+import io.zitipekko.terminal.CommandFailure;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;

@@ -2,9 +2,9 @@ package io.zitipekko.command.edge;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.management.ManagementException;
+import io.zitipekko.terminal.Invocation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

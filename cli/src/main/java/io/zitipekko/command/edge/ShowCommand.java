@@ -1,11 +1,11 @@
 package io.zitipekko.command.edge;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
+import io.zitipekko.terminal.Invocation;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;

@@ -2,8 +2,6 @@ package io.zitipekko.command.fabric;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.edge.Change;
@@ -12,6 +10,8 @@ import io.zitipekko.command.edge.RoutingFields;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.command.edge.update.UpdateTerminator;
 import io.zitipekko.management.ManagementClient;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,12 +1,12 @@
 package io.zitipekko.command.fabric;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.edge.CreateCommand;
 import io.zitipekko.command.edge.Creation;
 import io.zitipekko.command.edge.RoutingFields;
 import io.zitipekko.management.ManagementClient;
+import io.zitipekko.terminal.CommandFailure;
 import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.InvalidIdentityException;

@@ -1,12 +1,12 @@
 package io.zitipekko.command.fabric;
 
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.SwitchOption;
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementChannel;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.TerminalText;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Results;
 import io.zitipekko.transport.control.ControlContentType;

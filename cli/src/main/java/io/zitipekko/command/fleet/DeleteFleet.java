@@ -1,9 +1,9 @@
 package io.zitipekko.command.fleet;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
+import io.zitipekko.terminal.Invocation;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

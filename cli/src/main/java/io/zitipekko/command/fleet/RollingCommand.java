@@ -1,13 +1,13 @@
 package io.zitipekko.command.fleet;
 
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.DurationOption;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Progress;
 import io.zitipekko.command.edge.login.RefreshingLogin;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.command.fleet.RollingOperation.Kind;
 import io.zitipekko.command.fleet.RollingOperation.Pace;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

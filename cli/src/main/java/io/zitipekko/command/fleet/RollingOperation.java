@@ -1,11 +1,11 @@
 package io.zitipekko.command.fleet;
 
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.fleet.FleetSite.Before;
 import io.zitipekko.command.fleet.FleetSite.Host;
 import io.zitipekko.command.fleet.FleetSite.Member;
 import io.zitipekko.command.fleet.FleetSite.Progress;
 import io.zitipekko.management.ManagementException;
+import io.zitipekko.terminal.CommandFailure;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.text.GoDuration;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.zitipekko.command.fleet;
 
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.TimeText;
+import io.zitipekko.terminal.CommandFailure;
 import io.zitipekko.transport.text.DayDuration;
 import java.time.Instant;
 import java.time.LocalDate;

@@ -1,8 +1,8 @@
 package io.zitipekko.command.history;
 
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.DurationOption;
 import io.zitipekko.command.TimeText;
+import io.zitipekko.terminal.CommandFailure;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;

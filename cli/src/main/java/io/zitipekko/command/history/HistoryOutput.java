@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.zitipekko.bodies.HistoryRecordBody;
 import io.zitipekko.command.Table;
-import io.zitipekko.command.TerminalText;
+import io.zitipekko.terminal.TerminalText;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

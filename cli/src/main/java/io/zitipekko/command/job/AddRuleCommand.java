@@ -1,15 +1,15 @@
 package io.zitipekko.command.job;
 
 import io.zitipekko.bodies.JoinRuleBodyCreateBuilder;
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.DurationOption;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.Launcher;
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.edge.login.JoinUrl;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.sdk.enroll.NetworkUrl;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.Launcher;
+import io.zitipekko.terminal.TerminalText;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
 import java.io.IOException;

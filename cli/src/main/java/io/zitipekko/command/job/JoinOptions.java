@@ -1,9 +1,9 @@
 package io.zitipekko.command.job;
 
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.enroll.JobEnrollment;
 import io.zitipekko.sdk.enroll.NetworkUrl;
+import io.zitipekko.terminal.CommandFailure;
 import io.zitipekko.transport.tls.SystemRoots;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.zitipekko.command.job;
 
-import io.zitipekko.command.Invocation;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.enroll.JobEnrollment;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.thread.Background;
 import java.io.PrintStream;

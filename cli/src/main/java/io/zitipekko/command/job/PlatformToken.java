@@ -1,11 +1,11 @@
 package io.zitipekko.command.job;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.TokenFile;
 import io.zitipekko.sdk.http.HttpAnswer;
 import io.zitipekko.sdk.http.HttpsCalls;
 import io.zitipekko.sdk.json.JsonText;
+import io.zitipekko.terminal.CommandFailure;
 import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.tls.SystemRoots;
 import java.io.IOException;

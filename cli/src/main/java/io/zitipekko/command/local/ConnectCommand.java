@@ -1,11 +1,13 @@
 package io.zitipekko.command.local;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.node.agent.TunnelerClient;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.tunneler.protocol.LocalProtocol;
+import io.zitipekko.tunneler.protocol.Request;
+import io.zitipekko.tunneler.protocol.Response;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -27,7 +29,7 @@ public final class ConnectCommand implements Callable<Integer> {
     private static final int CONNECT_MILLIS = 30_000;
     private static final String INTERCEPTED = "{\"data\":{}}";
     private static final String BEFORE_PORT = "{\"data\":{\"port\":";
-    private static final String AFTER_PORT = ",\"passwordFile\":null}}";
+    private static final String AFTER_PORT = "}}";
 
     @Parameters(index = "0", paramLabel = "HOST", description = "The service's name or IP address, such as box.ziti.")
     String host = "";
@@ -80,8 +82,8 @@ public final class ConnectCommand implements Callable<Integer> {
     /** A refused login is the cause of whatever has failed after it. Only a failure is worth the question to a controller. */
     private static CommandFailure withRefusal(CommandFailure failure, HostPort target) {
         try {
-            return LocalTunneler.ask(LocalTunneler.Request.REFUSAL, "", target.toString())
-                    .map(JsonNode::asText)
+            return LocalTunneler.ask(new Request.Refusal(target.toString()))
+                    .map(Response.Text::text)
                     .filter(refusal -> !refusal.isEmpty())
                     .map(refusal -> new CommandFailure(refusal, failure))
                     .orElse(failure);
@@ -118,6 +120,7 @@ public final class ConnectCommand implements Callable<Integer> {
         if (passwordFile != null) {
             throw new CommandFailure("--password-file needs --proxy-port: 'up' tells its own file");
         }
+        // A Request.Connect, written without a JSON library for the same reason as in proxyIn.
         Optional<String> response = TunnelerClient.ask("{\"request\":\"CONNECT\",\"address\":\"" + target + "\"}");
         if (response.isEmpty()) {
             throw new CommandFailure(UpIdentity.notRunning());
@@ -136,13 +139,8 @@ public final class ConnectCommand implements Callable<Integer> {
         if (port > 0) {
             return Optional.of(new ProxyClient(port, Optional.empty()));
         }
-        JsonNode way = LocalTunneler.data(response);
-        return way.has("port")
-                ? Optional.of(new ProxyClient(
-                        way.path("port").asInt(),
-                        Optional.ofNullable(way.path("passwordFile").textValue())
-                                .map(Path::of)))
-                : Optional.empty();
+        Response.Proxy proxy = LocalProtocol.readResponse(new Request.Connect(""), response);
+        return proxy.port().map(at -> new ProxyClient(at, proxy.passwordFile().map(Path::of)));
     }
 
     /** The number that one to five ASCII digits spell, or else 0. */

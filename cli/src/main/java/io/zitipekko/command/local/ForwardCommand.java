@@ -1,20 +1,20 @@
 package io.zitipekko.command.local;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.bodies.json.Bodies;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
-import io.zitipekko.command.Launcher;
-import io.zitipekko.command.NetworkText;
 import io.zitipekko.command.Table;
-import io.zitipekko.command.TerminalText;
-import io.zitipekko.command.local.TunnelerStatus.Port;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.Launcher;
+import io.zitipekko.terminal.NetworkText;
+import io.zitipekko.terminal.TerminalText;
 import io.zitipekko.transport.refusal.NetworkName;
+import io.zitipekko.tunneler.protocol.Request;
+import io.zitipekko.tunneler.protocol.Response;
+import io.zitipekko.tunneler.protocol.TunnelerStatus.Port;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -57,30 +57,34 @@ public final class ForwardCommand implements Callable<Integer> {
             throw new CommandFailure("no port: name one, such as db:15432. 'forward' alone lists them");
         }
         if (ports.isEmpty()) {
-            list(LocalTunneler.rowsOfAll(LocalTunneler.Request.FORWARDS)
-                    .orElseThrow(() -> new CommandFailure(UpIdentity.notRunning())));
+            List<Response.Ports> ofTunnelers = LocalTunneler.askAll(new Request.Forwards());
+            if (ofTunnelers.isEmpty()) {
+                throw new CommandFailure(UpIdentity.notRunning());
+            }
+            list(ofTunnelers.stream().flatMap(each -> each.ports().stream()).toList());
             return 0;
         }
-        ArrayNode changed = JsonNodeFactory.instance.arrayNode();
+        List<Port> changed = new ArrayList<>();
         for (String port : ports) {
-            ObjectNode request =
-                    JsonNodeFactory.instance.objectNode().put("forward", port).put("wait", waits);
             if (remove) {
-                LocalTunneler.require(LocalTunneler.Request.REMOVE_FORWARD, request)
-                        .forEach(row -> tell(changed, row, removed(Bodies.read(row, Port.class))));
+                LocalTunneler.require(new Request.RemoveForward(port, Optional.empty()))
+                        .ports()
+                        .forEach(row -> tell(changed, row, removed(row)));
             } else {
-                JsonNode row = LocalTunneler.require(LocalTunneler.Request.ADD_FORWARD, request);
-                tell(changed, row, added(Bodies.read(row, Port.class)));
+                Port row = LocalTunneler.require(
+                                new Request.AddForward(port, waits, Optional.empty(), Optional.empty()))
+                        .port();
+                tell(changed, row, added(row));
             }
         }
         if (json.isRequested()) {
-            json.printData(changed);
+            json.printData(Bodies.json(changed));
         }
         return 0;
     }
 
     /** At once, because a later port may fail. */
-    private void tell(ArrayNode changed, JsonNode row, String line) {
+    private void tell(List<Port> changed, Port row, String line) {
         changed.add(row);
         if (!json.isRequested()) {
             Invocation.out().println(TerminalText.line(line));
@@ -103,18 +107,16 @@ public final class ForwardCommand implements Callable<Integer> {
         return local(row) + " no longer leads to " + target(row) + ".";
     }
 
-    private void list(JsonNode rows) {
+    private void list(List<Port> rows) {
         if (json.isRequested()) {
-            json.printData(rows);
+            json.printData(Bodies.json(rows));
         } else if (rows.isEmpty()) {
             Invocation.out()
                     .println(
                             "There are no local ports. To add one, run: " + Launcher.typed() + " forward SERVICE:PORT");
         } else {
             Table table = new Table(HEAD.toArray(String[]::new));
-            Bodies.readAll(rows, Port.class)
-                    .forEach(row ->
-                            table.add(row(row).stream().map(NetworkText::of).toArray(String[]::new)));
+            rows.forEach(row -> table.add(row(row).stream().map(NetworkText::of).toArray(String[]::new)));
             table.print(Invocation.out());
         }
     }

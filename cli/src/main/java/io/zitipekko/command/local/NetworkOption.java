@@ -1,6 +1,7 @@
 package io.zitipekko.command.local;
 
-import io.zitipekko.command.CommandFailure;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.tunneler.protocol.NetworkRow;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -33,15 +34,15 @@ public final class NetworkOption {
         if (file != null || (name == null && !UpIdentity.areSeveral())) {
             return Optional.empty();
         }
-        List<NetworkRow> all = NetworkRow.all(name == null ? service : "");
+        List<NetworkRow> all = MachineNetworks.all(name == null ? service : "");
         if (name != null) {
-            return Optional.of(NetworkRow.called(all, name));
+            return Optional.of(MachineNetworks.called(all, name));
         }
         List<NetworkRow> meant = all.stream()
                 .filter(row -> all.size() == 1 || row.meant() || service.endsWith("@" + row.name()))
                 .toList();
         if (meant.size() != 1) {
-            throw new CommandFailure("this machine is in " + all.size() + " networks (" + NetworkRow.list(all)
+            throw new CommandFailure("this machine is in " + all.size() + " networks (" + MachineNetworks.list(all)
                     + "): choose one with --network NAME");
         }
         return Optional.of(meant.getFirst());

@@ -1,16 +1,15 @@
 package io.zitipekko.command.local;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.bodies.json.Bodies;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
-import io.zitipekko.command.Launcher;
-import io.zitipekko.command.NetworkText;
 import io.zitipekko.command.Table;
-import io.zitipekko.command.TerminalText;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.Launcher;
+import io.zitipekko.terminal.NetworkText;
+import io.zitipekko.terminal.TerminalText;
+import io.zitipekko.tunneler.protocol.NetworkRow;
+import io.zitipekko.tunneler.protocol.Request;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +47,7 @@ public final class NetworksCommand implements Callable<Integer> {
         if (target != null) {
             move(target);
         } else if (names.isEmpty()) {
-            list(NetworkRow.all(""));
+            list(MachineNetworks.all(""));
         } else {
             throw new CommandFailure("no network to move " + names.getFirst() + " to: add --move-to NETWORK");
         }
@@ -56,17 +55,16 @@ public final class NetworksCommand implements Callable<Integer> {
     }
 
     private void move(String to) {
-        String network = NetworkRow.called(NetworkRow.all(""), to).name();
-        ObjectNode request = JsonNodeFactory.instance.objectNode().put("network", network);
-        names.forEach(request.putArray("names")::add);
-        JsonNode moved = LocalTunneler.require(LocalTunneler.Request.MOVE_NAMES, request);
+        String network = MachineNetworks.called(MachineNetworks.all(""), to).name();
+        List<String> moved =
+                LocalTunneler.require(new Request.MoveNames(network, names)).names();
         if (json.isRequested()) {
-            json.printData(moved);
+            json.printData(Bodies.json(moved));
         } else if (moved.isEmpty()) {
             Invocation.out().println("Nothing has moved: network " + network + " has these names already.");
         } else {
-            moved.forEach(name ->
-                    Invocation.out().println(NetworkText.of(name.asText()) + " now leads to network " + network + "."));
+            moved.forEach(
+                    name -> Invocation.out().println(NetworkText.of(name) + " now leads to network " + network + "."));
         }
     }
 

@@ -2,8 +2,8 @@ package io.zitipekko.command.local;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.NetworkText;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.NetworkText;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;

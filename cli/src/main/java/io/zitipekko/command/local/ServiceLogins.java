@@ -1,36 +1,25 @@
 package io.zitipekko.command.local;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.credentials.CredentialOptions;
-import io.zitipekko.command.credentials.LoginTicket;
+import io.zitipekko.command.credentials.LoginTickets;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.TerminalText;
 import io.zitipekko.transport.text.Cause;
-import java.time.Instant;
+import io.zitipekko.tunneler.protocol.Request;
+import io.zitipekko.tunneler.protocol.Response;
+import io.zitipekko.tunneler.protocol.Response.Logins.Login;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The SSO logins of the running tunneler, for the user who owns it but may not read its keys. Blocks. */
 public final class ServiceLogins {
-    /**
-     * @param file the identity's
-     * @param network empty unless the machine is in several
-     */
-    public record Login(String file, String network, Instant expiresAt, boolean due) {}
 
     /** None if no tunneler runs, or this user does not own it. */
     public List<Login> all() {
-        return LocalTunneler.ask(LocalTunneler.Request.LOGINS).stream()
-                .flatMap(JsonNode::valueStream)
-                .map(login -> new Login(
-                        login.path("file").asText(),
-                        login.path("network").asText(),
-                        Instant.parse(login.path("expiresAt").asText()),
-                        login.path("due").asBoolean()))
-                .toList();
+        return LocalTunneler.ask(new Request.Logins())
+                .map(Response.Logins::logins)
+                .orElse(List.of());
     }
 
     /** Renews those that are due, or else all. Returns false if there is none. */
@@ -60,11 +49,9 @@ public final class ServiceLogins {
         if (!login.network().isEmpty()) {
             Invocation.err().println("logging in to network " + login.network());
         }
-        ObjectNode about = JsonNodeFactory.instance.objectNode().put("file", login.file());
-        String token = LoginTicket.read(LocalTunneler.require(LocalTunneler.Request.LOGIN_TICKET, about))
-                .token(how);
+        String token = LoginTickets.token(LocalTunneler.require(new Request.LoginTicket(login.file())), how);
         Invocation.out()
-                .println(TerminalText.line(LocalTunneler.require(LocalTunneler.Request.RENEW, about.put("token", token))
-                        .asText()));
+                .println(TerminalText.line(LocalTunneler.require(new Request.Renew(login.file(), token))
+                        .text()));
     }
 }

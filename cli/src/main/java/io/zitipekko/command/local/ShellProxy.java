@@ -8,6 +8,7 @@ import io.zitipekko.bodies.json.Bodies;
 import io.zitipekko.transport.address.AddressRange;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.tls.TlsPorts;
+import io.zitipekko.tunneler.protocol.TunnelerStatus;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

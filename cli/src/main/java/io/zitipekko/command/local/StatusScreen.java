@@ -1,9 +1,9 @@
 package io.zitipekko.command.local;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.Launcher;
 import io.zitipekko.node.agent.TunnelerClient;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.Launcher;
+import io.zitipekko.tunneler.protocol.TunnelerStatus;
 import io.zitipekko.version.ProductVersion;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 
 /**
  * The request for a tunneler's status as finished text, which saves {@code status} the start of a JSON parser. It tells nothing that
- * {@link LocalTunneler.Request#STATUS} does not. Only a tunneler of the same build answers it, so the text is the command's own.
+ * {@code Request.Status} does not. Only a tunneler of the same build answers it, so the text is the command's own.
  *
  * <pre>
  * request    SCREEN, a space, the version, a line feed, the program's name as typed
@@ -44,11 +44,11 @@ public final class StatusScreen {
     }
 
     /** The tunneler's end. Empty for another request. */
-    public static Optional<String> answer(String request, Supplier<JsonNode> status) {
+    public static Optional<String> answer(String request, Supplier<TunnelerStatus> status) {
         if (!request.startsWith(REQUEST)) {
             return Optional.empty();
         }
-        TunnelerStatus now = TunnelerStatus.read(status.get());
+        TunnelerStatus now = status.get();
         // Without an identity, the command tells how to log in.
         if (now.engine().identities().isEmpty()) {
             return Optional.empty();

@@ -2,23 +2,22 @@ package io.zitipekko.command.local;
 
 import io.zitipekko.actors.tunneler.intercept.InterceptionStatus;
 import io.zitipekko.actors.tunneler.status.TunnelStatus;
-import io.zitipekko.command.ByteText;
-import io.zitipekko.command.Launcher;
-import io.zitipekko.command.NetworkText;
 import io.zitipekko.command.Table;
-import io.zitipekko.command.TerminalText;
+import io.zitipekko.terminal.ByteText;
+import io.zitipekko.terminal.Launcher;
+import io.zitipekko.terminal.NetworkText;
+import io.zitipekko.terminal.TerminalText;
 import io.zitipekko.transport.refusal.NetworkName;
-import io.zitipekko.transport.text.RefusalCode;
+import io.zitipekko.tunneler.diagnosis.NetworkHints;
+import io.zitipekko.tunneler.protocol.TunnelerStatus;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,37 +34,6 @@ public record StatusText(TunnelerStatus status, int limit, PrintStream out) {
     private static final String UNCHECKED = "unchecked";
 
     private static final int MAX_VALUES = 3;
-
-    /** The whole internet, or a half of it, as VPNs route it. */
-    private static final Pattern WIDE_ROUTE = Pattern.compile(".*/[01]");
-
-    /** The TLS engines word it differently. */
-    private static final Pattern SILENT_HANDSHAKE = Pattern.compile("handshake.*tim(ed |e)out");
-
-    /**
-     * What else may keep a machine from its server. A captive portal drops or refuses connections, and its page needs a request that leaves the
-     * machine. A path that drops large packets passes ping and the TCP handshake, and then stalls in that of TLS.
-     *
-     * @param intercepted the addresses of the tunneler's services
-     */
-    public static Optional<String> hint(String problem, Stream<String> intercepted) {
-        List<String> hints = new ArrayList<>();
-        boolean silent = RefusalCode.NO_RESPONSE.isIn(problem)
-                || RefusalCode.NO_COMPLETE_RESPONSE.isIn(problem)
-                || SILENT_HANDSHAKE.matcher(problem).find();
-        if (!problem.isEmpty()
-                && intercepted.anyMatch(address -> WIDE_ROUTE.matcher(address).matches())) {
-            hints.add(
-                    "In a hotel or guest network, a captive portal may be in the way. Its page cannot open while the tunneler takes all traffic:"
-                            + " stop that with 'down', log in there, and run 'up' again.");
-        } else if (silent) {
-            hints.add("The server may be down, or a firewall or a captive portal may be in the way.");
-        }
-        if (silent) {
-            hints.add("If ping reaches the server, the path may drop large packets: try an MTU of 1280.");
-        }
-        return Optional.of(String.join(" ", hints)).filter(text -> !text.isEmpty());
-    }
 
     /** The number of identities that their networks serve. */
     public static long connected(TunnelerStatus status) {
@@ -156,7 +124,8 @@ public record StatusText(TunnelerStatus status, int limit, PrintStream out) {
         status.engine().problems().stream().limit(limit).forEach(problem -> line("PROBLEM", problem));
         identities()
                 .flatMap(identity ->
-                        hint(problem(identity), status.dialed().flatMap(service -> service.addresses().stream()))
+                        NetworkHints.of(
+                                problem(identity), status.dialed().flatMap(service -> service.addresses().stream()))
                                 .stream())
                 .findFirst()
                 .ifPresent(hint -> line("hint", hint));
@@ -178,7 +147,7 @@ public record StatusText(TunnelerStatus status, int limit, PrintStream out) {
     private void printRefusals() {
         table(
                 List.of("REFUSED AT", "TIMES", "SERVICE", "CLIENT", "REASON"),
-                status.engine().refusals().stream()
+                status.engine().refusals().orElse(List.of()).stream()
                         .sorted(Comparator.comparing(TunnelStatus.Refusal::time).reversed())
                         .map(refusal -> List.of(
                                 seconds(refusal.time()),

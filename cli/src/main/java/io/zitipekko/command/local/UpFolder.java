@@ -1,6 +1,6 @@
 package io.zitipekko.command.local;
 
-import io.zitipekko.command.CommandFailure;
+import io.zitipekko.terminal.CommandFailure;
 import io.zitipekko.transport.system.InstalledFiles;
 import io.zitipekko.transport.system.OperatingSystem;
 import io.zitipekko.transport.system.SystemText;

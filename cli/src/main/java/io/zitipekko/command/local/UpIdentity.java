@@ -1,9 +1,11 @@
 package io.zitipekko.command.local;
 
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Launcher;
 import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Launcher;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.tunneler.protocol.Request;
+import io.zitipekko.tunneler.protocol.Response;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,17 +30,12 @@ public final class UpIdentity {
 
     /** Those of the running tunneler, which may have another {@code --home}. Otherwise the stored ones. */
     private static List<Path> files() {
-        return LocalTunneler.ask(LocalTunneler.Request.ABOUT)
-                .map(about ->
-                        about.findValuesAsText("file").stream().map(Path::of).toList())
-                .orElseGet(UpFolder.usual()::identityFiles);
+        return LocalTunneler.about().map(Response.About::files).orElseGet(UpFolder.usual()::identityFiles);
     }
 
     /** Whether a tunneler runs that has an owner, and whose identities this user cannot read. */
     public static boolean isOfService() {
-        return LocalTunneler.ask(LocalTunneler.Request.ABOUT)
-                        .filter(about -> about.has("owner"))
-                        .isPresent()
+        return LocalTunneler.about().flatMap(Response.About::owner).isPresent()
                 && files().stream().noneMatch(Files::isReadable);
     }
 
@@ -57,10 +54,8 @@ public final class UpIdentity {
      */
     public static Path file() {
         // The machine's tunneler gives way to the user's own.
-        if (LocalTunneler.askAll(LocalTunneler.Request.ABOUT).stream()
-                        .filter(about -> about.findValuesAsText("file").stream()
-                                .map(Path::of)
-                                .anyMatch(Files::isReadable))
+        if (LocalTunneler.askAll(new Request.About()).stream()
+                        .filter(about -> about.files().stream().anyMatch(Files::isReadable))
                         .count()
                 > 1) {
             throw new CommandFailure("this user runs several tunnelers: choose an identity with -i FILE");

@@ -1,12 +1,12 @@
 package io.zitipekko.command.network;
 
 import io.zitipekko.bodies.TrustedRoutersBody;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.management.ManagementException;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.TerminalText;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;

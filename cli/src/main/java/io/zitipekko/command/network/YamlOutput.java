@@ -2,9 +2,9 @@ package io.zitipekko.command.network;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.TerminalText;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.TerminalText;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.io.StringWriter;

@@ -1,9 +1,9 @@
 package io.zitipekko.command.ops;
 
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.WithoutLogin;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.identity.pem.WholeFile;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;

@@ -1,7 +1,7 @@
 package io.zitipekko.command.ops;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.zitipekko.command.CommandFailure;
+import io.zitipekko.terminal.CommandFailure;
 import java.io.StringReader;
 import java.util.Comparator;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.zitipekko.command.ops;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.edge.Given;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.management.ManagementException;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.enroll.Enrollment;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.TerminalText;
 import io.zitipekko.transport.text.Explanation;
 import java.util.ArrayDeque;
 import java.util.Deque;

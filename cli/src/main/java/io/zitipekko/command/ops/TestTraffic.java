@@ -1,10 +1,10 @@
 package io.zitipekko.command.ops;
 
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.application.Applications;
-import io.zitipekko.command.run.Foreground;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Foreground;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.zitipekko.command.ops;
 
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.WithoutLogin;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.identity.pem.WholeFile;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;

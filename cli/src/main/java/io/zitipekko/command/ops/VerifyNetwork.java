@@ -2,14 +2,14 @@ package io.zitipekko.command.ops;
 
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.router.RouterSettings;
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.FullPackage;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Progress;
 import io.zitipekko.command.WithoutLogin;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.config.RouterConfigReader;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;

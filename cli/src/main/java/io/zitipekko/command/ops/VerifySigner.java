@@ -1,13 +1,13 @@
 package io.zitipekko.command.ops;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.credentials.ProviderTokens;
 import io.zitipekko.command.edge.login.LoginFlags;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.sdk.auth.Credentials;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.TerminalText;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.zitipekko.command.ops;
 
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Progress;
 import io.zitipekko.command.edge.login.LoginFlags;
 import io.zitipekko.command.edge.login.RefreshingLogin;
 import io.zitipekko.command.edge.login.SavedLogin;
-import io.zitipekko.command.run.Foreground;
 import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Foreground;
 import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;

@@ -1,7 +1,7 @@
 package io.zitipekko.command.pki;
 
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.pki.KeyPairs;
 import io.zitipekko.transport.provider.NativeCryptography;
 import java.security.KeyPair;

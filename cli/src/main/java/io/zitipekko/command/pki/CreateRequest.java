@@ -1,6 +1,6 @@
 package io.zitipekko.command.pki;
 
-import io.zitipekko.command.Invocation;
+import io.zitipekko.terminal.Invocation;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

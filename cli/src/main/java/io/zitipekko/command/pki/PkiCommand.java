@@ -1,11 +1,11 @@
 package io.zitipekko.command.pki;
 
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.KeyOption;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.WithoutLogin;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.SpiffeId;

@@ -1,9 +1,9 @@
 package io.zitipekko.command.pki;
 
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.WithoutLogin;
 import io.zitipekko.pki.IssuedCertificate;
 import io.zitipekko.pki.PkiException;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.identity.CertificateNames;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,11 +2,11 @@ package io.zitipekko.command.pki;
 
 import io.zitipekko.bodies.KeyReplacementBody;
 import io.zitipekko.bodies.json.Bodies;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.TerminalText;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -2,8 +2,8 @@ package io.zitipekko.command.pki;
 
 import io.zitipekko.bodies.PublicRevocation;
 import io.zitipekko.bodies.json.Bodies;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.edge.login.SavedLogin;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.identity.pem.Pem;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;

@@ -1,10 +1,10 @@
 package io.zitipekko.command.pki;
 
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.KeyOption;
 import io.zitipekko.command.WithoutLogin;
 import io.zitipekko.pki.CaRotation;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.pkcs11.Pkcs11Url;
 import io.zitipekko.transport.text.ProgramName;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.zitipekko.command.quickstart;
 
-import io.zitipekko.command.Launcher;
+import io.zitipekko.terminal.Launcher;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,8 +1,8 @@
 package io.zitipekko.command.quickstart;
 
-import io.zitipekko.command.Launcher;
 import io.zitipekko.command.logging.ProcessLog;
 import io.zitipekko.node.NodeException;
+import io.zitipekko.terminal.Launcher;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

@@ -1,7 +1,7 @@
 package io.zitipekko.command.quickstart;
 
-import io.zitipekko.command.Launcher;
 import io.zitipekko.local.NetworkHome;
+import io.zitipekko.terminal.Launcher;
 import java.io.PrintStream;
 import java.util.stream.IntStream;
 

@@ -1,16 +1,12 @@
 package io.zitipekko.command.quickstart;
 
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.FullPackage;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.KnownHomes;
-import io.zitipekko.command.Launcher;
 import io.zitipekko.command.Passwords;
 import io.zitipekko.command.WithoutLogin;
 import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.command.quickstart.company.SampleCompany;
 import io.zitipekko.command.quickstart.company.StopSignal;
-import io.zitipekko.command.run.Foreground;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
 import io.zitipekko.local.NetworkNodes;
@@ -21,6 +17,10 @@ import io.zitipekko.node.controller.StoreCopy;
 import io.zitipekko.node.trace.TracedSystem;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Foreground;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.Launcher;
 import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.thread.Background;

@@ -6,18 +6,21 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.tunneler.sandbox.SignalRelay;
 import io.zitipekko.bodies.AccessRequestBody;
 import io.zitipekko.bodies.AccessRequestBodyBuilder;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.Launcher;
-import io.zitipekko.command.NetworkText;
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.local.LocalTunneler;
-import io.zitipekko.command.local.TunnelerStatus;
 import io.zitipekko.sdk.ZitiException;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.Launcher;
+import io.zitipekko.terminal.NetworkText;
+import io.zitipekko.terminal.TerminalText;
 import io.zitipekko.transport.address.AddressPattern;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
 import io.zitipekko.transport.thread.Background;
+import io.zitipekko.tunneler.diagnosis.Steps;
+import io.zitipekko.tunneler.protocol.Request;
+import io.zitipekko.tunneler.protocol.Response;
+import io.zitipekko.tunneler.protocol.TunnelerStatus;
 import java.io.File;
 import java.io.IOException;
 import java.time.Duration;
@@ -160,44 +163,43 @@ final class CommandAccess {
     private void awaitTunneler(String service) {
         await(
                 Duration.ofSeconds(20),
-                () -> TunnelerStatus.ask().stream()
+                () -> LocalTunneler.status().stream()
                                 .flatMap(TunnelerStatus::dialed)
                                 .anyMatch(row -> row.service().equals(service))
                         || (network.isPresent()
-                                && LocalTunneler.ask(LocalTunneler.Request.WAY, service, "")
-                                        .filter(way -> way.has("intercept"))
+                                && LocalTunneler.ask(new Request.Way(service))
+                                        .flatMap(Response.Way::intercept)
                                         .isPresent()));
         await(
                 Duration.ofSeconds(2),
-                () -> LocalTunneler.ask(LocalTunneler.Request.MACHINE, service, "").stream()
-                        .noneMatch(steps -> steps.findValuesAsText("result").contains("failed")));
+                () -> LocalTunneler.ask(new Request.Machine(service, ""))
+                        .map(Steps::of)
+                        .filter(Steps::hasFailed)
+                        .isEmpty());
     }
 
     /** Whether the command names an address of the service that leads to another network. It says so. */
-    private boolean isMisdirected(CommandWords command, JsonNode way) {
-        if (!way.has("detour")) {
+    private boolean isMisdirected(CommandWords command, Response.Way way) {
+        if (way.detour().isEmpty()) {
             return false;
         }
-        List<AddressPattern> lost = way.path("lost")
-                .valueStream()
-                .map(address -> new AddressPattern(address.asText()))
-                .toList();
+        List<AddressPattern> lost = way.lost().stream().map(AddressPattern::new).toList();
         boolean named = reach != DeviceReach.AS_IS
                 && !command.mentions(host -> lost.stream()
                                 .anyMatch(address -> address.precision(host).isPresent()))
                         .isEmpty();
         say((named ? "ziti-pekko: the command has not run, because " : "warning: ")
-                + NetworkText.of(way.path("detour").asText()));
+                + NetworkText.of(way.detour().get()));
         return named;
     }
 
     /** An SSH service can be used only when the tunneler has written ssh's files. */
-    private JsonNode awaitWay(String service) {
-        ObjectNode question = JsonNodeFactory.instance.objectNode().put("service", service);
+    private Response.Way awaitWay(String service) {
+        Request.Way request = new Request.Way(service);
         await(
                 Duration.ofSeconds(10),
-                () -> LocalTunneler.require(LocalTunneler.Request.WAY, question).has("intercept"));
-        return LocalTunneler.require(LocalTunneler.Request.WAY, question);
+                () -> LocalTunneler.require(request).intercept().isPresent());
+        return LocalTunneler.require(request);
     }
 
     /** After the limit, the command's own error says more than this process could. */

@@ -1,12 +1,11 @@
 package io.zitipekko.command.request;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.tunneler.overlay.Protocol;
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.node.NodeException;
+import io.zitipekko.terminal.CommandFailure;
 import io.zitipekko.transport.address.HostPort;
+import io.zitipekko.tunneler.protocol.Request;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
@@ -25,7 +24,7 @@ final class CommandPorts implements CommandWay.Ports, AutoCloseable {
     /** There the port keeps its number, and programs that mean this machine's own server miss it. macOS lacks this address. */
     private static final String APART = "127.0.0.2";
 
-    private final List<ObjectNode> opened = new ArrayList<>();
+    private final List<Request.RemoveForward> removals = new ArrayList<>();
 
     @Override
     public HostPort open(HostPort target, Protocol protocol, boolean anyNumber) {
@@ -35,13 +34,10 @@ final class CommandPorts implements CommandWay.Ports, AutoCloseable {
                         () -> new CommandFailure(
                                 "port " + target.port()
                                         + " of this machine is taken or needs root. Name the port in the command, so that it can get another"));
-        ObjectNode request = JsonNodeFactory.instance
-                .objectNode()
-                .put("forward", target + ":" + local.port() + ":" + protocol.text())
-                .put("loopback", local.host())
-                .put("pid", ProcessHandle.current().pid());
-        LocalTunneler.require(LocalTunneler.Request.ADD_FORWARD, request);
-        opened.add(request);
+        String forward = target + ":" + local.port() + ":" + protocol.text();
+        Optional<Long> pid = Optional.of(ProcessHandle.current().pid());
+        LocalTunneler.require(new Request.AddForward(forward, false, pid, Optional.of(local.host())));
+        removals.add(new Request.RemoveForward(forward, pid));
         return local;
     }
 
@@ -63,9 +59,9 @@ final class CommandPorts implements CommandWay.Ports, AutoCloseable {
 
     @Override
     public void close() {
-        for (ObjectNode request : opened) {
+        for (Request.RemoveForward request : removals) {
             try {
-                LocalTunneler.require(LocalTunneler.Request.REMOVE_FORWARD, request);
+                LocalTunneler.require(request);
             } catch (CommandFailure | NodeException e) {
                 // The port is gone already, or ends with this process.
                 LOG.debug("the command's port was not removed", e);

@@ -4,14 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.actors.tunneler.config.Intercept;
 import io.zitipekko.actors.tunneler.overlay.Protocol;
 import io.zitipekko.bodies.destination.PortRange;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.NetworkText;
-import io.zitipekko.command.Shell;
 import io.zitipekko.command.local.ProxyClient;
 import io.zitipekko.command.request.CommandWords.Mention;
 import io.zitipekko.command.request.CommandWords.Span;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.NetworkText;
+import io.zitipekko.terminal.Shell;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.IpLiteral;
+import io.zitipekko.tunneler.protocol.Response;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -67,31 +68,29 @@ final class CommandWay {
      *
      * @param way the tunneler's response for the service
      */
-    List<String> lead(JsonNode way) {
-        if (command.hasOwnWay() || way.path("intercept").isEmpty()) {
+    List<String> lead(Response.Way way) {
+        if (command.hasOwnWay() || way.intercept().map(JsonNode::isEmpty).orElse(true)) {
             return command.words();
         }
         Intercept service = Intercept.read(
-                        Map.of("intercept.v1", way.path("intercept").toString()))
+                        Map.of("intercept.v1", way.intercept().orElseThrow().toString()))
                 .orElseThrow();
         // A service for all addresses has those of this machine too.
         Predicate<String> hosts = host -> service.has(host)
                 && IpLiteral.parse(host)
                         .filter(ip -> ip.isLoopbackAddress() || ip.isAnyLocalAddress())
                         .isEmpty();
-        String url = way.path("url").asText().replaceFirst(":[0-9]+$", "");
+        String url = way.url().orElse("").replaceFirst(":[0-9]+$", "");
         List<String> schemes = command.webSchemes(hosts.or(host -> url.equals("https://" + host)));
         boolean overSsh = command.runs(CommandWords.OVER_SSH)
                 && schemes.isEmpty()
                 && command.words().stream().noneMatch(word -> word.startsWith("rsync://") || word.startsWith("git://"));
-        if (way.has("ssh")) {
-            if (way.has("sshConfig")) {
-                giveToSsh("-F", way.path("sshConfig").asText());
-            }
+        if (way.ssh().isPresent()) {
+            way.sshConfig().ifPresent(file -> giveToSsh("-F", file));
         } else if ((overSsh || command.runs(CommandWords.SSH)) && command.names(hosts)) {
-            giveToSsh("-o", "ProxyCommand=" + way.path("connect").asText() + " %h %p");
+            giveToSsh("-o", "ProxyCommand=" + way.connect() + " %h %p");
         } else if (!schemes.isEmpty() && command.client().isEmpty()) {
-            giveProxy(schemes, way);
+            giveProxy(schemes, way.proxy());
         } else {
             givePorts(service, hosts);
         }
@@ -109,8 +108,8 @@ final class CommandWay {
         }
     }
 
-    private void giveProxy(List<String> schemes, JsonNode way) {
-        String login = Optional.ofNullable(way.path("passwordFile").textValue())
+    private void giveProxy(List<String> schemes, Response.Proxy proxy) {
+        String login = proxy.passwordFile()
                 .map(file -> "me:"
                         + URLEncoder.encode(ProxyClient.password(Path.of(file)), StandardCharsets.UTF_8)
                                 .replace("+", "%20")
@@ -119,7 +118,7 @@ final class CommandWay {
         Map<String, String> variables = new HashMap<>(Map.of("no_proxy", "localhost,127.0.0.1,::1"));
         schemes.forEach(scheme -> variables.put(
                 scheme + "_proxy",
-                "http://" + login + "127.0.0.1:" + way.path("port").asInt()));
+                "http://" + login + "127.0.0.1:" + proxy.port().orElseThrow()));
         variables.forEach((name, value) -> {
             environment.put(name, value);
             environment.put(name.toUpperCase(Locale.ROOT), value);

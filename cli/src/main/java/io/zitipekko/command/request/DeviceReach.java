@@ -1,12 +1,13 @@
 package io.zitipekko.command.request;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Launcher;
 import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.UpIdentity;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Launcher;
 import io.zitipekko.transport.address.IpLiteral;
 import io.zitipekko.transport.system.OperatingSystem;
+import io.zitipekko.tunneler.protocol.Request;
+import io.zitipekko.tunneler.protocol.Response;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,7 @@ enum DeviceReach {
      * @param file null for the identity of {@code up}
      */
     static DeviceReach find(@Nullable Path file, boolean asIs) {
-        Optional<JsonNode> about = LocalTunneler.askAll(LocalTunneler.Request.ABOUT).stream()
+        Optional<Response.About> about = LocalTunneler.askAll(new Request.About()).stream()
                 .filter(each -> file == null || has(each, file))
                 .findFirst();
         if (file == null && about.isEmpty()) {
@@ -39,13 +40,12 @@ enum DeviceReach {
         if (asIs) {
             return AS_IS;
         }
-        return about.get().path("intercepts").asBoolean() ? INTERCEPTED : LED;
+        return about.get().intercepts() ? INTERCEPTED : LED;
     }
 
-    private static boolean has(JsonNode about, Path file) {
-        return about.findValuesAsText("file").stream()
-                .anyMatch(own ->
-                        Path.of(own).normalize().equals(file.toAbsolutePath().normalize()));
+    private static boolean has(Response.About about, Path file) {
+        return about.files().stream()
+                .anyMatch(own -> own.normalize().equals(file.toAbsolutePath().normalize()));
     }
 
     /**

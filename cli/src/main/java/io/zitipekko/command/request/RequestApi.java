@@ -1,17 +1,17 @@
 package io.zitipekko.command.request;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.NetworkOption;
-import io.zitipekko.command.local.NetworkRow;
 import io.zitipekko.command.local.UpIdentity;
-import io.zitipekko.command.run.Foreground;
 import io.zitipekko.management.ManagementClient;
+import io.zitipekko.terminal.Foreground;
+import io.zitipekko.tunneler.protocol.NetworkRow;
+import io.zitipekko.tunneler.protocol.Request;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -41,12 +41,10 @@ record RequestApi(Function<String, JsonNode> get, BiFunction<String, ObjectNode,
     static <T> T asIdentity(@Nullable Path file, Optional<NetworkRow> network, Function<RequestApi, T> task) {
         Optional<Path> chosen = network.map(NetworkRow::identity);
         if (file == null && UpIdentity.isOfService()) {
-            ObjectNode call = JsonNodeFactory.instance.objectNode();
-            chosen.ifPresent(own -> call.put("file", own.toString()));
+            Optional<String> own = chosen.map(Path::toString);
             return task.apply(new RequestApi(
-                    path -> throughTunneler(call.deepCopy().put("path", path)),
-                    (path, body) ->
-                            throughTunneler(call.deepCopy().put("path", path).set("body", body))));
+                    path -> throughTunneler(own, path, Optional.empty()),
+                    (path, body) -> throughTunneler(own, path, Optional.of(body))));
         }
         return Applications.once(
                 file == null ? UpIdentity.file(chosen) : file,
@@ -65,7 +63,8 @@ record RequestApi(Function<String, JsonNode> get, BiFunction<String, ObjectNode,
         return task.apply(new RequestApi(client::get, client::create));
     }
 
-    private static JsonNode throughTunneler(ObjectNode call) {
-        return LocalTunneler.require(LocalTunneler.Request.ACCESS_REQUESTS, call);
+    private static JsonNode throughTunneler(Optional<String> file, String path, Optional<JsonNode> body) {
+        return LocalTunneler.require(new Request.AccessRequests(file, path, body))
+                .data();
     }
 }

@@ -1,15 +1,15 @@
 package io.zitipekko.command.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.edge.login.RefreshingLogin;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.sdk.auth.Refusal;
 import io.zitipekko.sdk.http.HttpAnswer;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.TerminalText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package io.zitipekko.command.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.zitipekko.command.CommandFailure;
+import io.zitipekko.terminal.CommandFailure;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

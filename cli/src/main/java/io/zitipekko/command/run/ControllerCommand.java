@@ -1,8 +1,6 @@
 package io.zitipekko.command.run;
 
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.FullPackage;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Passwords;
 import io.zitipekko.command.Progress;
 import io.zitipekko.command.logging.LogOptions;
@@ -17,6 +15,9 @@ import io.zitipekko.node.controller.ControllerNode;
 import io.zitipekko.node.controller.PasswordReset;
 import io.zitipekko.node.controller.StoreComparison;
 import io.zitipekko.node.openziti.ModelImport;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Foreground;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.text.ProgramName;
 import java.io.Console;
 import java.nio.file.Path;

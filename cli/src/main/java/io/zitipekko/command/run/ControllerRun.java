@@ -1,13 +1,14 @@
 package io.zitipekko.command.run;
 
 import io.zitipekko.actors.controller.raft.entry.ModelCodec;
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.config.ConfigText;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.local.backup.ScheduledBackups;
 import io.zitipekko.node.HeadStart;
 import io.zitipekko.node.controller.ControllerNode;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Foreground;
 import io.zitipekko.transport.thread.Background;
 import java.nio.file.Path;
 import java.time.Clock;

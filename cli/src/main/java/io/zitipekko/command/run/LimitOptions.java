@@ -2,7 +2,7 @@ package io.zitipekko.command.run;
 
 import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.actors.tunneler.allow.AllowList.Kind;
-import io.zitipekko.command.CommandFailure;
+import io.zitipekko.terminal.CommandFailure;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

@@ -1,6 +1,6 @@
 package io.zitipekko.command.run;
 
-import io.zitipekko.command.CommandFailure;
+import io.zitipekko.terminal.CommandFailure;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.net.InetAddress;

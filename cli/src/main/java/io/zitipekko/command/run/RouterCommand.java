@@ -1,14 +1,14 @@
 package io.zitipekko.command.run;
 
 import io.zitipekko.actors.tunneler.allow.AllowList;
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.FullPackage;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.TokenFile;
 import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.config.RouterConfig;
 import io.zitipekko.config.RouterConfigReader;
 import io.zitipekko.node.router.RouterEnrollment;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;

@@ -9,6 +9,7 @@ import io.zitipekko.config.ConfigText;
 import io.zitipekko.config.RouterConfigReader;
 import io.zitipekko.node.HeadStart;
 import io.zitipekko.node.router.RouterNode;
+import io.zitipekko.terminal.Foreground;
 import io.zitipekko.transport.identity.ReloadingIdentity;
 import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.thread.Background;

@@ -1,12 +1,12 @@
 package io.zitipekko.command.server;
 
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.local.ServerHome;
 import io.zitipekko.pki.IssuedCertificate;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.TerminalText;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.IpLiteral;
 import io.zitipekko.transport.identity.CertificateNames;

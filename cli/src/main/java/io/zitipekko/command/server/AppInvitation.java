@@ -1,10 +1,10 @@
 package io.zitipekko.command.server;
 
 import io.zitipekko.api.client.factor.QrCode;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JwtOutput;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,6 @@
 package io.zitipekko.command.server;
 
 import io.zitipekko.actors.fleet.FleetPort;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.config.ConfigException;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
@@ -10,6 +8,8 @@ import io.zitipekko.config.FirstDocument;
 import io.zitipekko.config.FleetLines;
 import io.zitipekko.config.RouterConfigReader;
 import io.zitipekko.local.ServerHome;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.identity.pem.WholeFile;
 import io.zitipekko.transport.text.SavedText;

@@ -1,9 +1,6 @@
 package io.zitipekko.command.server;
 
 import io.zitipekko.command.AddressOption;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.Launcher;
 import io.zitipekko.command.systemd.HandedOver;
 import io.zitipekko.command.systemd.ServerUnit;
 import io.zitipekko.config.ControllerConfig;
@@ -13,6 +10,9 @@ import io.zitipekko.config.SharedSettings;
 import io.zitipekko.local.JoinFile;
 import io.zitipekko.local.ServerHome;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.Launcher;
 import io.zitipekko.transport.address.AddressRange;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.TransportAddress;

@@ -2,14 +2,14 @@ package io.zitipekko.command.server;
 
 import io.zitipekko.actors.model.type.Ephemeral;
 import io.zitipekko.command.AddressOption;
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.DurationOption;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.Launcher;
 import io.zitipekko.command.LocalGroups;
 import io.zitipekko.command.TableOutput;
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.edge.login.SavedLogin;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.Launcher;
+import io.zitipekko.terminal.TerminalText;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.text.GoDuration;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package io.zitipekko.command.server;
 
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.config.section.TlsSection;
 import io.zitipekko.local.ServerHome;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.TerminalText;
 import io.zitipekko.transport.address.AddressRange;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,14 +1,14 @@
 package io.zitipekko.command.server;
 
 import io.zitipekko.actors.controller.settings.PublicName;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.config.ConfigException;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.config.section.PublicSection;
 import io.zitipekko.gateway.publicname.FileCertificate;
 import io.zitipekko.local.ServerHome;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.TerminalText;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.text.Explanation;

@@ -2,9 +2,7 @@ package io.zitipekko.command.server;
 
 import io.zitipekko.actors.controller.raft.folder.StoreFolder;
 import io.zitipekko.command.AddressOption;
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.FullPackage;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.KnownHomes;
 import io.zitipekko.command.Passwords;
 import io.zitipekko.command.Subcommands;
@@ -22,6 +20,8 @@ import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.config.RouterConfigReader;
 import io.zitipekko.local.JoinFile;
 import io.zitipekko.local.ServerHome;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.address.TransportAddress;
 import java.io.Closeable;

@@ -2,13 +2,13 @@ package io.zitipekko.command.server;
 
 import io.zitipekko.actors.controller.settings.PublicName;
 import io.zitipekko.actors.router.RouterSettings;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.Launcher;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.config.RouterConfigReader;
 import io.zitipekko.local.ServerHome;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.Launcher;
 import io.zitipekko.transport.address.TransportAddress;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

@@ -1,8 +1,5 @@
 package io.zitipekko.command.server;
 
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.Launcher;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.command.ssh.OwnSession;
 import io.zitipekko.command.systemd.Handover;
@@ -12,6 +9,9 @@ import io.zitipekko.command.systemd.SystemProgram;
 import io.zitipekko.command.systemd.Unit;
 import io.zitipekko.local.ServerHome;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

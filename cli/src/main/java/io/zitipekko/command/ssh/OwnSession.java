@@ -2,9 +2,9 @@ package io.zitipekko.command.ssh;
 
 import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.actors.tunneler.allow.AllowedTargets;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.systemd.SystemProgram;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.ssh.SshNames;
 import io.zitipekko.transport.system.OperatingSystem;

@@ -1,10 +1,10 @@
 package io.zitipekko.command.ssh;
 
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.systemd.ScriptUnit;
 import io.zitipekko.command.systemd.SystemProgram;
 import io.zitipekko.command.systemd.Unit;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.terminal.TerminalText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

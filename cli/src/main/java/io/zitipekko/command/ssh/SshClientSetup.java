@@ -1,13 +1,13 @@
 package io.zitipekko.command.ssh;
 
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.Launcher;
-import io.zitipekko.command.NetworkText;
 import io.zitipekko.command.systemd.Rollback;
 import io.zitipekko.command.systemd.ScriptUnit;
 import io.zitipekko.command.systemd.ServiceUser;
 import io.zitipekko.command.systemd.SystemProgram;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.Launcher;
+import io.zitipekko.terminal.NetworkText;
 import io.zitipekko.transport.ssh.SshPublicKey;
 import java.io.IOException;
 import java.nio.file.Files;

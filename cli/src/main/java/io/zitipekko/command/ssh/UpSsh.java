@@ -8,16 +8,17 @@ import io.zitipekko.actors.tunneler.ssh.SshClientFiles;
 import io.zitipekko.actors.tunneler.ssh.SshFollower;
 import io.zitipekko.actors.tunneler.ssh.SshMachine;
 import io.zitipekko.actors.tunneler.ssh.SshServer;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.local.UpFolder;
-import io.zitipekko.command.run.Foreground;
 import io.zitipekko.command.systemd.ScriptUnit;
 import io.zitipekko.command.systemd.ServiceUser;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.terminal.Foreground;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.ssh.SshPublicKey;
 import io.zitipekko.transport.system.OperatingSystem;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
+import io.zitipekko.tunneler.service.SshFiles;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Keeps OpenSSH's files current while {@code up} runs. It touches nothing until the device has an SSH service. */
-public final class UpSsh implements SshFollower.Client {
+public final class UpSsh implements SshFollower.Client, SshFiles {
 
     private static final Logger LOG = LoggerFactory.getLogger(UpSsh.class);
     private static final String HEADER = "# Written by 'ziti-pekko up', which replaces any change.\n";
@@ -152,12 +153,12 @@ public final class UpSsh implements SshFollower.Client {
         }
     }
 
-    /** Whether ssh's files know that this service may be used. */
+    @Override
     public boolean hasWritten(String service) {
         return granted.contains(service);
     }
 
-    /** The config file, unless ssh finds it by itself. Blocks. */
+    @Override
     public Optional<Path> configToName() {
         return missingInclude().map(_ -> config);
     }

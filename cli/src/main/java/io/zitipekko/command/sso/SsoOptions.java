@@ -1,10 +1,10 @@
 package io.zitipekko.command.sso;
 
 import io.zitipekko.bodies.SsoProviderBodyPatchBuilder;
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.DurationOption;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.sdk.json.JsonText;
+import io.zitipekko.terminal.CommandFailure;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
 import java.io.IOException;

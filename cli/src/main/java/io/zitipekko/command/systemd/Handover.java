@@ -1,8 +1,8 @@
 package io.zitipekko.command.systemd;
 
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Launcher;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Launcher;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,9 +1,9 @@
 package io.zitipekko.command.systemd;
 
 import io.zitipekko.actors.tunneler.sandbox.SignalRelay;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.TerminalText;
 import io.zitipekko.transport.system.OperatingSystem;
 import io.zitipekko.transport.text.Explanation;
 import java.io.Closeable;

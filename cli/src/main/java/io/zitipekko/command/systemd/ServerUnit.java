@@ -1,7 +1,7 @@
 package io.zitipekko.command.systemd;
 
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.terminal.CommandFailure;
 import io.zitipekko.transport.system.InstalledFiles;
 import io.zitipekko.transport.system.OperatingSystem;
 import io.zitipekko.transport.text.Explanation;

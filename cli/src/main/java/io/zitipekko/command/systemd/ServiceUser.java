@@ -1,7 +1,7 @@
 package io.zitipekko.command.systemd;
 
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Launcher;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

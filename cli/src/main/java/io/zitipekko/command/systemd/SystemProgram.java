@@ -1,6 +1,6 @@
 package io.zitipekko.command.systemd;
 
-import io.zitipekko.command.CommandFailure;
+import io.zitipekko.terminal.CommandFailure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;

@@ -1,10 +1,10 @@
 package io.zitipekko.command.systemd;
 
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.Launcher;
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.Launcher;
+import io.zitipekko.terminal.TerminalText;
 import io.zitipekko.transport.system.InstalledFiles;
 import io.zitipekko.transport.system.OperatingSystem;
 import java.io.IOException;

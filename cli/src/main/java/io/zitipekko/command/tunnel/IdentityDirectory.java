@@ -1,6 +1,5 @@
 package io.zitipekko.command.tunnel;
 
-import io.zitipekko.command.joined.NetworksFile;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.pem.Pem;
@@ -8,6 +7,8 @@ import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.thread.Timers;
+import io.zitipekko.tunneler.service.NetworkMemory;
+import io.zitipekko.tunneler.service.NetworksFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

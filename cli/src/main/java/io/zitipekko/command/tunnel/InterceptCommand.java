@@ -5,10 +5,10 @@ import io.zitipekko.actors.tunneler.intercept.Interception;
 import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
 import io.zitipekko.actors.tunneler.tproxy.InterceptionUnavailableException;
 import io.zitipekko.actors.tunneler.tproxy.Preflight;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.run.Foreground;
 import io.zitipekko.command.run.PortUserOption;
 import io.zitipekko.command.run.ServiceManager;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Foreground;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
@@ -79,7 +79,7 @@ final class InterceptCommand implements Callable<Integer> {
         });
         Interception interception = started.join();
         tunnel.status().show(interception);
-        LocalRequests.serve(tunnel, options.home, Optional.empty());
+        LocalService.start(tunnel, options.home, Optional.empty());
         CompletableFuture<Void> failed = new CompletableFuture<>();
         var _ = interception.ended().thenRun(() -> failed.complete(null));
         var _ = tunnel.served().thenCompose(_ -> interception.ready()).whenComplete((_, failure) -> {

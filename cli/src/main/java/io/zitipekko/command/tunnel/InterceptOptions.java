@@ -3,7 +3,7 @@ package io.zitipekko.command.tunnel;
 import io.zitipekko.actors.tunneler.dns.PoolRange;
 import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
 import io.zitipekko.actors.tunneler.port.PortSettings;
-import io.zitipekko.command.CommandFailure;
+import io.zitipekko.terminal.CommandFailure;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

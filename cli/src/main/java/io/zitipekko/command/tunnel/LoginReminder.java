@@ -1,20 +1,21 @@
 package io.zitipekko.command.tunnel;
 
 import io.zitipekko.actors.tunneler.network.Networks;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Launcher;
 import io.zitipekko.command.credentials.LoginState;
 import io.zitipekko.command.credentials.PersonLogin;
-import io.zitipekko.command.joined.NetworksFile;
-import io.zitipekko.command.local.TunnelerStatus.Login;
 import io.zitipekko.command.local.UpFolder;
-import io.zitipekko.command.run.Foreground;
 import io.zitipekko.sdk.TunnelerView;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Foreground;
+import io.zitipekko.terminal.Launcher;
 import io.zitipekko.transport.identity.LoginRefusal;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.thread.Background;
 import io.zitipekko.transport.thread.Timers;
+import io.zitipekko.tunneler.protocol.TunnelerStatus;
+import io.zitipekko.tunneler.service.NetworksFile;
+import io.zitipekko.tunneler.service.SsoLogins;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Knows when the SSO logins of {@code up}'s identities expire, and why an identity cannot log in. It warns of both, and retries a refused login once the reason is gone. */
-public final class LoginReminder {
+public final class LoginReminder implements SsoLogins {
     private static final Logger LOG = LoggerFactory.getLogger(LoginReminder.class);
 
     /** An administrator may change the period, so the controller is asked again. */
@@ -77,8 +78,13 @@ public final class LoginReminder {
         return reminder;
     }
 
-    /** As they were when it last asked. */
-    Stream<PersonLogin> logins() {
+    @Override
+    public String command() {
+        return command(home.path());
+    }
+
+    @Override
+    public Stream<PersonLogin> logins() {
         return known.values().stream().flatMap(each -> each.state().login().stream());
     }
 
@@ -121,7 +127,7 @@ public final class LoginReminder {
                                 .orElse(List.of()));
                 if (state.isRefused(now)
                         || state.login().filter(login -> login.isDue(now)).isPresent()) {
-                    state.describe(now, command(home.path()), file)
+                    state.describe(now, command(), file)
                             .ifPresent(text -> current.warning().log(LOG::warn, text));
                 }
             }
@@ -177,13 +183,14 @@ public final class LoginReminder {
         return state.login().isPresent() ? now.plus(ASK_EVERY) : Instant.MAX;
     }
 
-    Optional<String> failure(String key) {
+    @Override
+    public Optional<String> failure(String key) {
         return Optional.ofNullable(failures.get(key)).map("not logged in yet: "::concat);
     }
 
-    /** The identities that cannot log in. Blocks. */
-    Stream<Login> refused() {
-        return states().stream().filter(Login::refused);
+    @Override
+    public Stream<TunnelerStatus.Login> refused() {
+        return states().stream().filter(TunnelerStatus.Login::refused);
     }
 
     private synchronized CompletableFuture<Void> ask() {
@@ -194,7 +201,7 @@ public final class LoginReminder {
     }
 
     /** Blocks. A shorter period also counts for the logins before it, so a remembered end may be wrong. */
-    private List<Login> states() {
+    private List<TunnelerStatus.Login> states() {
         Foreground.await(ask());
         Instant now = Instant.now();
         return known.entrySet().stream()
@@ -202,9 +209,9 @@ public final class LoginReminder {
                 .toList();
     }
 
-    private Optional<Login> row(Path file, LoginState state, Instant now) {
-        return state.describe(now, command(home.path()), file)
-                .map(text -> new Login(
+    private Optional<TunnelerStatus.Login> row(Path file, LoginState state, Instant now) {
+        return state.describe(now, command(), file)
+                .map(text -> new TunnelerStatus.Login(
                         file.toAbsolutePath().normalize().toString(),
                         state.login().map(PersonLogin::person).orElse(""),
                         state.login().map(login -> login.expiresAt().toString()).orElse(""),

@@ -4,15 +4,9 @@ import io.zitipekko.actors.tunneler.Engine;
 import io.zitipekko.actors.tunneler.dial.DialTable;
 import io.zitipekko.actors.tunneler.overlay.Overlay;
 import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.NetworkText;
 import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.credentials.LoginState;
-import io.zitipekko.command.edge.diagnosis.PathText;
-import io.zitipekko.command.joined.NetworksFile;
-import io.zitipekko.command.local.TunnelerStatus;
 import io.zitipekko.node.tunnel.SdkOverlay;
 import io.zitipekko.sdk.TunnelerView;
 import io.zitipekko.sdk.ZitiContext;
@@ -20,11 +14,18 @@ import io.zitipekko.sdk.ZitiOptions;
 import io.zitipekko.sdk.auth.ApiAnswers;
 import io.zitipekko.sdk.auth.ApiException;
 import io.zitipekko.sdk.login.LoginOptions;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.NetworkText;
+import io.zitipekko.transport.control.LimitQuestion;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.thread.Background;
 import io.zitipekko.transport.thread.Timers;
+import io.zitipekko.tunneler.diagnosis.PathText;
+import io.zitipekko.tunneler.protocol.TunnelerStatus;
+import io.zitipekko.tunneler.service.NetworksFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -146,8 +147,8 @@ final class Logins {
         if (ziti != null) {
             LOG.info("logged in with {}", key);
             TunnelerView.of(ziti)
-                    .onLimitQuestion(question -> question.isOfPaths()
-                            ? CompletableFuture.completedStage(PathText.toService(ziti, question.appData())
+                    .onLimitQuestion(question -> question instanceof LimitQuestion.Paths paths
+                            ? CompletableFuture.completedStage(PathText.toService(ziti, paths.serviceName())
                                     .map(PathText::withBytes)
                                     .orElse(""))
                             : engine.blocked(key, question));

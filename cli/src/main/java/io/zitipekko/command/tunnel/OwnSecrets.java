@@ -2,10 +2,10 @@ package io.zitipekko.command.tunnel;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.KnownHomes;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.command.local.UpFolder;
+import io.zitipekko.terminal.Invocation;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;

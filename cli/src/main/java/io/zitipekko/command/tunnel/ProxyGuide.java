@@ -1,9 +1,9 @@
 package io.zitipekko.command.tunnel;
 
 import io.zitipekko.actors.tunneler.socks.LocalProxy;
-import io.zitipekko.command.Launcher;
-import io.zitipekko.command.Shell;
 import io.zitipekko.command.local.ProxyClient;
+import io.zitipekko.terminal.Launcher;
+import io.zitipekko.terminal.Shell;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

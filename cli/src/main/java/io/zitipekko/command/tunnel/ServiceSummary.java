@@ -2,10 +2,10 @@ package io.zitipekko.command.tunnel;
 
 import io.zitipekko.actors.tunneler.Engine;
 import io.zitipekko.actors.tunneler.status.TunnelStatus;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.Launcher;
-import io.zitipekko.command.NetworkText;
-import io.zitipekko.command.TerminalText;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.Launcher;
+import io.zitipekko.terminal.NetworkText;
+import io.zitipekko.terminal.TerminalText;
 import io.zitipekko.transport.refusal.NetworkName;
 import java.io.PrintStream;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.zitipekko.command.tunnel;
 
 import io.zitipekko.actors.tunneler.EngineSettings;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.local.UpIdentity;
-import io.zitipekko.command.run.Foreground;
+import io.zitipekko.terminal.Foreground;
+import io.zitipekko.terminal.Invocation;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

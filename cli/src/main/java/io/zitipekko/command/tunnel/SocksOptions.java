@@ -1,14 +1,14 @@
 package io.zitipekko.command.tunnel;
 
 import io.zitipekko.actors.tunneler.socks.LocalProxy;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.Launcher;
 import io.zitipekko.command.Passwords;
-import io.zitipekko.command.Shell;
 import io.zitipekko.command.local.ProxyClient;
-import io.zitipekko.command.run.Foreground;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Foreground;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.Launcher;
+import io.zitipekko.terminal.Shell;
 import io.zitipekko.transport.address.HostPort;
 import java.nio.file.Files;
 import java.nio.file.Path;

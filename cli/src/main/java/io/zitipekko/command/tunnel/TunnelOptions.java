@@ -6,12 +6,13 @@ import io.zitipekko.actors.tunneler.allow.PortUsers;
 import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
 import io.zitipekko.actors.tunneler.port.Forward;
 import io.zitipekko.actors.tunneler.port.PortSettings;
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.application.ConnectionOptions;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.command.run.LimitOptions;
 import io.zitipekko.command.ssh.UpSsh;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.tunneler.service.KeptForwards;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Spec;
 /** The options of every command that runs a tunneler. Its hidden options are OpenZiti's flags that have no effect here. */
 final class TunnelOptions {
     private static final Logger LOG = LoggerFactory.getLogger(TunnelOptions.class);
-    static final String LOOPBACK = "127.0.0.1";
+    static final String LOOPBACK = KeptForwards.LOOPBACK;
 
     @Option(
             names = {"-i", "--identity"},

@@ -3,14 +3,14 @@ package io.zitipekko.command.tunnel;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.ShellProxy;
 import io.zitipekko.command.local.StatusText;
-import io.zitipekko.command.local.TunnelerStatus;
 import io.zitipekko.node.agent.AgentProcess;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.tunneler.protocol.TunnelerStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -51,7 +51,8 @@ final class TunnelStatusCommand implements Callable<Integer> {
         }
         // That of another user tells less.
         if (found.isEmpty()) {
-            LocalTunneler.ask(LocalTunneler.Request.STATUS)
+            LocalTunneler.statusAsJson().stream()
+                    .findFirst()
                     .filter(status -> pid == null || pid == status.path("pid").asLong())
                     .ifPresent(found::add);
         }

@@ -6,17 +6,18 @@ import io.zitipekko.actors.tunneler.allow.PortUsers;
 import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
 import io.zitipekko.actors.tunneler.port.Forward;
 import io.zitipekko.actors.tunneler.tproxy.InterceptionUnavailableException;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.Launcher;
 import io.zitipekko.command.application.ConnectionOptions;
 import io.zitipekko.command.application.ProxyCommand;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.local.UpFolder;
-import io.zitipekko.command.run.Foreground;
 import io.zitipekko.command.run.PortUserOption;
 import io.zitipekko.command.systemd.ServiceUser;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Foreground;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.Launcher;
 import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.tunneler.service.KeptForwards;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -72,7 +73,7 @@ public final class UpTunneler {
     private List<Forward> ports() {
         return forwarded.stream()
                 .filter(text -> !text.equals(AllowList.NONE))
-                .map(text -> ProxyCommand.port(text, TunnelOptions.LOOPBACK))
+                .map(text -> ProxyCommand.port(text, KeptForwards.LOOPBACK))
                 .toList();
     }
 
@@ -137,7 +138,7 @@ public final class UpTunneler {
             RunningTunnel tunnel = options.start(options.engine(settings));
             Foreground.await(tunnel.served());
             SocksOptions.Opened proxy = socks.open(tunnel, state, true);
-            LocalRequests.serve(tunnel, options.home, Optional.of(proxy.client()));
+            LocalService.start(tunnel, options.home, Optional.of(proxy.client()));
             ServiceSummary.print(tunnel.engine());
             // Neither root nor the proxy would then reach anything.
             if (!limits.interceptsNothing()) {

@@ -1,16 +1,16 @@
 package io.zitipekko.command.up;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.zitipekko.actors.tunneler.network.Name;
 import io.zitipekko.actors.tunneler.network.Network;
 import io.zitipekko.actors.tunneler.port.Forward;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.TerminalText;
-import io.zitipekko.command.joined.NetworksFile;
 import io.zitipekko.command.local.LocalTunneler;
-import io.zitipekko.command.tunnel.KeptForwards;
 import io.zitipekko.pki.FileOwner;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.TerminalText;
+import io.zitipekko.tunneler.protocol.Request;
+import io.zitipekko.tunneler.service.KeptForwards;
+import io.zitipekko.tunneler.service.NetworksFile;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -61,12 +61,10 @@ record Departure(UpHome home, Optional<String> network, Optional<Path> identity)
     private void removePorts(Network gone, List<Network> all) throws IOException {
         KeptForwards kept = new KeptForwards(home.folder());
         boolean running =
-                LocalTunneler.ask(home.folder(), LocalTunneler.Request.ABOUT).isPresent();
+                LocalTunneler.askAtHome(home.folder(), new Request.About()).isPresent();
         for (Forward port : kept.leadingTo(List.of(gone), all)) {
             if (running) {
-                LocalTunneler.require(
-                        LocalTunneler.Request.REMOVE_FORWARD,
-                        JsonNodeFactory.instance.objectNode().put("forward", port.toString()));
+                LocalTunneler.require(new Request.RemoveForward(port.toString(), Optional.empty()));
             } else {
                 kept.remove(port);
             }

@@ -2,9 +2,6 @@ package io.zitipekko.command.up;
 
 import io.zitipekko.actors.tunneler.network.Network;
 import io.zitipekko.actors.tunneler.tproxy.Tproxy;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.UpFolder;
 import io.zitipekko.command.ssh.OwnSession;
@@ -13,7 +10,11 @@ import io.zitipekko.command.systemd.ServiceUser;
 import io.zitipekko.command.systemd.SystemProgram;
 import io.zitipekko.command.systemd.Unit;
 import io.zitipekko.pki.FileOwner;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.TerminalText;
 import io.zitipekko.transport.pkcs11.Pkcs11Url;
+import io.zitipekko.tunneler.protocol.Response;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -219,8 +220,8 @@ public final class DownCommand implements Callable<Integer> {
         if (new UpHome(own.path()).exists()) {
             return own.path();
         }
-        return LocalTunneler.ask(LocalTunneler.Request.ABOUT)
-                .map(about -> about.path("home").textValue())
+        return LocalTunneler.about()
+                .flatMap(Response.About::home)
                 .map(Path::of)
                 .orElse(UpFolder.isRootsClosed() ? UpFolder.OF_ROOT.path() : own.path());
     }

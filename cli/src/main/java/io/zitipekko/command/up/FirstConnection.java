@@ -1,8 +1,8 @@
 package io.zitipekko.command.up;
 
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.node.NodeException;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

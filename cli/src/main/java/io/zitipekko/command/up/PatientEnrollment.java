@@ -1,7 +1,7 @@
 package io.zitipekko.command.up;
 
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.text.ConnectionFailure;
 import java.time.Duration;

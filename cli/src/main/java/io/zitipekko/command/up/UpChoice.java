@@ -2,9 +2,9 @@ package io.zitipekko.command.up;
 
 import io.zitipekko.command.AddressOption;
 import io.zitipekko.command.ClientPackage;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.TerminalText;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.TerminalText;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.pkcs11.Pkcs11Url;
 import io.zitipekko.transport.text.Explanation;

@@ -3,17 +3,13 @@ package io.zitipekko.command.up;
 import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.actors.tunneler.allow.WebUser;
 import io.zitipekko.actors.tunneler.network.Network;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.KeyOption;
 import io.zitipekko.command.KnownHomes;
-import io.zitipekko.command.Launcher;
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.autostart.Autostart;
 import io.zitipekko.command.autostart.LoginPrompt;
 import io.zitipekko.command.job.JoinOptions;
+import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.ServiceLogins;
-import io.zitipekko.command.local.TunnelerStatus;
 import io.zitipekko.command.local.UpFolder;
 import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.command.run.LimitOptions;
@@ -24,6 +20,10 @@ import io.zitipekko.command.systemd.Unit;
 import io.zitipekko.command.tunnel.StoredLimits;
 import io.zitipekko.command.tunnel.UpTunneler;
 import io.zitipekko.sdk.enroll.NetworkUrl;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.Launcher;
+import io.zitipekko.terminal.TerminalText;
 import io.zitipekko.transport.pkcs11.Pkcs11Url;
 import io.zitipekko.transport.secret.KeyExchange;
 import io.zitipekko.transport.system.OperatingSystem;
@@ -339,7 +339,7 @@ public final class UpCommand implements Callable<Integer> {
         boolean hasLogin = UpService.TUNNEL.isActive()
                 && (!service || UpService.isCurrent())
                 && url.map(login::hasJoined)
-                        .orElseGet(() -> TunnelerStatus.ask()
+                        .orElseGet(() -> LocalTunneler.status()
                                 .filter(status -> status.eachLogin().findAny().isPresent())
                                 .isPresent());
         if (hasLogin) {

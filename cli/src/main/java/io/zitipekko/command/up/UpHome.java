@@ -3,21 +3,22 @@ package io.zitipekko.command.up;
 import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
 import io.zitipekko.actors.tunneler.network.Network;
 import io.zitipekko.actors.tunneler.port.Forward;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.autostart.Autostart;
 import io.zitipekko.command.autostart.LoginPrompt;
-import io.zitipekko.command.joined.NetworksFile;
 import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.UpFolder;
-import io.zitipekko.command.tunnel.KeptForwards;
 import io.zitipekko.command.tunnel.StoredLimits;
 import io.zitipekko.local.Polling;
 import io.zitipekko.local.PrivateHome;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
+import io.zitipekko.tunneler.protocol.Request;
+import io.zitipekko.tunneler.service.KeptForwards;
+import io.zitipekko.tunneler.service.NetworksFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -157,8 +158,7 @@ record UpHome(Path folder) {
 
     /** A tunneler that started on a full disk could not note its process. */
     private Optional<ProcessHandle> answeringProcess() {
-        return LocalTunneler.ask(folder, LocalTunneler.Request.ABOUT)
-                .flatMap(about -> ProcessHandle.of(about.path("pid").asLong()));
+        return LocalTunneler.askAtHome(folder, new Request.About()).flatMap(about -> ProcessHandle.of(about.pid()));
     }
 
     private Optional<ProcessHandle> notedProcess() throws IOException {

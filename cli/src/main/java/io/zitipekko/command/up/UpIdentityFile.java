@@ -1,18 +1,18 @@
 package io.zitipekko.command.up;
 
 import io.zitipekko.actors.tunneler.network.Network;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.NetworkText;
 import io.zitipekko.command.credentials.DeviceCalls;
 import io.zitipekko.command.credentials.LoginState;
-import io.zitipekko.command.joined.NetworksFile;
 import io.zitipekko.command.local.UpIdentity;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.json.JsonText;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.NetworkText;
 import io.zitipekko.transport.identity.LoginRefusal.Reason;
 import io.zitipekko.transport.identity.RootPins;
 import io.zitipekko.transport.text.ConnectionFailure;
+import io.zitipekko.tunneler.service.NetworksFile;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

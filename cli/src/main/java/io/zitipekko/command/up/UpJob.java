@@ -1,13 +1,13 @@
 package io.zitipekko.command.up;
 
 import io.zitipekko.actors.tunneler.allow.AllowList;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.job.JoinOptions;
 import io.zitipekko.command.job.JoinedJob;
 import io.zitipekko.command.tunnel.UpTunneler;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.zitipekko.command.up;
 
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.terminal.CommandFailure;
 import io.zitipekko.transport.pkcs11.Pkcs11Exception;
 import io.zitipekko.transport.pkcs11.Pkcs11Url;
 import io.zitipekko.transport.text.SavedText;

@@ -1,12 +1,12 @@
 package io.zitipekko.command.up;
 
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.credentials.LoginState;
 import io.zitipekko.command.tunnel.LoginReminder;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.enroll.Enrollment;
 import io.zitipekko.sdk.enroll.NetworkUrl;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;

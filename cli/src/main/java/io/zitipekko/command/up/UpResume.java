@@ -1,6 +1,6 @@
 package io.zitipekko.command.up;
 
-import io.zitipekko.command.Invocation;
+import io.zitipekko.terminal.Invocation;
 import java.io.IOException;
 
 /** {@code up} without a token or a URL: runs the identities that the home has. */

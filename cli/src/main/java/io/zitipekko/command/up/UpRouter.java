@@ -1,10 +1,7 @@
 package io.zitipekko.command.up;
 
 import io.zitipekko.actors.tunneler.allow.AllowList;
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.FullPackage;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.run.Foreground;
 import io.zitipekko.command.run.RouterFolder;
 import io.zitipekko.command.run.RouterRun;
 import io.zitipekko.command.tunnel.UpTunneler;
@@ -14,6 +11,9 @@ import io.zitipekko.config.RouterConfig;
 import io.zitipekko.config.RouterConfigReader;
 import io.zitipekko.node.router.RouterEnrollment;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Foreground;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.CertificateNames;

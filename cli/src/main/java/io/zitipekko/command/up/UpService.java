@@ -1,14 +1,9 @@
 package io.zitipekko.command.up;
 
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.Launcher;
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.autostart.ReminderTimer;
 import io.zitipekko.command.credentials.SystemBrowser;
 import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.StatusText;
-import io.zitipekko.command.local.TunnelerStatus;
 import io.zitipekko.command.posture.PostureSetup;
 import io.zitipekko.command.ssh.SshClientSetup;
 import io.zitipekko.command.ssh.SshHostSetup;
@@ -21,6 +16,11 @@ import io.zitipekko.command.systemd.Unit;
 import io.zitipekko.command.tunnel.StoredLimits;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.Launcher;
+import io.zitipekko.terminal.TerminalText;
+import io.zitipekko.tunneler.protocol.Response;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -138,10 +138,7 @@ record UpService(String script, boolean router) {
         });
         if (!router) {
             SshHostSetup.settle();
-            ReminderTimer.install(
-                    script,
-                    LocalTunneler.ask(LocalTunneler.Request.ABOUT)
-                            .map(about -> about.path("owner").textValue()));
+            ReminderTimer.install(script, LocalTunneler.about().flatMap(Response.About::owner));
         }
         if (waits) {
             try {
@@ -176,7 +173,7 @@ record UpService(String script, boolean router) {
     }
 
     private static Map<String, String> problems() {
-        return TunnelerStatus.ask().map(StatusText::problemsOfIdentities).orElse(Map.of());
+        return LocalTunneler.status().map(StatusText::problemsOfIdentities).orElse(Map.of());
     }
 
     private static Map<String, String> problemOfRouter() {
@@ -190,7 +187,7 @@ record UpService(String script, boolean router) {
     /** The identities of the running tunneler that their networks serve. */
     private static long connected() {
         try {
-            return TunnelerStatus.ask().map(StatusText::connected).orElse(0L);
+            return LocalTunneler.status().map(StatusText::connected).orElse(0L);
         } catch (NodeException | CommandFailure silent) {
             return 0;
         }

@@ -1,11 +1,11 @@
 package io.zitipekko.command.up;
 
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.tunnel.StoredLimits;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.sdk.enroll.OwnEnrollment;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.TerminalText;
 import io.zitipekko.transport.pkcs11.Pkcs11Url;
 import io.zitipekko.transport.system.MachineName;
 import java.io.IOException;

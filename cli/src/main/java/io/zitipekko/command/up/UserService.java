@@ -1,18 +1,19 @@
 package io.zitipekko.command.up;
 
 import io.zitipekko.actors.tunneler.allow.PortUsers;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.Launcher;
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.autostart.Autostart;
 import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.StatusText;
-import io.zitipekko.command.local.TunnelerStatus;
 import io.zitipekko.command.local.UpFolder;
-import io.zitipekko.command.tunnel.KeptForwards;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.Launcher;
+import io.zitipekko.terminal.TerminalText;
 import io.zitipekko.transport.text.SavedText;
+import io.zitipekko.tunneler.protocol.Request;
+import io.zitipekko.tunneler.protocol.Response;
+import io.zitipekko.tunneler.service.KeptForwards;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -157,12 +158,12 @@ record UserService(UpHome home) {
 
     /** Another tunneler may respond in its place, such as the machine's. */
     private boolean responds() {
-        return LocalTunneler.ask(home.folder(), LocalTunneler.Request.ABOUT).isPresent();
+        return LocalTunneler.askAtHome(home.folder(), new Request.About()).isPresent();
     }
 
     private Map<String, String> problems() {
-        return LocalTunneler.ask(home.folder(), LocalTunneler.Request.STATUS)
-                .map(TunnelerStatus::read)
+        return LocalTunneler.askAtHome(home.folder(), new Request.Status())
+                .map(Response.Status::status)
                 .map(StatusText::problemsOfIdentities)
                 .orElse(Map.of());
     }

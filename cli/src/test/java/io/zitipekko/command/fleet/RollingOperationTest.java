@@ -3,10 +3,10 @@ package io.zitipekko.command.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.fleet.RollingOperation.Kind;
 import io.zitipekko.command.fleet.RollingOperation.Pace;
 import io.zitipekko.management.ManagementException;
+import io.zitipekko.terminal.CommandFailure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

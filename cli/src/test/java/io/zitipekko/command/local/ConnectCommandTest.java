@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Main;
+import io.zitipekko.terminal.Invocation;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -153,7 +153,7 @@ class ConnectCommandTest {
     void aResponseMeansTheSameWithAndWithoutTheParser() {
         for (String space : List.of("", " ")) {
             assertThat(ConnectCommand.proxyIn("{\"data\":{}}" + space)).isEmpty();
-            assertThat(ConnectCommand.proxyIn("{\"data\":{\"port\":1080,\"passwordFile\":null}}" + space))
+            assertThat(ConnectCommand.proxyIn("{\"data\":{\"port\":1080}}" + space))
                     .contains(new ProxyClient(1080, Optional.empty()));
         }
         assertThat(ConnectCommand.proxyIn("{\"data\":{\"port\":1,\"passwordFile\":\"p\"}}"))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.sdk.json.JsonText;
+import io.zitipekko.tunneler.protocol.TunnelerStatus;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.command.CommandFailure;
+import io.zitipekko.bodies.json.Bodies;
 import io.zitipekko.sdk.json.JsonText;
+import io.zitipekko.terminal.CommandFailure;
 import io.zitipekko.transport.address.HostPort;
+import io.zitipekko.tunneler.protocol.Response;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +54,9 @@ final class CommandWayTest {
         return String.join(
                 " ",
                 new CommandWay(words(line), environment, ports, said::add)
-                        .lead(way).stream().map(word -> word.replace(' ', '~')).toList());
+                        .lead(Bodies.read(way, Response.Way.class)).stream()
+                                .map(word -> word.replace(' ', '~'))
+                                .toList());
     }
 
     @ParameterizedTest

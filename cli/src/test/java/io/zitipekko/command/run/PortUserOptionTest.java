@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.zitipekko.actors.tunneler.allow.PortUsers;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Main;
+import io.zitipekko.terminal.Invocation;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.zitipekko.actors.model.ModelException;
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.management.ManagementException;
 import io.zitipekko.node.NodeException;
+import io.zitipekko.terminal.CommandFailure;
 import io.zitipekko.transport.retry.Backoff;
 import java.io.EOFException;
 import java.net.SocketTimeoutException;

@@ -2,8 +2,8 @@ package io.zitipekko.command.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zitipekko.command.Launcher;
 import io.zitipekko.command.Main;
+import io.zitipekko.terminal.Launcher;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.ParseResult;

@@ -3,8 +3,8 @@ package io.zitipekko.command.tunnel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.actors.tunneler.socks.LocalProxy;
-import io.zitipekko.command.Shell;
 import io.zitipekko.command.local.ProxyClient;
+import io.zitipekko.terminal.Shell;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

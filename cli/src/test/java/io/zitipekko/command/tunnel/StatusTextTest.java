@@ -7,11 +7,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.tunneler.status.TunnelStatus;
 import io.zitipekko.bodies.json.Bodies;
-import io.zitipekko.command.edge.diagnosis.PathText;
 import io.zitipekko.command.local.StatusText;
-import io.zitipekko.command.local.TunnelerStatus;
 import io.zitipekko.sdk.json.JsonText;
 import io.zitipekko.transport.direct.PathReport;
+import io.zitipekko.tunneler.diagnosis.PathText;
+import io.zitipekko.tunneler.protocol.TunnelerStatus;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
@@ -44,7 +44,7 @@ class StatusTextTest {
                     List.of("web7"))),
             List.of(),
             new TunnelStatus.Counters(1, 2, 3, 4, 5, 6),
-            List.of(),
+            Optional.of(List.of()),
             TunnelStatus.Resuming.NONE);
 
     @Test

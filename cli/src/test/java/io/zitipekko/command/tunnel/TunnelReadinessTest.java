@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class TunnelReadinessTest {
@@ -31,7 +32,7 @@ class TunnelReadinessTest {
                 List.of(identity),
                 List.of(),
                 new TunnelStatus.Counters(0, 0, 0, 0, 0, 0),
-                List.of(),
+                Optional.of(List.of()),
                 TunnelStatus.Resuming.NONE));
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             return socket.isConnected();

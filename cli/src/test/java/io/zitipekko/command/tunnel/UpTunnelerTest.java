@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.actors.tunneler.allow.PortUsers;
+import io.zitipekko.tunneler.service.KeptForwards;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

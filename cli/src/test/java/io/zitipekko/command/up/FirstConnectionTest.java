@@ -3,7 +3,7 @@ package io.zitipekko.command.up;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.zitipekko.command.CommandFailure;
+import io.zitipekko.terminal.CommandFailure;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

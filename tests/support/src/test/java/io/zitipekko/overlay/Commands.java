@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Main;
 import io.zitipekko.command.edge.login.SavedLogin;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.address.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;

@@ -1,5 +1,6 @@
 package io.zitipekko.bodies;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.zitipekko.bodies.schema.Doc;
 import io.zitipekko.bodies.schema.SchemaRef;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The steps between an identity and a service. */
+@RecordBuilder
 public record ExplanationBody(
         String identity,
         String service,

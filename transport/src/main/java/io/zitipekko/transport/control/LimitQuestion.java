@@ -3,80 +3,92 @@ package io.zitipekko.transport.control;
 import java.util.Optional;
 
 /**
- * The name of an inspection: whether the limits of a tunneler's machine block a service, or else what its host knows
- * against the server. A router answers for its own tunneler, and passes the name on to the SDKs of any other identity. The
- * value is the reason, or empty. OpenZiti's programs give none.
+ * What a controller can ask a tunneler about its machine. The question travels as the name of an inspection. A router answers for its
+ * own tunneler, and passes the name on to the SDKs of any other identity. The answer is the inspection's value: a reason, or empty.
+ * OpenZiti's programs give none.
  *
- * @param identity its id
- * @param hosts whether the identity is the service's host, and not its client
- * @param service its id
- * @param appData that of the dial in question, as JSON; may be empty
- * @param mayConnect whether a host may connect to its server, to check the certificate
+ * <p>Identities and services are named by their ids. App data is that of the dial in question, as JSON.
  */
-public record LimitQuestion(String identity, boolean hosts, String service, String appData, boolean mayConnect) {
-    public static final String INSPECTION = "identity-limits:";
-    /** Of a value, in characters. */
-    public static final int LONGEST_REASON = 1_000;
+public sealed interface LimitQuestion {
+    String INSPECTION = "identity-limits:";
 
-    /** The answer to {@link #ofTargets} where the owner has named none. */
-    public static final String ANY_TARGET = "any target";
+    /** Of an answer, in characters. */
+    int MAX_REASON = 1_000;
 
-    /** The answer to {@link #ofPorts} where nothing is lacking. It tells such a host from one that gives no value. */
-    public static final String ALL_PORTS = "all ports";
+    /** The answer to {@link AnyTarget} where the owner has named no targets. */
+    String ANY_TARGET = "any target";
 
-    public LimitQuestion(String identity, boolean hosts, String service, String appData) {
-        this(identity, hosts, service, appData, true);
-    }
+    /** The answer to {@link Ports} where nothing is lacking. It tells such a host from one that gives no answer. */
+    String ALL_PORTS = "all ports";
 
-    /** Asks a client how its connections to a service travel. The value is a clause for people. */
-    public static LimitQuestion ofPaths(String identity, String service, String serviceName) {
-        return new LimitQuestion(identity, false, service, serviceName, false);
-    }
+    /** Asks a client whether its limits keep it from intercepting a service. The app data may be empty. */
+    record Client(@Override String identity, String service, String appData) implements LimitQuestion {}
 
-    /** Asks a host whether its owner has limited its targets at all. */
-    public static LimitQuestion ofTargets(String identity) {
-        return new LimitQuestion(identity, true, "", "", false);
-    }
+    /** Asks a client how its connections to a service travel. The answer is a clause for people. */
+    record Paths(@Override String identity, String service, String serviceName) implements LimitQuestion {}
 
-    /** Asks a host which ports the protocol of this dial lacks. */
-    public static LimitQuestion ofPorts(String identity, String service, String appData) {
-        return new LimitQuestion(identity, true, service, appData.isEmpty() ? "{}" : appData, false);
-    }
+    /**
+     * Asks a host whether its limits block a dial, or else what is wrong with the server. It may connect to the server for that. The app
+     * data may be empty.
+     */
+    record Host(@Override String identity, String service, String appData) implements LimitQuestion {}
 
-    public boolean isOfPorts() {
-        return hosts && !mayConnect && !service.isEmpty() && !appData.isEmpty();
+    /** Asks the same as {@link Host}, but the host answers from what it knows already. */
+    record KnownFault(@Override String identity, String service) implements LimitQuestion {}
+
+    /** Asks a host which ports the protocol of a dial lacks. */
+    record Ports(@Override String identity, String service, String appData) implements LimitQuestion {
+        public Ports {
+            // On the wire, only its app data tells this question from KnownFault.
+            appData = appData.isEmpty() ? "{}" : appData;
+        }
     }
 
     /** Asks a host whether it would refuse a target, as {@code expose} takes it. */
-    public static LimitQuestion ofTarget(String identity, String target) {
-        return new LimitQuestion(identity, true, "", target, false);
-    }
+    record OneTarget(@Override String identity, String target) implements LimitQuestion {}
 
-    /** Then {@link #appData} is the target. */
-    public boolean isOfOneTarget() {
-        return !appData.isEmpty() && equals(ofTarget(identity, appData));
-    }
+    /** Asks a host whether its owner has left its targets unlimited. */
+    record AnyTarget(@Override String identity) implements LimitQuestion {}
 
-    public boolean isOfTargets() {
-        return equals(ofTargets(identity));
-    }
+    String identity();
 
-    /** Then {@link #appData} is the service's name. */
-    public boolean isOfPaths() {
-        return !hosts && !mayConnect;
+    /** The name of the inspection: {@link #INSPECTION}, and then four lines with the identity, a kind, the service and a value. */
+    default String name() {
+        String rest = switch (this) {
+            case Client client -> "dial\n" + client.service() + "\n" + client.appData();
+            case Paths paths -> "paths\n" + paths.service() + "\n" + paths.serviceName();
+            case Host host -> "host\n" + host.service() + "\n" + host.appData();
+            case KnownFault fault -> "known\n" + fault.service() + "\n";
+            case Ports ports -> "known\n" + ports.service() + "\n" + ports.appData();
+            case OneTarget one -> "known\n\n" + one.target();
+            case AnyTarget _ -> "known\n\n";
+        };
+        return INSPECTION + identity() + "\n" + rest;
     }
 
     /** @param text the name without {@link #INSPECTION} */
-    public static Optional<LimitQuestion> parse(String text) {
-        String[] parts = text.split("\n", 4);
-        return parts.length == 4 && parts[1].matches("host|known|dial|paths")
-                ? Optional.of(new LimitQuestion(
-                        parts[0], parts[1].matches("host|known"), parts[2], parts[3], parts[1].matches("host|dial")))
-                : Optional.empty();
+    static Optional<LimitQuestion> parse(String text) {
+        String[] lines = text.split("\n", 4);
+        if (lines.length < 4) {
+            return Optional.empty();
+        }
+        String identity = lines[0];
+        String service = lines[2];
+        String value = lines[3];
+        return Optional.ofNullable(
+                switch (lines[1]) {
+                    case "dial" -> new Client(identity, service, value);
+                    case "paths" -> new Paths(identity, service, value);
+                    case "host" -> new Host(identity, service, value);
+                    case "known" -> known(identity, service, value);
+                    default -> null;
+                });
     }
 
-    public String name() {
-        String kind = hosts ? (mayConnect ? "host" : "known") : (mayConnect ? "dial" : "paths");
-        return INSPECTION + String.join("\n", identity, kind, service, appData);
+    private static LimitQuestion known(String identity, String service, String value) {
+        if (service.isEmpty()) {
+            return value.isEmpty() ? new AnyTarget(identity) : new OneTarget(identity, value);
+        }
+        return value.isEmpty() ? new KnownFault(identity, service) : new Ports(identity, service, value);
     }
 }

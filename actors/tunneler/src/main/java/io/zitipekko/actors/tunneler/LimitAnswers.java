@@ -32,6 +32,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.stream.javadsl.Flow;
@@ -46,31 +48,39 @@ record LimitAnswers(ActorSystem<?> system, EngineState state, AllowedTargets tar
 
     /** Never fails. */
     CompletionStage<Optional<String>> to(String key, LimitQuestion question) {
-        if (question.isOfTargets()) {
-            return CompletableFuture.completedStage(
-                    Optional.of(LimitQuestion.ANY_TARGET).filter(_ -> targets.isOpen()));
-        }
-        if (question.isOfPorts()) {
-            return ofPorts(key, question);
-        }
-        if (question.isOfOneTarget()) {
-            return targets.isOpen() ? NOTHING : ofTarget(question.appData());
-        }
-        return ofLimits(key, question)
-                .thenApply(reason -> reason.filter(text -> OwnerLimit.in(text).isPresent()))
-                .thenCompose(limit -> limit.isPresent() || !question.hosts()
-                        ? CompletableFuture.completedStage(limit)
-                        : ofWebApp(key, question)
-                                .orElseGet(() -> ofServer(key, question.service(), question.mayConnect())));
+        return switch (question) {
+            case LimitQuestion.AnyTarget _ ->
+                targets.isOpen() ? CompletableFuture.completedStage(Optional.of(LimitQuestion.ANY_TARGET)) : NOTHING;
+            case LimitQuestion.OneTarget one -> targets.isOpen() ? NOTHING : ofTarget(one.target());
+            case LimitQuestion.Ports ports -> ofPorts(key, ports);
+            case LimitQuestion.Client client ->
+                ownersLimit(key, _ -> ofClient(key, client.service(), client.appData()));
+            case LimitQuestion.Host host ->
+                hostsLimitOr(
+                        key,
+                        host.service(),
+                        host.appData(),
+                        () -> ofWebApp(key, host).orElseGet(() -> ofServer(key, host.service(), true)));
+            case LimitQuestion.KnownFault fault ->
+                hostsLimitOr(key, fault.service(), "", () -> ofServer(key, fault.service(), false));
+            // Only the SDK knows its paths.
+            case LimitQuestion.Paths _ -> NOTHING;
+        };
     }
 
-    private CompletionStage<Optional<String>> ofPorts(String key, LimitQuestion question) {
+    private CompletionStage<Optional<String>> hostsLimitOr(
+            String key, String service, String appData, Supplier<CompletionStage<Optional<String>>> otherwise) {
+        return ownersLimit(key, identity -> ofHost(identity, service, appData))
+                .thenCompose(limit -> limit.isPresent() ? CompletableFuture.completedStage(limit) : otherwise.get());
+    }
+
+    private CompletionStage<Optional<String>> ofPorts(String key, LimitQuestion.Ports question) {
         String service = question.service();
         Optional<Destination> dialed = state.identities().stream()
                 .filter(identity -> identity.key().equals(key))
                 .flatMap(identity -> state.terminators.configs(identity.overlay(), service).stream())
                 .filter(config -> config.proxy().isEmpty())
-                .flatMap(config -> config.target().destination(new DialedAddress(values(question))).stream())
+                .flatMap(config -> config.target().destination(new DialedAddress(values(question.appData()))).stream())
                 .findFirst();
         return dialed.map(server -> targets.dialer(server.port())
                         .addresses(server.host())
@@ -101,8 +111,8 @@ record LimitAnswers(ActorSystem<?> system, EngineState state, AllowedTargets tar
     }
 
     /** Empty for another question. The host stays silent until it has the config that the question is about. */
-    private Optional<CompletionStage<Optional<String>>> ofWebApp(String key, LimitQuestion question) {
-        return WebQuestion.of(values(question))
+    private Optional<CompletionStage<Optional<String>>> ofWebApp(String key, LimitQuestion.Host question) {
+        return WebQuestion.of(values(question.appData()))
                 .map(app -> CompletableFuture.supplyAsync(
                                 () -> state.identities().stream()
                                         .filter(identity -> identity.key().equals(key))
@@ -125,9 +135,9 @@ record LimitAnswers(ActorSystem<?> system, EngineState state, AllowedTargets tar
                                 Optional.of("the host cannot try it: " + Explanation.of(Cause.of(failure)))));
     }
 
-    private static Map<String, String> values(LimitQuestion question) {
+    private static Map<String, String> values(String appData) {
         try {
-            return AppData.read(Optional.of(question.appData().getBytes(StandardCharsets.UTF_8)))
+            return AppData.read(Optional.of(appData.getBytes(StandardCharsets.UTF_8)))
                     .values();
         } catch (RouteException noJson) {
             return Map.of();
@@ -153,24 +163,28 @@ record LimitAnswers(ActorSystem<?> system, EngineState state, AllowedTargets tar
                         .flatMap(identity -> state.terminators.serverProblem(identity.overlay(), service, dials)));
     }
 
-    private CompletionStage<Optional<String>> ofLimits(String key, LimitQuestion question) {
+    /** The identity's problem, if the cause is a limit that the machine's owner has set. */
+    private CompletionStage<Optional<String>> ownersLimit(
+            String key, Function<ServedIdentity, CompletionStage<Optional<String>>> problem) {
         try {
             return state.identities().stream()
                     .filter(identity -> identity.key().equals(key))
                     .findAny()
-                    .map(identity -> question.hosts() ? ofHost(identity, question) : ofClient(key, question))
-                    .orElse(NOTHING);
+                    .map(problem)
+                    .orElse(NOTHING)
+                    .thenApply(
+                            reason -> reason.filter(text -> OwnerLimit.in(text).isPresent()));
         } catch (RouteException refusedAnyway) {
             // The config itself does not serve such a dial, which is no matter of the limits.
             return NOTHING;
         }
     }
 
-    private CompletionStage<Optional<String>> ofHost(ServedIdentity identity, LimitQuestion question) {
-        List<HostTerminator> bound = state.terminators.configs(identity.overlay(), question.service());
+    private CompletionStage<Optional<String>> ofHost(ServedIdentity identity, String serviceId, String appData) {
+        List<HostTerminator> bound = state.terminators.configs(identity.overlay(), serviceId);
         if (bound.isEmpty()) {
             return CompletableFuture.completedStage(identity.catalog().services().stream()
-                    .filter(service -> service.id().equals(question.service()))
+                    .filter(service -> service.id().equals(serviceId))
                     .findAny()
                     .flatMap(service -> state.terminators.unhosted(identity.overlay(), service.name())));
         }
@@ -180,18 +194,18 @@ record LimitAnswers(ActorSystem<?> system, EngineState state, AllowedTargets tar
         }
         HostTerminator config = bound.getFirst();
         TransportAddress server = config.target()
-                .server(config.client(ByteString.fromString(question.appData())).dialed());
+                .server(config.client(ByteString.fromString(appData)).dialed());
         return config.proxy().isPresent()
                 ? CompletableFuture.completedStage(targets.blockedBehindProxy(config.target(), server))
                 : targets.blocked(config.target(), server);
     }
 
-    private CompletionStage<Optional<String>> ofClient(String key, LimitQuestion question) {
-        AppData dial = AppData.read(Optional.of(question.appData().getBytes(StandardCharsets.UTF_8)));
+    private CompletionStage<Optional<String>> ofClient(String key, String serviceId, String appData) {
+        AppData dial = AppData.read(Optional.of(appData.getBytes(StandardCharsets.UTF_8)));
         Optional<String> address = dial.host();
         return CompletableFuture.completedStage(state.dials.table().services().stream()
                 .filter(service -> service.identity().key().equals(key)
-                        && service.service().id().equals(question.service()))
+                        && service.service().id().equals(serviceId))
                 .filter(service ->
                         address.filter(host -> intercepts(service, host)).isEmpty())
                 .findAny()

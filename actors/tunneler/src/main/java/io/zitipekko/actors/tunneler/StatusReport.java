@@ -75,7 +75,7 @@ final class StatusReport {
                         .toList(),
                 machine.general(),
                 state.counts.counters(state.circuits.size()),
-                state.counts.refusals(),
+                Optional.of(state.counts.refusals()),
                 resuming);
     }
 

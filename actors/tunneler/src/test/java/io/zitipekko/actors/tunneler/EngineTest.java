@@ -317,7 +317,7 @@ final class EngineTest {
                 .containsExactly(
                         new TunnelStatus.Hosted("broken", "", "", 0, "", "host.v1: address is missing", "", false),
                         new TunnelStatus.Hosted("web", "tcp:server:1", "", 0, "default", "", "", false));
-        assertThat(status.refusals()).singleElement().satisfies(refusal -> {
+        assertThat(status.refusals().orElseThrow()).singleElement().satisfies(refusal -> {
             assertThat(refusal.reason()).isEqualTo("no service intercepts tcp:nowhere:80");
             assertThat(refusal.count()).isEqualTo(2);
         });
@@ -337,7 +337,7 @@ final class EngineTest {
 
         await().untilAsserted(() -> {
             assertThat(dialed(engine.status()).problem()).startsWith("its last 2 dials failed: ");
-            assertThat(engine.status().refusals())
+            assertThat(engine.status().refusals().orElseThrow())
                     .extracting(TunnelStatus.Refusal::count)
                     .containsExactlyInAnyOrder(1L, 2L);
         });
@@ -420,7 +420,7 @@ final class EngineTest {
                 .offer(client(Protocol.UDP, "a.web", 80), ByteString.fromString("x"));
 
         assertThat(alice.dials).isEmpty();
-        assertThat(engine.status().refusals())
+        assertThat(engine.status().refusals().orElseThrow())
                 .singleElement()
                 .extracting(TunnelStatus.Refusal::reason)
                 .asString()

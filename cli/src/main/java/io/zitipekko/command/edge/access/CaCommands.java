@@ -2,8 +2,6 @@ package io.zitipekko.command.edge.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.RoleAttributes;
 import io.zitipekko.command.edge.Change;
 import io.zitipekko.command.edge.Choice;
@@ -11,6 +9,8 @@ import io.zitipekko.command.edge.Creation;
 import io.zitipekko.command.edge.Given;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.IdentityConfig;
 import io.zitipekko.transport.identity.InvalidIdentityException;

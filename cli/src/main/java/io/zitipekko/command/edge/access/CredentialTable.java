@@ -1,9 +1,9 @@
 package io.zitipekko.command.edge.access;
 
 import io.zitipekko.bodies.RestoredCredential;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Table;
-import io.zitipekko.command.TerminalText;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.TerminalText;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;

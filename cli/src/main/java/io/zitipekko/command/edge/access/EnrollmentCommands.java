@@ -2,11 +2,11 @@ package io.zitipekko.command.edge.access;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JwtOutput;
 import io.zitipekko.command.edge.Creation;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
+import io.zitipekko.terminal.Invocation;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,6 +1,6 @@
 package io.zitipekko.command.edge.access;
 
-import io.zitipekko.command.CommandFailure;
+import io.zitipekko.terminal.CommandFailure;
 import java.util.List;
 import java.util.Locale;
 

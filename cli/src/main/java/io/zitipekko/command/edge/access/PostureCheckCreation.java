@@ -2,10 +2,10 @@ package io.zitipekko.command.edge.access;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.RoleAttributes;
 import io.zitipekko.command.edge.Choice;
 import io.zitipekko.command.edge.Creation;
+import io.zitipekko.terminal.CommandFailure;
 import java.util.Arrays;
 import java.util.List;
 import picocli.CommandLine.Command;

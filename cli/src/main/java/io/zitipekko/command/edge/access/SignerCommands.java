@@ -1,12 +1,12 @@
 package io.zitipekko.command.edge.access;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.edge.Change;
 import io.zitipekko.command.edge.Choice;
 import io.zitipekko.command.edge.Creation;
 import io.zitipekko.command.edge.Given;
 import io.zitipekko.management.ManagementClient;
+import io.zitipekko.terminal.CommandFailure;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
 import java.io.IOException;

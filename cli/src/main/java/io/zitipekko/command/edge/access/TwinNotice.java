@@ -1,10 +1,10 @@
 package io.zitipekko.command.edge.access;
 
 import io.zitipekko.bodies.LikelyTwin;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
-import io.zitipekko.command.Launcher;
-import io.zitipekko.command.TerminalText;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.Launcher;
+import io.zitipekko.terminal.TerminalText;
 import java.io.PrintStream;
 import java.util.List;
 

@@ -9,10 +9,10 @@ import io.zitipekko.bodies.PeopleSummary;
 import io.zitipekko.bodies.RestorationBody;
 import io.zitipekko.bodies.Who;
 import io.zitipekko.bodies.json.Bodies;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.management.ManagementClient;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.TerminalText;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,24 +1,10 @@
 package io.zitipekko.command.edge.diagnosis;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.bodies.ExplanationBody;
-import io.zitipekko.bodies.destination.DialedAddress;
-import io.zitipekko.bodies.json.Bodies;
 import io.zitipekko.command.local.LocalTunneler;
-import io.zitipekko.command.run.Foreground;
-import io.zitipekko.sdk.ZitiContext;
-import io.zitipekko.sdk.dial.DialOptions;
-import io.zitipekko.sdk.dial.OutgoingConnection;
-import io.zitipekko.sdk.dial.RouteTrace;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import io.zitipekko.tunneler.diagnosis.DialSelection;
+import io.zitipekko.tunneler.protocol.Request;
+import io.zitipekko.tunneler.protocol.Response;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
-import org.apache.pekko.stream.javadsl.Flow;
-import org.apache.pekko.util.ByteString;
 import picocli.CommandLine.Option;
 
 /** The options that say which dial of a service is meant. */
@@ -36,62 +22,12 @@ final class DialChoice {
             description = "Address to dial, if the service has several (default: the first of its intercept.v1).")
     String address = "";
 
-    static DialChoice of(String address) {
-        DialChoice choice = new DialChoice();
-        choice.address = address;
-        return choice;
-    }
-
-    /** The path of the operation that explains this dial. */
-    String explain(String service, boolean trial) {
-        return "diagnosis/explain" + query(service) + "&address=" + encoded(address) + "&trial=" + trial;
-    }
-
-    String query(String service) {
-        return "?service=" + encoded(service) + "&instance=" + encoded(instance);
-    }
-
-    static String encoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8);
-    }
-
-    /** The app data and the instance that a tunneler would send with this dial. */
-    CompletionStage<ExplanationBody> planned(ZitiContext ziti, String service) {
-        return ziti.get(explain(service, false))
-                // OpenZiti's controllers lack the operation. Any other failure also fails the dial, with its own
-                // reason.
-                .exceptionally(_ -> MissingNode.getInstance())
-                .thenApply(answer -> Bodies.read(answer, ExplanationBody.class));
-    }
-
-    /** Dials as a tunneler would. */
-    CompletionStage<RouteTrace> dial(ZitiContext ziti, String service) {
-        return planned(ziti, service).thenCompose(planned -> dial(ziti, service, planned));
-    }
-
-    CompletionStage<RouteTrace> dial(ZitiContext ziti, String service, ExplanationBody planned) {
-        return ziti.trace(service, options(planned));
-    }
-
-    /** A connection as a program gets it. Blocks. */
-    Flow<ByteString, ByteString, CompletionStage<OutgoingConnection>> connection(ZitiContext ziti, String service) {
-        return ziti.outgoingConnection(service, options(Foreground.await(planned(ziti, service))));
-    }
-
-    private DialOptions options(ExplanationBody planned) {
-        ObjectNode appData = JsonNodeFactory.instance.objectNode();
-        planned.appData().forEach(appData::put);
-        if (!appData.isEmpty()) {
-            appData.put(DialedAddress.TRIAL, "true");
-        }
-        String host = planned.instance().filter(chosen -> !chosen.isEmpty()).orElse(instance);
-        DialOptions options =
-                DialOptions.DEFAULTS.withAppData(ByteString.fromString(appData.isEmpty() ? "" : appData.toString()));
-        return host.isEmpty() ? options : options.withInstance(host);
+    DialSelection selection() {
+        return new DialSelection(instance, address);
     }
 
     /** Empty if no tunneler runs. It makes only dials that a program could make, so none for a chosen instance. */
-    Optional<JsonNode> atTunneler(LocalTunneler.Request request, String service) {
-        return instance.isEmpty() ? LocalTunneler.ask(request, service, address) : Optional.empty();
+    <R extends Response> Optional<R> atTunneler(Request<R> request) {
+        return instance.isEmpty() ? LocalTunneler.ask(request) : Optional.empty();
     }
 }

@@ -1,25 +1,29 @@
 package io.zitipekko.command.edge.diagnosis;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.zitipekko.bodies.ExplanationBody;
 import io.zitipekko.bodies.json.Bodies;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
-import io.zitipekko.command.Launcher;
 import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.credentials.LoginState;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.ShellProxy;
-import io.zitipekko.command.local.StatusText;
-import io.zitipekko.command.local.TunnelerStatus;
 import io.zitipekko.command.local.UpIdentity;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.sdk.login.LoginException;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.Launcher;
 import io.zitipekko.transport.text.ProgramName;
+import io.zitipekko.tunneler.diagnosis.DialSelection;
+import io.zitipekko.tunneler.diagnosis.NetworkHints;
+import io.zitipekko.tunneler.diagnosis.Steps;
+import io.zitipekko.tunneler.diagnosis.Terminal;
+import io.zitipekko.tunneler.diagnosis.TrialDial;
+import io.zitipekko.tunneler.protocol.Request;
+import io.zitipekko.tunneler.protocol.Response;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -81,13 +85,13 @@ public final class ExplainCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Steps answer = ask();
+        Response.Explanation answer = ask().explanation();
         if (json.isRequested()) {
-            json.printData(answer.json());
+            json.printData(Bodies.json(answer));
         } else {
-            print(answer.body(), answer.json().path("unchecked"));
+            print(answer.body(), answer.unchecked().orElse(List.of()));
         }
-        return switch (answer.result()) {
+        return switch (answer.body().result()) {
             case "ok" -> 0;
             case "unknown" -> NOT_CHECKED;
             default -> 1;
@@ -127,26 +131,24 @@ public final class ExplainCommand implements Callable<Integer> {
 
     private Steps asAdministrator(String identity, String service) {
         administrator = true;
-        return new Steps(ManagementClient.object(SavedLogin.load()
-                        .client()
-                        .get(choice.explain(service, true) + "&identity=" + DialChoice.encoded(identity))))
+        String path = choice.selection().explain(service, true) + "&identity=" + DialSelection.encoded(identity);
+        return new Steps(Bodies.read(
+                        ManagementClient.object(SavedLogin.load().client().get(path)), ExplanationBody.class))
                 .unchecked("the resolver and firewall of its machine, and the server's certificate. There, '"
                         + ProgramName.typed() + " explain " + Launcher.quoted(service) + "' checks them.");
     }
 
     private Steps onThisMachine(String service) {
-        return choice.atTunneler(LocalTunneler.Request.EXPLAIN, service)
-                .map(answer -> withShell(new Steps(ManagementClient.object(answer)), service))
+        return choice.atTunneler(new Request.Explain(service, choice.address))
+                .map(answer -> withShell(Steps.of(answer), service))
                 .orElseGet(
                         () -> choice.instance.isEmpty() && UpIdentity.readable().isEmpty()
-                                ? Steps.none("", service).after(withoutTunneler(service))
+                                ? withoutTunneler(service)
                                 : asUser(UpIdentity.file(), service, true));
     }
 
-    private static JsonNode withoutTunneler(String service) {
-        return Steps.none("", service)
-                .failed("tunneler", UpIdentity.notRunning(), "Start the tunneler.")
-                .json();
+    private static Steps withoutTunneler(String service) {
+        return Steps.none("", service).failed("tunneler", UpIdentity.notRunning(), "Start the tunneler.");
     }
 
     /** @param ofUp whether programs depend on the tunneler. Another identity may be that of an application with the SDK */
@@ -154,14 +156,16 @@ public final class ExplainCommand implements Callable<Integer> {
         Steps steps;
         try {
             steps = Applications.once(
-                    identity, credentials, ziti -> new TrialDial(ziti, service, choice).explain(false, _ -> {}));
+                    identity,
+                    credentials,
+                    ziti -> new TrialDial(ziti, service, choice.selection()).explain(false, _ -> {}));
         } catch (CommandFailure failure) {
             throw withAdvice(failure, identity);
         }
-        Optional<JsonNode> machine = LocalTunneler.ask(LocalTunneler.Request.MACHINE, service, choice.address)
-                .filter(found -> !found.path("steps").isEmpty());
-        if (machine.isPresent()
-                || ofUp && LocalTunneler.ask(LocalTunneler.Request.ABOUT).isEmpty()) {
+        Optional<Steps> machine = LocalTunneler.ask(new Request.Machine(service, choice.address))
+                .filter(found -> !found.body().steps().isEmpty())
+                .map(Steps::of);
+        if (machine.isPresent() || (ofUp && LocalTunneler.about().isEmpty())) {
             return withShell(steps.after(machine.orElseGet(() -> withoutTunneler(service))), service);
         }
         return steps.unchecked("whether other programs reach it. No tunneler intercepts it on this machine.");
@@ -171,7 +175,7 @@ public final class ExplainCommand implements Callable<Integer> {
     private static CommandFailure withAdvice(CommandFailure failure, Path identity) {
         String reason = String.valueOf(failure.getMessage());
         if (!(failure.getCause() instanceof LoginException)) {
-            return StatusText.hint(reason, Stream.empty())
+            return NetworkHints.of(reason, Stream.empty())
                     .map(hint -> new CommandFailure(reason + ". " + hint, failure))
                     .orElse(failure);
         }
@@ -192,7 +196,7 @@ public final class ExplainCommand implements Callable<Integer> {
     private Steps withShell(Steps steps, String service) {
         ShellProxy shell = new ShellProxy(System.getenv());
         if (shell.isSet() && !steps.hasFailed()) {
-            TunnelerStatus.ask()
+            LocalTunneler.status()
                     .flatMap(status -> shell.detour(status, service, choice.address))
                     .ifPresent(detour -> steps.unknown("shell", detour.text(), detour.advice()));
         }
@@ -236,7 +240,7 @@ public final class ExplainCommand implements Callable<Integer> {
         }
     }
 
-    private void print(ExplanationBody answer, JsonNode unchecked) {
+    private void print(ExplanationBody answer, List<String> unchecked) {
         ExplanationBody.Step worst = null;
         for (ExplanationBody.Step step : answer.steps()) {
             String result = step.result();

@@ -1,18 +1,19 @@
 package io.zitipekko.command.edge.diagnosis;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.zitipekko.bodies.ConnectionBody;
 import io.zitipekko.bodies.ServicePath;
 import io.zitipekko.bodies.json.Bodies;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.edge.login.SavedLogin;
-import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.UpIdentity;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.text.ProgramName;
+import io.zitipekko.tunneler.diagnosis.Terminal;
+import io.zitipekko.tunneler.diagnosis.TrialDial;
+import io.zitipekko.tunneler.protocol.Request;
+import io.zitipekko.tunneler.protocol.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -59,37 +60,37 @@ public final class PingCommand implements Callable<Integer> {
         if (SavedLogin.isChosen() || !UpIdentity.exists()) {
             return paths();
         }
-        return print(
-                choice.atTunneler(LocalTunneler.Request.PING, service).orElseGet(() -> measure(UpIdentity.file())));
+        return print(choice.atTunneler(new Request.Ping(service, choice.address))
+                .orElseGet(() -> measure(UpIdentity.file())));
     }
 
-    private JsonNode measure(Path identity) {
-        return Applications.once(identity, credentials, ziti -> new TrialDial(ziti, service, choice).ping());
+    private Response.Ping measure(Path identity) {
+        return Applications.once(
+                identity, credentials, ziti -> new TrialDial(ziti, service, choice.selection()).ping());
     }
 
-    private static int print(JsonNode measured) {
+    private static int print(Response.Ping measured) {
         Table table = new Table("HOP", "ROUND TRIP");
-        for (JsonNode hop : measured.path("hops")) {
-            String name = hop.has("end")
-                    ? hop.path("end").asText()
-                    : "router "
-                            + (hop.hasNonNull("router")
-                                    ? hop.path("router").asText()
-                                    : Hops.routerName(hop.path("routerId").asText()));
-            table.add(Terminal.text(name), Terminal.text(hop.path("time")));
+        for (Response.Ping.Hop hop : measured.hops()) {
+            String name = hop.end()
+                    .orElseGet(() -> "router "
+                            + hop.router()
+                                    .orElseGet(() -> HopNames.of(hop.routerId().orElse(""))));
+            table.add(Terminal.text(name), Terminal.text(hop.time()));
         }
-        if (measured.has("directTime")) {
-            table.add("the same host, directly", Terminal.text(measured.path("directTime")));
-        }
+        measured.directTime().ifPresent(time -> table.add("the same host, directly", Terminal.text(time)));
         table.print(Invocation.out());
-        ConnectionTable.printPath(measured.path("path").asText());
-        ConnectionTable.print(Bodies.readAll(measured.path("connections"), ConnectionBody.class));
-        return measured.path("reached").asBoolean() ? 0 : 1;
+        ConnectionTable.printPath(measured.path());
+        ConnectionTable.print(measured.connections());
+        return measured.reached() ? 0 : 1;
     }
 
     private int paths() {
         List<ServicePath> ways = Bodies.readAll(
-                SavedLogin.load().client().get("diagnosis/paths" + choice.query(service)), ServicePath.class);
+                SavedLogin.load()
+                        .client()
+                        .get("diagnosis/paths" + choice.selection().query(service)),
+                ServicePath.class);
         if (ways.isEmpty()) {
             throw new CommandFailure("no online router may carry service '" + service + "': '" + ProgramName.typed()
                     + " explain' finds the cause");

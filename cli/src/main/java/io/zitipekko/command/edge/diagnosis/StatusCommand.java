@@ -8,18 +8,19 @@ import io.zitipekko.bodies.GapsBody;
 import io.zitipekko.bodies.HealthBody;
 import io.zitipekko.bodies.StatusBody;
 import io.zitipekko.bodies.json.Bodies;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.ShellProxy;
 import io.zitipekko.command.local.StatusText;
-import io.zitipekko.command.local.TunnelerStatus;
 import io.zitipekko.command.local.UpIdentity;
 import io.zitipekko.command.systemd.Rollback;
 import io.zitipekko.management.ManagementClient;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.text.ProgramName;
+import io.zitipekko.tunneler.diagnosis.Terminal;
+import io.zitipekko.tunneler.protocol.TunnelerStatus;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -51,11 +52,11 @@ public final class StatusCommand implements Callable<Integer> {
     public Integer call() {
         if (countsConnected) {
             Invocation.out()
-                    .println(TunnelerStatus.ask().map(StatusText::connected).orElse(0L));
+                    .println(LocalTunneler.status().map(StatusText::connected).orElse(0L));
             return 0;
         }
         Rollback.warn();
-        List<JsonNode> tunnelers = LocalTunneler.askAll(LocalTunneler.Request.STATUS).stream()
+        List<JsonNode> tunnelers = LocalTunneler.statusAsJson().stream()
                 .<JsonNode>map(new ShellProxy(System.getenv())::applyTo)
                 .toList();
         boolean administrator = SavedLogin.isChosen() || !UpIdentity.exists();

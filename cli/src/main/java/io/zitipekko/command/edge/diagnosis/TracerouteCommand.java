@@ -1,12 +1,15 @@
 package io.zitipekko.command.edge.diagnosis;
 
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.DurationOption;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.credentials.CredentialOptions;
-import io.zitipekko.command.run.Foreground;
 import io.zitipekko.sdk.dial.RouteTrace;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Foreground;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.tunneler.diagnosis.DialSelection;
+import io.zitipekko.tunneler.diagnosis.Hops;
+import io.zitipekko.tunneler.diagnosis.Terminal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -62,9 +65,9 @@ public final class TracerouteCommand implements Callable<Integer> {
         Duration patience = DurationOption.read("--timeout", timeout);
         return Applications.once(file, new CredentialOptions(), ziti -> {
             List<String> errors = new ArrayList<>();
-            try (RouteTrace trace = Foreground.await(new DialChoice().dial(ziti, service))) {
+            try (RouteTrace trace = Foreground.await(DialSelection.DEFAULT.dial(ziti, service))) {
                 Hops.walk(trace, lastOnly ? last : 1, last, patience, (hop, number) -> {
-                    String id = names && Hops.isRouter(hop) ? Hops.routerName(ziti, hop.id()) : hop.id();
+                    String id = names && Hops.isRouter(hop) ? HopNames.of(ziti, hop.id()) : hop.id();
                     String line = String.format(
                             Locale.ROOT,
                             "%2s %25s %6s %s",

@@ -1,10 +1,7 @@
 package io.zitipekko.command.edge.list;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
-import io.zitipekko.command.Launcher;
 import io.zitipekko.command.Progress;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.TableOutput;
@@ -15,6 +12,10 @@ import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.command.local.OwnServices;
 import io.zitipekko.command.local.UpIdentity;
 import io.zitipekko.management.ManagementClient;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.Launcher;
+import io.zitipekko.tunneler.protocol.ServiceRow;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -130,7 +131,7 @@ public abstract class ListEntities implements Runnable {
                 throw new CommandFailure(
                         "a filter needs an administrator's login: leave it out to see your own services");
             }
-            JsonNode services = OwnServices.list();
+            List<ServiceRow> services = OwnServices.list();
             if (json.isRequested()) {
                 Invocation.out().println(JsonOutput.text(OwnServices.json(services)));
             } else {

@@ -1,7 +1,5 @@
 package io.zitipekko.command.edge.login;
 
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.edge.login.LoginFlags.Site;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.sdk.ZitiException;
@@ -9,6 +7,8 @@ import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.enroll.Enrollment;
 import io.zitipekko.sdk.enroll.NetworkUrl;
 import io.zitipekko.sdk.http.HttpsCalls;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.address.ControllerUrl;
 import io.zitipekko.transport.identity.ControllerCheck;
 import io.zitipekko.transport.identity.Fingerprint;

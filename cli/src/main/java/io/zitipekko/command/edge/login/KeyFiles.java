@@ -1,7 +1,7 @@
 package io.zitipekko.command.edge.login;
 
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.terminal.CommandFailure;
 import io.zitipekko.transport.identity.ControllerCheck;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.IdentityConfig;

@@ -1,8 +1,8 @@
 package io.zitipekko.command.edge.login;
 
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.Launcher;
-import io.zitipekko.command.TerminalText;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.Launcher;
+import io.zitipekko.terminal.TerminalText;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Command;

@@ -1,8 +1,8 @@
 package io.zitipekko.command.edge.login;
 
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import io.zitipekko.transport.identity.KnownRetirements;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;

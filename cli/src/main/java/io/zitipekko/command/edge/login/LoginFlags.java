@@ -1,8 +1,5 @@
 package io.zitipekko.command.edge.login;
 
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.management.ManagementException;
@@ -14,6 +11,9 @@ import io.zitipekko.sdk.login.LoggedIn;
 import io.zitipekko.sdk.login.Login;
 import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.sdk.login.SecondTokens;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.TerminalText;
 import io.zitipekko.transport.address.ControllerUrl;
 import io.zitipekko.transport.identity.ControllerCheck;
 import io.zitipekko.transport.text.Cause;

@@ -1,8 +1,8 @@
 package io.zitipekko.command.edge.login;
 
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.credentials.AccountChoice;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import java.nio.file.Files;
 import picocli.CommandLine.Command;
 

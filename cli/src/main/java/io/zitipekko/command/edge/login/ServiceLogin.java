@@ -1,10 +1,10 @@
 package io.zitipekko.command.edge.login;
 
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.systemd.Handover;
 import io.zitipekko.command.systemd.ServerUnit;
 import io.zitipekko.local.ServerHome;
 import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.terminal.CommandFailure;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.net.URI;

@@ -1,9 +1,9 @@
 package io.zitipekko.command.edge.login;
 
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.WithoutLogin;
 import io.zitipekko.management.RequestSettings;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.TerminalText;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.zitipekko.command.edge.login;
 
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.sdk.auth.SessionToken;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.TerminalText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

@@ -1,9 +1,9 @@
 package io.zitipekko.command.edge.login;
 
-import io.zitipekko.command.Invocation;
-import io.zitipekko.command.Launcher;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.WithoutLogin;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.Launcher;
 import java.nio.file.Files;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

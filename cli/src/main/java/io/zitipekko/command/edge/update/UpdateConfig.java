@@ -1,9 +1,9 @@
 package io.zitipekko.command.edge.update;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.edge.Change;
 import io.zitipekko.command.edge.Creation;
+import io.zitipekko.terminal.CommandFailure;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -1,8 +1,8 @@
 package io.zitipekko.command.edge.update;
 
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
+import io.zitipekko.terminal.Invocation;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

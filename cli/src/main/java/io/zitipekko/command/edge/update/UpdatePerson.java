@@ -2,11 +2,11 @@ package io.zitipekko.command.edge.update;
 
 import io.zitipekko.bodies.PersonBody;
 import io.zitipekko.bodies.json.Bodies;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.LocalGroups;
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
+import io.zitipekko.terminal.Invocation;
+import io.zitipekko.terminal.TerminalText;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;

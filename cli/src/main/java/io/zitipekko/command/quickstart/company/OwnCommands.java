@@ -2,10 +2,10 @@ package io.zitipekko.command.quickstart.company;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Main;
 import io.zitipekko.local.LocalNetwork;
+import io.zitipekko.terminal.CommandFailure;
+import io.zitipekko.terminal.Invocation;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;

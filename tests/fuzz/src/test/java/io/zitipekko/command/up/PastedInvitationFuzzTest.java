@@ -3,8 +3,8 @@ package io.zitipekko.command.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import io.zitipekko.command.CommandFailure;
 import io.zitipekko.fuzz.Bounds;
+import io.zitipekko.terminal.CommandFailure;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.stream.Stream;

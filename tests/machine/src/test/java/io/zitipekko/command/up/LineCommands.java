@@ -2,9 +2,9 @@ package io.zitipekko.command.up;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Main;
 import io.zitipekko.overlay.Running;
+import io.zitipekko.terminal.Invocation;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

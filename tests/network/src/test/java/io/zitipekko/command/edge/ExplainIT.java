@@ -25,6 +25,8 @@ import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.text.ProgramName;
 import io.zitipekko.transport.xgress.CircuitId;
+import io.zitipekko.tunneler.protocol.ServiceRow;
+import io.zitipekko.tunneler.service.ServiceRows;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
@@ -222,10 +224,10 @@ final class ExplainIT {
                     .containsPattern("FAILED +host +'a-spare'");
             assertThat(say("ping", "shell").text()).contains("-> host db1");
             ZitiContext own = await(ZitiContext.connect(system, alice));
-            JsonNode services = OwnServices.of(List.of(own));
+            ServiceRow shell = ServiceRows.of(List.of(own)).get(1);
             await(own.close());
             assertThat(OwnServices.logins(
-                            services.get(1), services.get(1).path("config").path("ssh-login.v1")))
+                            shell.name(), shell.config().orElseThrow().path("ssh-login.v1")))
                     .containsExactly("ssh root@HOST.shell.ziti");
             run("ping", "-i", aliceFile(), "shell");
             run("explain", "-i", aliceFile(), "shell");

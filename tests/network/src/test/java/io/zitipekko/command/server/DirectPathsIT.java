@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.zitipekko.command.edge.diagnosis.TrialDial;
 import io.zitipekko.overlay.Commands;
 import io.zitipekko.overlay.DirectEcho;
 import io.zitipekko.overlay.MiniOverlay;
@@ -16,6 +15,8 @@ import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.direct.PathReport;
 import io.zitipekko.transport.xgress.PathNotice;
+import io.zitipekko.tunneler.diagnosis.DialSelection;
+import io.zitipekko.tunneler.diagnosis.TrialDial;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -246,7 +247,8 @@ class DirectPathsIT {
     void pingLeavesNoConnectionOpenInARunningClient() throws IOException {
         ZitiContext client = connect(expose("tidy"));
 
-        assertThat(new TrialDial(client, "tidy", "").ping().has("directTime")).isTrue();
+        assertThat(new TrialDial(client, "tidy", DialSelection.DEFAULT).ping().directTime())
+                .isPresent();
 
         soon().until(() -> DirectEcho.report(host, "tidy").open() == 0);
     }

@@ -86,7 +86,7 @@ public class BodyReader {
         } else if (type == long.class || type == Long.class) {
             return checked(field, value, value.isIntegralNumber() && value.canConvertToLong(), "an integer")
                     .longValue();
-        } else if (type == int.class) {
+        } else if (type == int.class || type == Integer.class) {
             return checked(field, value, value.isInt(), "an integer").intValue();
         }
         return record(checked(field, value, value.isObject(), "an object"), (Class<?>) type);

@@ -27,12 +27,13 @@ public record HostLimits(ModelView view, FabricDirectory fabric, LiveIdentities 
      * @param target as {@code expose} takes it
      */
     public CompletionStage<List<ExposedService.Refusal>> against(Service service, String target) {
-        return ask(service, host -> LimitQuestion.ofTarget(host, target));
+        return ask(service, host -> new LimitQuestion.OneTarget(host, target));
     }
 
     /** For a service without a terminator. Its hosts then have no server, so they can tell of nothing but their limits. Never fails. */
     CompletionStage<List<ExposedService.Refusal>> against(Service service) {
-        return ask(service, host -> new LimitQuestion(host, true, service.id().value(), "", false));
+        return ask(
+                service, host -> new LimitQuestion.KnownFault(host, service.id().value()));
     }
 
     boolean canAsk(Service service) {
@@ -59,9 +60,7 @@ public record HostLimits(ModelView view, FabricDirectory fabric, LiveIdentities 
                 .limit(Health.FEW_HOSTS)
                 .map(host -> LimitSteps.routers(view, identities, host)
                         .thenCompose(routers -> LimitSteps.ask(
-                                fabric,
-                                routers,
-                                question.apply(host.id().value()).name()))
+                                fabric, routers, question.apply(host.id().value())))
                         // A host that cannot be asked proves nothing.
                         .handle((reason, failure) ->
                                 new ExposedService.Refusal(host.name(), failure == null ? reason : ""))

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -102,10 +103,9 @@ record LimitSteps(
             steps.set(steps.size() - 1, atForeignHost(last, target));
             return CompletableFuture.completedStage(null);
         }
-        String name = LimitQuestion.ofPorts(
-                        tunneler.get().id().value(), service.id().value(), appData())
-                .name();
-        return ask(fabric, List.of(terminator.routerId()), name)
+        LimitQuestion ports = new LimitQuestion.Ports(
+                tunneler.get().id().value(), service.id().value(), appData());
+        return ask(fabric, List.of(terminator.routerId()), ports)
                 .thenAccept(answer -> steps.set(steps.size() - 1, withPorts(last, target, answer)));
     }
 
@@ -168,7 +168,10 @@ record LimitSteps(
         } else if (last.kind() == Step.Kind.TARGET && last.result() == Step.Result.UNKNOWN) {
             suspect = chosen.map(way -> way.terminator().hostId()).flatMap(id -> view.get(Identities.TYPE, id));
         }
-        return suspect.map(host -> ask(host, true, appData())
+        return suspect.map(host -> ask(
+                                host,
+                                new LimitQuestion.Host(
+                                        host.id().value(), service.id().value(), appData()))
                         .thenAccept(reason -> ofHost(last.kind(), "host " + Names.quoted(view, host), reason)
                                 .map(blocked -> Devices.owner(view, host.id()).isPresent()
                                         ? blocked.fix(
@@ -192,7 +195,12 @@ record LimitSteps(
         if (question.ownSession().isPresent()) {
             return CompletableFuture.completedStage(Optional.empty());
         }
-        return ask(question.identity(), false, question.address().isPresent() ? appData() : "")
+        Identity client = question.identity();
+        String appData = question.address().isPresent() ? appData() : "";
+        return ask(
+                        client,
+                        new LimitQuestion.Client(
+                                client.id().value(), service.id().value(), appData))
                 .thenApply(reason -> OwnerLimit.in(reason)
                         .map(OwnerLimit::option)
                         .map(option -> Step.Kind.ADDRESS
@@ -210,10 +218,10 @@ record LimitSteps(
         if (refusal.isPresent() || question.ownSession().isPresent()) {
             return CompletableFuture.completedStage(ServiceProtection.path(refusal));
         }
-        String name = LimitQuestion.ofPaths(client.id().value(), service.id().value(), service.name())
-                .name();
-        return routers(client)
-                .thenCompose(routers -> ask(fabric, routers, name))
+        return ask(
+                        client,
+                        new LimitQuestion.Paths(
+                                client.id().value(), service.id().value(), service.name()))
                 .thenApply(told -> told.isEmpty() ? ServiceProtection.path(refusal) : told + ", says the client");
     }
 
@@ -224,32 +232,30 @@ record LimitSteps(
                 .orElse("");
     }
 
-    private CompletionStage<String> ask(Identity identity, boolean hosts, String appData) {
-        String name =
-                new LimitQuestion(identity.id().value(), hosts, service.id().value(), appData).name();
-        return routers(identity).thenCompose(routers -> ask(fabric, routers, name));
+    private CompletionStage<String> ask(Identity identity, LimitQuestion limits) {
+        return routers(identity).thenCompose(routers -> ask(fabric, routers, limits));
     }
 
     /** What the terminator's host knows against its server; empty if nothing, or if it cannot tell. Never fails. */
     static CompletionStage<String> askHost(
             ModelView view, FabricDirectory fabric, Terminator terminator, String appData) {
-        return askHost(view, fabric, terminator, appData, true);
+        String service = terminator.serviceId().value();
+        return askHost(view, fabric, terminator, host -> new LimitQuestion.Host(host, service, appData));
     }
 
-    /** @param mayConnect see {@link LimitQuestion} */
-    static CompletionStage<String> askHost(
-            ModelView view, FabricDirectory fabric, Terminator terminator, String appData, boolean mayConnect) {
+    /** Like {@link #askHost}, but the host does not connect to its server. */
+    static CompletionStage<String> knownFault(ModelView view, FabricDirectory fabric, Terminator terminator) {
+        String service = terminator.serviceId().value();
+        return askHost(view, fabric, terminator, host -> new LimitQuestion.KnownFault(host, service));
+    }
+
+    private static CompletionStage<String> askHost(
+            ModelView view, FabricDirectory fabric, Terminator terminator, Function<String, LimitQuestion> question) {
         return answeringHost(view, terminator)
                 .map(host -> ask(
                         fabric,
                         List.of(terminator.routerId()),
-                        new LimitQuestion(
-                                        host.id().value(),
-                                        true,
-                                        terminator.serviceId().value(),
-                                        appData,
-                                        mayConnect)
-                                .name()))
+                        question.apply(host.id().value())))
                 .orElse(CompletableFuture.completedStage(""));
     }
 
@@ -258,7 +264,7 @@ record LimitSteps(
         return ask(
                         fabric,
                         List.of(router),
-                        LimitQuestion.ofTargets(host.id().value()).name())
+                        new LimitQuestion.AnyTarget(host.id().value()))
                 .thenApply(LimitQuestion.ANY_TARGET::equals);
     }
 
@@ -273,7 +279,8 @@ record LimitSteps(
         return "ziti-pekko-sdk".equals(identity.sdkInfo().get("type"));
     }
 
-    static CompletionStage<String> ask(FabricDirectory fabric, Collection<RouterId> routers, String name) {
+    static CompletionStage<String> ask(FabricDirectory fabric, Collection<RouterId> routers, LimitQuestion question) {
+        String name = question.name();
         CompletionStage<String> first = CompletableFuture.completedStage("");
         for (RouterId router : routers.stream()
                 .filter(id -> fabric.router(id).filter(RouterStatus::isOurs).isPresent())
@@ -286,7 +293,7 @@ record LimitSteps(
                     (earlier, next) -> earlier.isEmpty() ? next : earlier);
         }
         return first.thenApply(
-                reason -> PlainText.of(reason.substring(0, Math.min(reason.length(), LimitQuestion.LONGEST_REASON))));
+                reason -> PlainText.of(reason.substring(0, Math.min(reason.length(), LimitQuestion.MAX_REASON))));
     }
 
     private CompletionStage<Collection<RouterId>> routers(Identity identity) {

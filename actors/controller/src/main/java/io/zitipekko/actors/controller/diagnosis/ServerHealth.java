@@ -176,7 +176,9 @@ final class ServerHealth {
                                         hasFailed(server),
                                         isWatched(view, server),
                                         since,
-                                        () -> LimitSteps.askHost(view, fabric, server.getFirst(), "", mayConnect)
+                                        () -> (mayConnect
+                                                        ? LimitSteps.askHost(view, fabric, server.getFirst(), "")
+                                                        : LimitSteps.knownFault(view, fabric, server.getFirst()))
                                                 .thenApply(reason ->
                                                         RefusalCode.NEVER_RESPONDED.isIn(reason) ? "" : reason)))
                                 .stream());

@@ -19,6 +19,7 @@ import io.zitipekko.transport.edge.EdgeErrorCode;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.edge.RetryHint;
 import io.zitipekko.transport.resume.ResumeTarget;
+import io.zitipekko.transport.text.RefusalCode;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
@@ -104,7 +105,7 @@ final class BindHandler {
         // OpenZiti's C SDK sends its key only with each accepted dial. The controller refuses a circuit that gets none.
         Optional<byte[]> key = headers.bytes(EdgeHeader.PUBLIC_KEY);
         if (services.parts().controllers().connected().isEmpty()) {
-            reply(request, Refusals.refused(connId, "no controller available, cannot create terminator"));
+            reply(request, Refusals.refused(connId, RefusalCode.NO_CONTROLLER.phrase() + ", cannot create terminator"));
             return;
         }
         String instance = headers.string(EdgeHeader.TERMINATOR_IDENTITY).orElse("");

@@ -4,20 +4,24 @@ import io.zitipekko.transport.resume.WaitingConnections;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The engine at one moment. A text is empty where there is nothing to say. Texts come from configs and peers, so
  * escape them for a terminal.
  *
  * @param problems those of this machine that concern no single service
- * @param refusals the last ones, the newest last
+ * @param refusals the last ones, the newest last. Absent for a reader who may not know them
  */
 public record TunnelStatus(
         List<Identity> identities,
         List<String> problems,
         Counters counters,
-        List<Refusal> refusals,
+        Optional<List<Refusal>> refusals,
         Resuming resuming) {
+    public TunnelStatus withoutRefusals() {
+        return new TunnelStatus(identities, problems, counters, Optional.empty(), resuming);
+    }
     /**
      * @param resumed connections that got a new circuit, by reason
      * @param lost those that could have resumed and have failed, by reason

@@ -138,7 +138,7 @@ final class LimitedEngineTest {
     }
 
     private static String blocked(Engine host, String appData) {
-        return result(host.blocked("server", new LimitQuestion("id", true, "web", appData.replace('\'', '"'))));
+        return result(host.blocked("server", new LimitQuestion.Host("id", "web", appData.replace('\'', '"'))));
     }
 
     @ParameterizedTest
@@ -339,10 +339,10 @@ final class LimitedEngineTest {
                 .isEmpty();
         assertThat(strict.dials().table().find(new Client(Protocol.TCP, at, at, "web.ziti")))
                 .isPresent();
-        assertThat(result(strict.blocked("alice", new LimitQuestion("id", false, "web", ""))))
+        assertThat(result(strict.blocked("alice", new LimitQuestion.Client("id", "web", ""))))
                 .contains("--allow-name");
         assertThat(result(strict.blocked(
-                        "alice", new LimitQuestion("id", false, "web", "{\"dst_hostname\":\"web.ziti\"}"))))
+                        "alice", new LimitQuestion.Client("id", "web", "{\"dst_hostname\":\"web.ziti\"}"))))
                 .isEmpty();
     }
 }

@@ -108,7 +108,7 @@ final class SpecialPortsTest {
 
     private static String lacking(Engine host, Protocol protocol, int port) {
         String dialed = "{\"dst_protocol\":\"" + protocol.text() + "\",\"dst_port\":\"" + port + "\"}";
-        return result(host.blocked("gateway", LimitQuestion.ofPorts("id", "office", dialed)));
+        return result(host.blocked("gateway", new LimitQuestion.Ports("id", "office", dialed)));
     }
 
     private static DatagramSocket udpServer() throws IOException {
@@ -174,11 +174,9 @@ final class SpecialPortsTest {
 
             assertThat(lacking(host, Protocol.TCP, port)).endsWith("--allow-low-port 127.0.0.1");
             assertThat(lacking(host, Protocol.TCP, 445)).isEqualTo(LimitQuestion.ALL_PORTS);
-            assertThat(result(host.blocked("gateway", new LimitQuestion("id", true, "office", "", false))))
+            assertThat(result(host.blocked("gateway", new LimitQuestion.KnownFault("id", "office"))))
                     .as("the question behind an outage")
                     .isEmpty();
-            assertThat(LimitQuestion.ofTarget("id", "127.0.0.1:2049").isOfPorts())
-                    .isFalse();
         }
     }
 

@@ -156,7 +156,7 @@ final class PortGuardTest {
     }
 
     private List<String> refusals() {
-        return engine.status().refusals().stream()
+        return engine.status().refusals().orElseThrow().stream()
                 .map(TunnelStatus.Refusal::reason)
                 .toList();
     }

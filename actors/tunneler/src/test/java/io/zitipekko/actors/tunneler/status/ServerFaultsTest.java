@@ -183,7 +183,7 @@ final class ServerFaultsTest {
         });
 
         assertThat(trial(SILENCE, Optional.empty()).outcome()).isEqualTo(Outcome.CLOSED);
-        await().untilAsserted(() -> assertThat(engine.blocked("host", new LimitQuestion("host", true, "web", ""))
+        await().untilAsserted(() -> assertThat(engine.blocked("host", new LimitQuestion.Host("host", "web", ""))
                         .toCompletableFuture()
                         .join())
                 .contains(RefusalCode.CLOSED_AT_ONCE.phrase(), RefusalCode.NEVER_RESPONDED.phrase()));
@@ -278,7 +278,10 @@ final class ServerFaultsTest {
     }
 
     private String askHost(boolean mayConnect) {
-        String sent = new LimitQuestion("host", true, "web", "", mayConnect).name();
+        String sent = (mayConnect
+                        ? new LimitQuestion.Host("host", "web", "")
+                        : new LimitQuestion.KnownFault("host", "web"))
+                .name();
         return engine.blocked(
                         "host",
                         LimitQuestion.parse(sent.substring(LimitQuestion.INSPECTION.length()))

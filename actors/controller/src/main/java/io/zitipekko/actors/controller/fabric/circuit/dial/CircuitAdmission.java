@@ -34,6 +34,7 @@ import io.zitipekko.transport.control.proto.edge.CreateCircuitRequest;
 import io.zitipekko.transport.control.proto.edge.CreateTunnelCircuitV2Request;
 import io.zitipekko.transport.edge.EdgeErrorCode;
 import io.zitipekko.transport.edge.RetryHint;
+import io.zitipekko.transport.text.RefusalCode;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.util.Optional;
 
@@ -193,7 +194,7 @@ public record CircuitAdmission(Model model, DialAuthorizer authorizer) {
         }
         if (!view.policies().allows(dialer.id(), service.id(), PolicyType.DIAL)
                 || !view.policies().mayUse(dialer.id(), service.id(), routerId, PolicyType.DIAL)) {
-            return new Refused(EdgeErrorCode.ACCESS_DENIED, RetryHint.DEFAULT, "no policies provide access");
+            return new Refused(EdgeErrorCode.ACCESS_DENIED, RetryHint.DEFAULT, RefusalCode.NO_POLICY.phrase());
         }
         String id = dialer.id().value();
         CircuitDial dial = new CircuitDial(
