@@ -22,6 +22,7 @@ import io.zitipekko.transport.resume.DialedResumes;
 import io.zitipekko.transport.resume.ResumeTerms;
 import io.zitipekko.transport.secret.SessionKeys;
 import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.text.RefusalCode;
 import io.zitipekko.transport.trace.Span;
 import io.zitipekko.transport.trace.TraceHeader;
 import io.zitipekko.transport.trace.Tracer;
@@ -185,7 +186,8 @@ record Connect(
             throw ZitiException.refused(
                     what()
                             + (verification() == Verification.REQUIRED
-                                    ? ": a verified connection is required, but the host sent no public key"
+                                    ? ": " + RefusalCode.VERIFICATION_REQUIRED.phrase()
+                                            + ", but the host sent no public key"
                                     : ": the service requires encryption, but its host sent no public key"),
                     EdgeErrorCode.ENCRYPTION_DATA_MISSING,
                     RetryHint.DEFAULT);

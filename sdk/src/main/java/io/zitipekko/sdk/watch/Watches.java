@@ -16,19 +16,23 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.stream.javadsl.Source;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The streams of a context that follow its services or its identity. They share one {@link ChangeSignals}, which runs
+ * The streams of a context that follow its services or its identity. They share one {@link ChangeFollower}, which works
  * only while there is a stream. A stream asks a controller only when it has demand and a hint. Thread-safe.
  */
 @Internal
@@ -36,6 +40,9 @@ public final class Watches {
     private static final Logger LOG = LoggerFactory.getLogger(Watches.class);
     /** Shortest time between two updates of a stream, so that a burst of changes needs few requests. */
     private static final Duration PACE = Duration.ofMillis(100);
+
+    /** Makes the actors' names unique. */
+    private static final AtomicLong STARTED = new AtomicLong();
 
     private static final Backoff.Policy RETRIES = Backoff.Policy.doubling(
                     Duration.ofMillis(500), Duration.ofSeconds(15))
@@ -50,8 +57,8 @@ public final class Watches {
     private volatile Consumer<Optional<SshVersion>> sshListener = _ -> {};
 
     // Guarded by this.
-    private @Nullable ChangeSignals signals;
-    /** Whether the signals have begun. A list that is read earlier could miss a change. */
+    private @Nullable ActorRef<ChangeFollower.Command> follower;
+    /** Whether the follower has given its first hint. A list that is read earlier could miss a change. */
     private boolean signalled;
 
     private boolean closed;
@@ -183,15 +190,25 @@ public final class Watches {
             return reader;
         }
         readers.add(reader);
-        if (signals == null) {
+        if (readers.size() == 1) {
             signalled = false;
-            signals = new ChangeSignals(
-                    system, keeper, catalog, channels, returning, this::signal, version -> sshListener.accept(version));
-            signals.start();
+            follower().tell(new ChangeFollower.Follow());
         } else if (signalled) {
             reader.add(Hint.ALL);
         }
         return reader;
+    }
+
+    /** The first stream starts it, because most applications follow nothing. */
+    private ActorRef<ChangeFollower.Command> follower() {
+        if (follower == null) {
+            ChangeFollower.Parts parts = new ChangeFollower.Parts(
+                    keeper, catalog, channels, returning, this::signal, version -> sshListener.accept(version));
+            follower = Adapter.toTyped(system)
+                    .systemActorOf(
+                            ChangeFollower.create(parts), "ziti-changes-" + STARTED.incrementAndGet(), Props.empty());
+        }
+        return follower;
     }
 
     private void signal(Hint hint) {
@@ -203,10 +220,8 @@ public final class Watches {
 
     private synchronized void leave(Reader reader) {
         reader.end();
-        readers.remove(reader);
-        if (readers.isEmpty() && signals != null) {
-            signals.stop();
-            signals = null;
+        if (readers.remove(reader) && readers.isEmpty() && follower != null) {
+            follower.tell(new ChangeFollower.Unfollow());
         }
     }
 
@@ -214,5 +229,8 @@ public final class Watches {
     public synchronized void close() {
         closed = true;
         readers.forEach(this::leave);
+        if (follower != null) {
+            follower.tell(new ChangeFollower.Close());
+        }
     }
 }

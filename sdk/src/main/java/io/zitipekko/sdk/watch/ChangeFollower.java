@@ -1,0 +1,508 @@
+package io.zitipekko.sdk.watch;
+
+import io.zitipekko.sdk.ZitiException;
+import io.zitipekko.sdk.auth.EdgeRouterDetail;
+import io.zitipekko.sdk.edge.EdgeChannel;
+import io.zitipekko.sdk.edge.EdgeChannels;
+import io.zitipekko.sdk.edge.PathListener;
+import io.zitipekko.sdk.session.ServiceCatalog;
+import io.zitipekko.sdk.session.SessionKeeper;
+import io.zitipekko.transport.ssh.SshVersion;
+import io.zitipekko.transport.text.Cause;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.DeadLetterSuppression;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds out when a context's services or its identity may have changed, and tells that as a {@link Hint}. It subscribes at one router.
+ * It also polls a controller for the time of the last change: often while no router pushes, and rarely while one does, because that
+ * router may have lost its controllers. After a failure it resumes, because a stop would leave the streams with old services for good.
+ *
+ * <pre>
+ *            a router answers              it sends the complete state
+ *   Polling ------------------&gt; Connected -----------------------------&gt; Pushed
+ *     ^  ^    it has refused     |  ^  ^        a push is missing         |  |
+ *     |  '-----------------------'  |  '----------------------------------'  |
+ *     |                             | a router answers                       |
+ *     '------------------------ Returning &lt;----------------------------------'
+ *       the identity has no router              the channel is lost
+ * </pre>
+ *
+ * {@link PollSchedule} has the pauses between polls, and {@link RouterReturn} those between the attempts of {@code Returning}. Between
+ * {@link Unfollow} and the next {@link Follow}, the actor has no state and ignores late results.
+ */
+final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
+    private static final Logger LOG = LoggerFactory.getLogger(ChangeFollower.class);
+
+    /**
+     * @param hints must not block. The first hint after {@link Follow} is {@link Hint#ALL}
+     * @param ssh gets what the router announces; must not block
+     */
+    record Parts(
+            SessionKeeper keeper,
+            ServiceCatalog catalog,
+            EdgeChannels channels,
+            RouterReturn returning,
+            Consumer<Hint> hints,
+            Consumer<Optional<SshVersion>> ssh) {}
+
+    sealed interface Command extends DeadLetterSuppression {}
+
+    /** The first stream has begun. */
+    record Follow() implements Command {}
+
+    /** The last stream has ended. */
+    record Unfollow() implements Command {}
+
+    record Close() implements Command {}
+
+    private record PollDue() implements Command {}
+
+    /** While returning, a poll may be made now. */
+    private record Turn() implements Command {}
+
+    /** @param wasPushed whether a router pushed when the poll began */
+    private record Polled(String lastChange, boolean wasPushed) implements Command {}
+
+    private record PollFailed(Throwable failure) implements Command {}
+
+    /** A controller has listed the identity's routers. */
+    private record Listed(boolean none, CompletableFuture<Void> handled) implements Command {}
+
+    private record Found(EdgeChannel channel, List<EdgeRouterDetail> among, CompletableFuture<Void> handled)
+            implements Command {}
+
+    private record SearchEnded() implements Command {}
+
+    /** A router has answered another part of the context. */
+    private record PathBack() implements Command {}
+
+    private record Lost(EdgeChannel channel) implements Command {}
+
+    private record Received(Subscription from, Subscription.Push push) implements Command {}
+
+    private sealed interface State {}
+
+    private sealed interface AtRouter extends State {
+        EdgeChannel channel();
+    }
+
+    private record Polling() implements State {}
+
+    /** The router has not sent the complete state yet, or it cannot push. */
+    private record Connected(@Override EdgeChannel channel) implements AtRouter {}
+
+    /** @param index that of the last change set, which the next one must follow */
+    private record Pushed(@Override EdgeChannel channel, long index) implements AtRouter {}
+
+    /** Polls are made only when {@link RouterReturn#turn} allows one. */
+    private record Returning() implements State {}
+
+    private final TimerScheduler<Command> timers;
+    private final ActorRef<Command> self;
+    private final Parts parts;
+    private final Runnable unlisten;
+    private final PollSchedule schedule = new PollSchedule();
+    private final PushedState pushedState = new PushedState();
+    private State state = new Polling();
+
+    /** Only the pushes of this subscription count. */
+    private @Nullable Subscription subscription;
+
+    /** The index in the subscription's last notice; empty if its router has sent none. */
+    private OptionalLong notice = OptionalLong.empty();
+
+    /** The controller's time of the last change; null until the first poll has ended. */
+    private @Nullable String lastChange;
+
+    /** The list from which the present router, or the last one, was chosen. */
+    private List<EdgeRouterDetail> chosenFrom = List.of();
+
+    /** Whether the identity has no router, and has not changed since a controller said so. */
+    private boolean routerless;
+
+    /** Whether a search for a router is under way, other than the attempts of {@code Returning}. */
+    private boolean searching;
+
+    private ChangeFollower(ActorContext<Command> context, TimerScheduler<Command> timers, Parts parts) {
+        super(context);
+        this.timers = timers;
+        this.self = context.getSelf();
+        this.parts = parts;
+        this.unlisten = parts.channels().listen(new PathListener() {
+            @Override
+            public void onPathBack(boolean busy) {
+                self.tell(new PathBack());
+            }
+        });
+        pollAfter(Duration.ZERO);
+    }
+
+    static Behavior<Command> create(Parts parts) {
+        return Behaviors.supervise(Behaviors.<Command>withTimers(timers -> idle(timers, parts)))
+                .onFailure(SupervisorStrategy.resume());
+    }
+
+    private static Behavior<Command> idle(TimerScheduler<Command> timers, Parts parts) {
+        return Behaviors.receive((context, command) -> switch (command) {
+            case Follow _ -> new ChangeFollower(context, timers, parts);
+            case Close _ -> Behaviors.stopped();
+            default -> Behaviors.same();
+        });
+    }
+
+    @Override
+    public Receive<Command> createReceive() {
+        return newReceiveBuilder()
+                .onMessage(PollDue.class, _ -> poll())
+                .onMessage(Turn.class, _ -> onTurn())
+                .onMessage(Polled.class, this::onPolled)
+                .onMessage(PollFailed.class, this::onPollFailed)
+                .onMessage(Listed.class, this::onListed)
+                .onMessage(Found.class, this::onFound)
+                .onMessage(SearchEnded.class, _ -> onSearchEnded())
+                .onMessage(PathBack.class, _ -> onPathBack())
+                .onMessage(Lost.class, this::onLost)
+                .onMessage(Received.class, this::onReceived)
+                .onMessage(Unfollow.class, _ -> onUnfollow())
+                .onSignal(PostStop.class, _ -> release())
+                .build();
+    }
+
+    // Polls.
+
+    private void pollAfter(Duration pause) {
+        if (state instanceof Returning) {
+            timers.cancel(PollDue.class);
+        } else {
+            timers.startSingleTimer(PollDue.class, new PollDue(), pause);
+        }
+    }
+
+    private Behavior<Command> poll() {
+        boolean wasPushed = state instanceof Pushed;
+        getContext()
+                .pipeToSelf(
+                        unlessRefused(parts.catalog()::lastChange),
+                        (time, failure) -> failure == null ? new Polled(time, wasPushed) : new PollFailed(failure));
+        return this;
+    }
+
+    private Behavior<Command> onPolled(Polled poll) {
+        boolean changed = !poll.lastChange().equals(lastChange);
+        boolean review = schedule.takeReview();
+        lastChange = poll.lastChange();
+        if (changed) {
+            routerless = false;
+            schedule.changed();
+        }
+        if (!(state instanceof Pushed)) {
+            pollAfter(schedule.withoutPushes());
+        } else if (poll.wasPushed()) {
+            // Otherwise the state has arrived during this poll, and has scheduled the next one itself.
+            pollAfter(schedule.whilePushed());
+        }
+        if (state instanceof Polling || state instanceof Connected) {
+            parts.ssh().accept(Optional.empty());
+        }
+        // Without notices, only a review finds a change of the identity.
+        if (changed || schedule.isIdentityDue() || (review && notice.isEmpty())) {
+            schedule.identityRead();
+            parts.hints().accept(changed ? Hint.ALL : Hint.IDENTITY);
+        }
+        if (review || (state instanceof Polling && !routerless)) {
+            search(this::listRouters);
+        }
+        return this;
+    }
+
+    private Behavior<Command> onPollFailed(PollFailed poll) {
+        LOG.debug("could not poll for service changes: {}", Cause.text(ZitiException.unwrapped(poll.failure())));
+        boolean first = lastChange == null;
+        pollAfter(schedule.afterFailure(first));
+        if (first) {
+            // The streams then try for themselves, so that the log has their reason.
+            lastChange = "";
+            parts.hints().accept(Hint.ALL);
+        }
+        searchKnownRouters();
+        return this;
+    }
+
+    // The search for a router.
+
+    private Behavior<Command> onPathBack() {
+        parts.returning().hasten();
+        searchKnownRouters();
+        return this;
+    }
+
+    private void searchKnownRouters() {
+        List<EdgeRouterDetail> known = parts.catalog().lastEdgeRouters();
+        if (state instanceof Polling && !known.isEmpty()) {
+            search(() -> CompletableFuture.completedStage(known));
+        }
+    }
+
+    private void search(Supplier<CompletionStage<List<EdgeRouterDetail>>> routers) {
+        if (searching || state instanceof Returning || parts.keeper().refusal().isPresent()) {
+            return;
+        }
+        getContext().pipeToSelf(routers.get().thenCompose(this::connectToOneOf), (_, failure) -> {
+            if (failure != null) {
+                LOG.debug("no router pushes service changes: {}", Cause.text(ZitiException.unwrapped(failure)));
+            }
+            return new SearchEnded();
+        });
+        searching = true;
+    }
+
+    private Behavior<Command> onSearchEnded() {
+        searching = false;
+        return this;
+    }
+
+    private Behavior<Command> onListed(Listed listed) {
+        routerless = listed.none();
+        if (routerless && state instanceof Returning) {
+            // Only a change can bring a router now.
+            enter(new Polling());
+            pollAfter(Duration.ZERO);
+        }
+        listed.handled().complete(null);
+        return this;
+    }
+
+    private Behavior<Command> onFound(Found found) {
+        EdgeChannel channel = found.channel();
+        boolean isPresent = state instanceof AtRouter present && present.channel() == channel;
+        boolean presentWorks = state instanceof Pushed pushed
+                && found.among().stream()
+                        .anyMatch(router -> router.online()
+                                && router.name().equals(pushed.channel().router()));
+        if (!isPresent && !presentWorks) {
+            chosenFrom = found.among();
+            use(channel);
+        }
+        found.handled().complete(null);
+        return this;
+    }
+
+    private void use(EdgeChannel channel) {
+        unsubscribe();
+        enter(new Connected(channel));
+        if (channel.pushesServices()) {
+            subscribe(channel);
+        }
+        pollAfter(schedule.atNewRouter(channel.pushesServices()));
+        channel.onSilent(() -> self.tell(new Lost(channel)));
+        channel.channel().closed().thenRun(() -> self.tell(new Lost(channel)));
+    }
+
+    private Behavior<Command> onLost(Lost lost) {
+        if (state instanceof AtRouter present && present.channel() == lost.channel()) {
+            // A router that closes a channel before it has pushed may refuse the session, and then a controller is
+            // needed.
+            boolean hasRefused = state instanceof Connected
+                    && (!schedule.wasEverPushed() || lost.channel().channel().isClosed());
+            unsubscribe();
+            enter(hasRefused ? new Polling() : new Returning());
+            pollAfter(schedule.withoutPushes());
+        }
+        return this;
+    }
+
+    /** {@link RouterReturn} is under way exactly while the state is {@code Returning}. */
+    private void enter(State next) {
+        state = next;
+        if (next instanceof Returning) {
+            schedule.routerLost();
+            parts.returning().begin(new WayBack(chosenFrom));
+            awaitTurn();
+        } else {
+            parts.returning().end();
+        }
+    }
+
+    private void awaitTurn() {
+        parts.returning().turn().thenRun(() -> self.tell(new Turn()));
+    }
+
+    private Behavior<Command> onTurn() {
+        if (state instanceof Returning) {
+            awaitTurn();
+            return poll();
+        }
+        return this;
+    }
+
+    // Pushes.
+
+    private void subscribe(EdgeChannel channel) {
+        notice = OptionalLong.empty();
+        subscription = Subscription.start(channel, (from, push) -> self.tell(new Received(from, push)));
+    }
+
+    private void unsubscribe() {
+        if (subscription != null) {
+            subscription.end();
+        }
+        subscription = null;
+        notice = OptionalLong.empty();
+    }
+
+    private Behavior<Command> onReceived(Received received) {
+        received.from().handled();
+        if (received.from() != subscription || !(state instanceof AtRouter router)) {
+            return this;
+        }
+        EdgeChannel channel = router.channel();
+        switch (received.push()) {
+            case Subscription.Changes changes -> onChanges(channel, changes);
+            case Subscription.Notice told -> onNotice(told);
+            case Subscription.Posture _ -> parts.hints().accept(Hint.IDENTITY);
+            case Subscription.Overrun _ -> subscribeAgain(channel);
+            case Subscription.Malformed(String reason) -> {
+                LOG.warn("router '{}' sent a bad list of services, polling instead: {}", channel.router(), reason);
+                unsubscribe();
+                enter(new Connected(channel));
+                pollAfter(Duration.ZERO);
+            }
+        }
+        return this;
+    }
+
+    /** The router then sends its complete state. */
+    private void subscribeAgain(EdgeChannel channel) {
+        enter(new Connected(channel));
+        subscribe(channel);
+        pollAfter(schedule.withoutPushes());
+    }
+
+    private void onChanges(EdgeChannel channel, Subscription.Changes push) {
+        ChangeSet changes = push.changes();
+        if (!changes.isComplete()) {
+            if (!(state instanceof Pushed last)) {
+                return;
+            }
+            if (changes.previousIndex() != last.index()) {
+                subscribeAgain(channel);
+                return;
+            }
+        }
+        boolean first = !schedule.wasEverPushed();
+        if (state instanceof Connected) {
+            pollAfter(schedule.afterCompleteState());
+        }
+        enter(new Pushed(channel, changes.index()));
+        Hint hint = pushedState.apply(changes);
+        // There is nothing to compare the first state with. The next poll finds what has changed since the first list.
+        if (!first && hint.concernsServices()) {
+            parts.hints().accept(new Hint(hint.services(), hint.all(), notice.isEmpty(), push.modelIndex()));
+        }
+    }
+
+    private void onNotice(Subscription.Notice told) {
+        OptionalLong before = notice;
+        notice = OptionalLong.of(told.modelIndex());
+        parts.ssh().accept(told.ssh());
+        if (before.isEmpty() && schedule.wasEverPushed()) {
+            // The identity has hardly changed during an outage, so it waits for the next poll.
+            schedule.readIdentitySoon();
+        } else if (!before.equals(notice)) {
+            parts.hints().accept(Hint.IDENTITY.at(told.modelIndex()));
+        }
+    }
+
+    private Behavior<Command> onUnfollow() {
+        timers.cancelAll();
+        var _ = release();
+        return idle(timers, parts);
+    }
+
+    private Behavior<Command> release() {
+        unlisten.run();
+        unsubscribe();
+        enter(new Polling());
+        return this;
+    }
+
+    // The following run on any thread, so they use only final fields.
+
+    /** After a refused login, further ones would only lock the identity. */
+    private <T> CompletionStage<T> unlessRefused(Supplier<CompletionStage<T>> request) {
+        return parts.keeper().refusal().map(CompletableFuture::<T>failedStage).orElseGet(request);
+    }
+
+    private CompletionStage<List<EdgeRouterDetail>> listRouters() {
+        return parts.catalog()
+                .edgeRouters()
+                .thenCompose(routers ->
+                        ask(handled -> new Listed(routers.isEmpty(), handled)).thenApply(_ -> routers));
+    }
+
+    private CompletionStage<Void> connectToOneOf(List<EdgeRouterDetail> routers) {
+        return parts.keeper()
+                .session()
+                .thenCompose(session -> parts.channels().best(session, routers))
+                .thenCompose(channel -> ask(handled -> new Found(channel, routers, handled)));
+    }
+
+    /** {@link RouterReturn} must not plan its next request before this actor has had the chance to end it. */
+    private CompletionStage<Void> ask(Function<CompletableFuture<Void>, Command> command) {
+        CompletableFuture<Void> handled = new CompletableFuture<>();
+        self.tell(command.apply(handled));
+        return handled;
+    }
+
+    private final class WayBack implements RouterReturn.Steps {
+        private final List<EdgeRouterDetail> former;
+
+        WayBack(List<EdgeRouterDetail> former) {
+            this.former = former;
+        }
+
+        @Override
+        public CompletionStage<?> connect() {
+            return unlessRefused(() -> connectToOneOf(parts.catalog().lastEdgeRouters().stream()
+                    .map(this::withAddress)
+                    .toList()));
+        }
+
+        @Override
+        public CompletionStage<?> listRouters() {
+            return unlessRefused(ChangeFollower.this::listRouters);
+        }
+
+        /** A controller that has just started lists its routers without addresses. They usually return at their old ones. */
+        private EdgeRouterDetail withAddress(EdgeRouterDetail listed) {
+            if (listed.address().isPresent()) {
+                return listed;
+            }
+            return former.stream()
+                    .filter(old -> old.name().equals(listed.name()))
+                    .findAny()
+                    .map(old -> new EdgeRouterDetail(old.name(), false, old.address()))
+                    .orElse(listed);
+        }
+    }
+}
