@@ -1,9 +1,9 @@
 package io.zitipekko.gateway;
 
 import io.zitipekko.actors.controller.session.browser.BrowserCookie;
-import io.zitipekko.actors.tunneler.proxy.BadMessageException;
-import io.zitipekko.actors.tunneler.proxy.HttpHead;
 import io.zitipekko.actors.tunneler.proxy.MessageBody;
+import io.zitipekko.transport.http.BadMessageException;
+import io.zitipekko.transport.http.HttpHead;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

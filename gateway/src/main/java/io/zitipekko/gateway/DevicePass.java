@@ -5,7 +5,7 @@ import io.zitipekko.actors.controller.session.token.TokenSessions;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.token.InvalidTokenException;
-import io.zitipekko.actors.tunneler.proxy.BadMessageException;
+import io.zitipekko.transport.http.BadMessageException;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import java.util.Optional;
 

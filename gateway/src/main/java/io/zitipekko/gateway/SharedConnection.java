@@ -4,7 +4,7 @@ import io.zitipekko.actors.controller.session.browser.BrowserCookie;
 import io.zitipekko.actors.controller.session.browser.BrowserSession;
 import io.zitipekko.actors.controller.session.browser.BrowserSessions;
 import io.zitipekko.actors.model.id.IdentityId;
-import io.zitipekko.actors.tunneler.proxy.BadMessageException;
+import io.zitipekko.transport.http.BadMessageException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.zitipekko.gateway;
 import io.zitipekko.actors.controller.settings.GatewaySettings;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.IdentityId;
-import io.zitipekko.actors.tunneler.proxy.BadMessageException;
+import io.zitipekko.transport.http.BadMessageException;
 import io.zitipekko.transport.memory.SharedMemory;
 import java.time.Duration;
 import java.time.Instant;

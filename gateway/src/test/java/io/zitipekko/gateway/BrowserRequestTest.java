@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.zitipekko.actors.controller.session.browser.BrowserCookie;
-import io.zitipekko.actors.tunneler.proxy.BadMessageException;
-import io.zitipekko.actors.tunneler.proxy.HttpHead;
+import io.zitipekko.transport.http.BadMessageException;
+import io.zitipekko.transport.http.HttpHead;
 import java.util.List;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.Test;

@@ -19,7 +19,7 @@ import io.zitipekko.actors.token.TrustedKeys;
 import io.zitipekko.actors.token.oidc.OidcClaims;
 import io.zitipekko.actors.token.oidc.OidcClaimsBuilder;
 import io.zitipekko.actors.token.oidc.OidcTokens;
-import io.zitipekko.actors.tunneler.proxy.BadMessageException;
+import io.zitipekko.transport.http.BadMessageException;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.TestPki;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;

@@ -1,7 +1,7 @@
 package io.zitipekko.gateway.http2;
 
-import io.zitipekko.actors.tunneler.proxy.BadMessageException;
 import io.zitipekko.gateway.Destinations;
+import io.zitipekko.transport.http.BadMessageException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;

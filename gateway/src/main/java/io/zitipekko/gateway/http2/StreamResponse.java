@@ -1,8 +1,8 @@
 package io.zitipekko.gateway.http2;
 
-import io.zitipekko.actors.tunneler.proxy.BadMessageException;
-import io.zitipekko.actors.tunneler.proxy.HttpHead;
 import io.zitipekko.actors.tunneler.proxy.MessageBody;
+import io.zitipekko.transport.http.BadMessageException;
+import io.zitipekko.transport.http.HttpHead;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

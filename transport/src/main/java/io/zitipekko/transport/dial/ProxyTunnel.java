@@ -1,7 +1,9 @@
 package io.zitipekko.transport.dial;
+import io.zitipekko.transport.text.Cause;
 
 import io.zitipekko.transport.address.HostPort;
-import java.nio.charset.StandardCharsets;
+import io.zitipekko.transport.http.BadMessageException;
+import io.zitipekko.transport.http.HttpHead;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import org.apache.pekko.Done;
@@ -36,8 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProxyTunnel extends GraphStage<BidiShape<ByteString, ByteString, ByteString, ByteString>> {
     private static final int MAX_ANSWER = 16 << 10;
-    private static final ByteString END = ByteString.fromString("\r\n\r\n");
-    private static final Pattern BASIC = Pattern.compile("(?im)^Proxy-Authenticate:(.*,)?[ \\t]*Basic\\b");
+    private static final Pattern BASIC = Pattern.compile("(?i)(?:^|,)[ \\t]*Basic\\b");
 
     /** The cause of a refusal with status 407 and the scheme Basic. */
     static final class PasswordWanted extends Exception {
@@ -90,7 +91,8 @@ final class ProxyTunnel extends GraphStage<BidiShape<ByteString, ByteString, Byt
     private final class Logic extends GraphStageLogic {
         private boolean asked;
         private boolean connected;
-        /** The proxy's answer as far as it has arrived; later the first bytes behind it. */
+        private final HttpHead answer = HttpHead.ofResponse(MAX_ANSWER);
+        /** The first bytes behind the proxy's answer. */
         private ByteString early = ByteString.emptyByteString();
 
         Logic() {
@@ -128,7 +130,7 @@ final class ProxyTunnel extends GraphStage<BidiShape<ByteString, ByteString, Byt
                     if (connected) {
                         push(out, grab(fromProxy));
                     } else {
-                        answered(early.concat(grab(fromProxy)));
+                        read(grab(fromProxy));
                     }
                 }
 
@@ -161,28 +163,25 @@ final class ProxyTunnel extends GraphStage<BidiShape<ByteString, ByteString, Byt
             pull(fromProxy);
         }
 
-        private void answered(ByteString answer) {
-            int end = answer.indexOfSlice(END);
-            if (end < 0) {
-                early = answer;
-                if (answer.size() > MAX_ANSWER) {
-                    refuse("its response is longer than " + MAX_ANSWER + " bytes");
-                } else {
-                    pull(fromProxy);
-                }
-                return;
+        private void read(ByteString bytes) {
+            try {
+                answer.read(bytes).ifPresentOrElse(this::answered, () -> pull(fromProxy));
+            } catch (BadMessageException e) {
+                refuse(Cause.text(e));
             }
-            String head = answer.take(end).decodeString(StandardCharsets.ISO_8859_1);
-            String status = head.split("\r\n", 2)[0];
+        }
+
+        private void answered(ByteString rest) {
+            String status = answer.startLine();
             if (!status.matches("HTTP/1\\.[01] 2\\d\\d.*")) {
                 boolean asks = status.matches("HTTP/1\\.[01] 407.*")
-                        && BASIC.matcher(head).find();
+                        && BASIC.matcher(answer.value("proxy-authenticate")).find();
                 refuse("it responded '" + status + "'", asks ? new PasswordWanted() : null);
                 return;
             }
             connected = true;
             whenConnected.complete(Done.getInstance());
-            early = answer.drop(end + END.size());
+            early = rest;
             if (isAvailable(toProxy) && !isClosed(in)) {
                 pull(in);
             }

@@ -1,15 +1,15 @@
 package io.zitipekko.transport.websocket;
+import java.util.Optional;
 
+import io.zitipekko.transport.http.BadMessageException;
+import io.zitipekko.transport.http.HttpHead;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
-import java.util.HashMap;
-import java.util.Locale;
-import java.util.Map;
 import org.apache.pekko.util.ByteString;
 
-/** The HTTP request that opens a websocket, and the answer to it (RFC 6455 section 4.2). */
+/** Reads the HTTP request that opens a websocket, and answers it (RFC 6455 section 4.2). */
 final class UpgradeRequest {
     /** More than any browser sends with its cookies. */
     static final int LONGEST = 16 << 10;
@@ -18,37 +18,37 @@ final class UpgradeRequest {
     private static final String KEY_SUFFIX = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
     private static final int KEY_BYTES = 16;
 
-    /** @param accepted whether the websocket is open after the answer; otherwise the connection closes */
-    record Answer(boolean accepted, ByteString bytes) {}
+    /**
+     * @param accepted whether the websocket is open after the answer; otherwise the connection closes
+     * @param rest what has followed the request
+     */
+    record Answer(boolean accepted, ByteString bytes, ByteString rest) {}
 
-    private UpgradeRequest() {}
+    private final HttpHead head = HttpHead.ofRequest(LONGEST);
 
-    /** @param head request line and headers, up to the empty line */
-    static Answer answer(String head) {
-        String[] lines = head.split("\r\n", -1);
-        String[] request = lines[0].split(" ", -1);
-        if (request.length != 3 || !request[2].startsWith("HTTP/1.")) {
-            return refuse("400 Bad Request", "This is not an HTTP request");
+    /** Empty until the request is complete. */
+    Optional<Answer> read(ByteString bytes) {
+        try {
+            Optional<ByteString> rest = head.read(bytes);
+            return rest.isEmpty() ? Optional.empty() : Optional.of(answer(head.requestLine(), rest.get()));
+        } catch (BadMessageException e) {
+            return Optional.of(refuse(
+                    e.status,
+                    e.status.equals(BadMessageException.TOO_LARGE)
+                            ? "The headers are longer than " + LONGEST + " bytes"
+                            : "This is not an HTTP request"));
         }
-        int query = request[1].indexOf('?');
-        if (!(query < 0 ? request[1] : request[1].substring(0, query)).equals(PATH)) {
+    }
+
+    private Answer answer(HttpHead.RequestLine request, ByteString rest) {
+        if (!request.target().split("\\?", 2)[0].equals(PATH)) {
             return refuse("404 Not Found", "Only " + PATH + " is served here");
         }
-        Map<String, String> headers = new HashMap<>();
-        for (int i = 1; i < lines.length; i++) {
-            int colon = lines[i].indexOf(':');
-            if (colon > 0) {
-                headers.merge(
-                        lines[i].substring(0, colon).toLowerCase(Locale.ROOT),
-                        lines[i].substring(colon + 1).strip(),
-                        (first, next) -> first + "," + next);
-            }
-        }
-        String key = headers.getOrDefault("sec-websocket-key", "");
-        if (!request[0].equals("GET")
-                || !names(headers, "upgrade", "websocket")
-                || !names(headers, "connection", "upgrade")
-                || !headers.getOrDefault("sec-websocket-version", "").equals("13")
+        String key = head.value("sec-websocket-key");
+        if (!request.method().equals("GET")
+                || !head.members("upgrade").contains("websocket")
+                || !head.members("connection").contains("upgrade")
+                || !head.value("sec-websocket-version").equals("13")
                 || !isKey(key)) {
             return refuse(
                     "426 Upgrade Required\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13",
@@ -57,20 +57,8 @@ final class UpgradeRequest {
         return new Answer(
                 true,
                 ByteString.fromString("HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\n"
-                        + "Connection: Upgrade\r\nSec-WebSocket-Accept: " + accept(key) + "\r\n\r\n"));
-    }
-
-    static Answer tooLong() {
-        return refuse("431 Request Header Fields Too Large", "The headers are longer than " + LONGEST + " bytes");
-    }
-
-    private static boolean names(Map<String, String> headers, String header, String wanted) {
-        for (String value : headers.getOrDefault(header, "").split(",", -1)) {
-            if (value.strip().equalsIgnoreCase(wanted)) {
-                return true;
-            }
-        }
-        return false;
+                        + "Connection: Upgrade\r\nSec-WebSocket-Accept: " + accept(key) + "\r\n\r\n"),
+                rest);
     }
 
     private static boolean isKey(String key) {
@@ -95,6 +83,7 @@ final class UpgradeRequest {
         return new Answer(
                 false,
                 ByteString.fromString("HTTP/1.1 " + status + "\r\nContent-Type: text/plain\r\nContent-Length: "
-                        + (text.length() + 1) + "\r\nConnection: close\r\n\r\n" + text + "\n"));
+                        + (text.length() + 1) + "\r\nConnection: close\r\n\r\n" + text + "\n"),
+                ByteString.emptyByteString());
     }
 }

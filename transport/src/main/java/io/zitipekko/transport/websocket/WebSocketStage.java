@@ -1,7 +1,6 @@
 package io.zitipekko.transport.websocket;
 
 import io.zitipekko.transport.text.GoDuration;
-import java.nio.charset.StandardCharsets;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.BidiShape;
 import org.apache.pekko.stream.Inlet;
@@ -36,7 +35,6 @@ public final class WebSocketStage extends GraphStage<BidiShape<ByteString, ByteS
     private static final ByteString PING_CONTENT = ByteString.fromString("keepalive");
     private static final ByteString NORMAL_END = ByteString.fromArray(new byte[] {3, (byte) 0xe8});
     private static final ByteString PROTOCOL_ERROR = ByteString.fromArray(new byte[] {3, (byte) 0xea});
-    private static final String END_OF_HEAD = "\r\n\r\n";
 
     private final Inlet<ByteString> received = Inlet.create("WebSocketStage.received");
     private final Outlet<ByteString> data = Outlet.create("WebSocketStage.data");
@@ -68,7 +66,7 @@ public final class WebSocketStage extends GraphStage<BidiShape<ByteString, ByteS
 
     private final class Logic extends TimerGraphStageLogic {
         private final ClientFrames frames = new ClientFrames(this::onControl);
-        private ByteString head = ByteString.emptyByteString();
+        private @Nullable UpgradeRequest upgrade = new UpgradeRequest();
         private boolean open;
         /** Bytes that go out before the next answer: the answer to the upgrade, a pong, a ping. */
         private ByteString first = ByteString.emptyByteString();
@@ -144,16 +142,12 @@ public final class WebSocketStage extends GraphStage<BidiShape<ByteString, ByteS
 
         private void onReceived(ByteString bytes) {
             ByteString content = bytes;
-            if (!open) {
-                head = head.concat(bytes).compact();
-                int end = head.decodeString(StandardCharsets.ISO_8859_1).indexOf(END_OF_HEAD);
-                if (end < 0 && head.size() <= UpgradeRequest.LONGEST) {
+            if (upgrade != null) {
+                UpgradeRequest.Answer answer = upgrade.read(bytes).orElse(null);
+                if (answer == null) {
                     pull(received);
                     return;
                 }
-                UpgradeRequest.Answer answer = end < 0 || end > UpgradeRequest.LONGEST
-                        ? UpgradeRequest.tooLong()
-                        : UpgradeRequest.answer(head.take(end).decodeString(StandardCharsets.ISO_8859_1));
                 cancelTimer(Timer.UPGRADE);
                 if (!answer.accepted()) {
                     end(answer.bytes());
@@ -162,8 +156,8 @@ public final class WebSocketStage extends GraphStage<BidiShape<ByteString, ByteS
                 open = true;
                 first = answer.bytes();
                 scheduleWithFixedDelay(Timer.PING, options.pingInterval(), options.pingInterval());
-                content = head.drop(end + END_OF_HEAD.length());
-                head = ByteString.emptyByteString();
+                content = answer.rest();
+                upgrade = null;
             }
             try {
                 content = frames.read(content);

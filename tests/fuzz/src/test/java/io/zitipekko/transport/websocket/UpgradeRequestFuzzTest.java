@@ -6,6 +6,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.zitipekko.fuzz.Bounds;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
+import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The HTTP request with which a browser opens a websocket. */
@@ -23,9 +24,14 @@ class UpgradeRequestFuzzTest {
     @FuzzTest
     void eachRequestGetsAnHttpAnswer(byte[] bytes) {
         Bounds.hold(bytes.length, () -> {
-            UpgradeRequest.Answer answer = UpgradeRequest.answer(new String(bytes, StandardCharsets.ISO_8859_1));
-
-            assertThat(answer.bytes().utf8String()).startsWith(answer.accepted() ? "HTTP/1.1 101 " : "HTTP/1.1 4");
+            new UpgradeRequest()
+                    .read(ByteString.fromArray(bytes).concat(ByteString.fromString("\r\n\r\n")))
+                    .ifPresentOrElse(
+                            answer -> assertThat(answer.bytes().utf8String())
+                                    .startsWith(answer.accepted() ? "HTTP/1.1 101 " : "HTTP/1.1 4"),
+                            // Empty lines may come before a request.
+                            () -> assertThat(new String(bytes, StandardCharsets.ISO_8859_1))
+                                    .matches("[\r\n]*"));
         });
     }
 }

@@ -1,12 +1,12 @@
 package io.zitipekko.actors.tunneler.dial;
 
 import io.zitipekko.actors.tunneler.overlay.Circuit;
-import io.zitipekko.actors.tunneler.proxy.BadMessageException;
 import io.zitipekko.actors.tunneler.proxy.Handshake;
-import io.zitipekko.actors.tunneler.proxy.HttpHead;
 import io.zitipekko.actors.tunneler.proxy.ProxyStage;
 import io.zitipekko.actors.tunneler.proxy.Refusal;
 import io.zitipekko.actors.tunneler.proxy.Step;
+import io.zitipekko.transport.http.BadMessageException;
+import io.zitipekko.transport.http.HttpHead;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

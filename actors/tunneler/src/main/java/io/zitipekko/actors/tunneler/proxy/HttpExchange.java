@@ -3,6 +3,8 @@ package io.zitipekko.actors.tunneler.proxy;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.zitipekko.actors.tunneler.proxy.MessageBody.Split;
+import io.zitipekko.transport.http.BadMessageException;
+import io.zitipekko.transport.http.HttpHead;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -2,6 +2,8 @@ package io.zitipekko.actors.tunneler.proxy;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.zitipekko.transport.http.BadMessageException;
+import io.zitipekko.transport.http.HttpHead;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,7 @@
 package io.zitipekko.actors.tunneler.proxy;
 
 import io.zitipekko.actors.tunneler.overlay.Circuit;
+import io.zitipekko.transport.http.BadMessageException;
 import io.zitipekko.transport.text.Explanation;
 import java.time.Duration;
 import java.util.Objects;

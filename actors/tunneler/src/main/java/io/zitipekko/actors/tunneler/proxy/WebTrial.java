@@ -6,6 +6,7 @@ import io.zitipekko.actors.tunneler.overlay.Circuit;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.control.WebQuestion;
 import io.zitipekko.transport.dial.DialException;
+import io.zitipekko.transport.http.HttpHead;
 import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;

@@ -3,14 +3,14 @@ package io.zitipekko.actors.tunneler.socks;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.zitipekko.actors.tunneler.proxy.BadMessageException;
 import io.zitipekko.actors.tunneler.proxy.Handshake;
 import io.zitipekko.actors.tunneler.proxy.HttpExchange;
-import io.zitipekko.actors.tunneler.proxy.HttpHead;
 import io.zitipekko.actors.tunneler.proxy.MessageBody;
 import io.zitipekko.actors.tunneler.proxy.Refusal;
 import io.zitipekko.actors.tunneler.proxy.Step;
 import io.zitipekko.transport.address.HostPort;
+import io.zitipekko.transport.http.BadMessageException;
+import io.zitipekko.transport.http.HttpHead;
 import java.net.InetSocketAddress;
 import java.security.MessageDigest;
 import java.util.Arrays;

@@ -3,11 +3,11 @@ package io.zitipekko.actors.tunneler.socks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import io.zitipekko.actors.tunneler.proxy.BadMessageException;
 import io.zitipekko.actors.tunneler.proxy.HttpExchange;
-import io.zitipekko.actors.tunneler.proxy.HttpHead;
 import io.zitipekko.actors.tunneler.proxy.MessageBody;
 import io.zitipekko.fuzz.Bounds;
+import io.zitipekko.transport.http.BadMessageException;
+import io.zitipekko.transport.http.HttpHead;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 import org.apache.pekko.util.ByteString;

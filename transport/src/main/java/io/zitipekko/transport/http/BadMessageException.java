@@ -1,12 +1,14 @@
-package io.zitipekko.actors.tunneler.proxy;
+package io.zitipekko.transport.http;
 
 import java.io.IOException;
 
-/** An HTTP message that the proxy cannot forward. */
+/** An HTTP message that cannot be read or forwarded. */
 public final class BadMessageException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    /** Of the proxy's own response, such as {@code 400 Bad Request}. */
+    public static final String TOO_LARGE = "431 Request Header Fields Too Large";
+
+    /** Of the response that refuses it, such as {@code 400 Bad Request}. */
     public final String status;
 
     public BadMessageException(String status, String reason) {

@@ -1,4 +1,4 @@
-package io.zitipekko.actors.tunneler.proxy;
+package io.zitipekko.transport.http;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /** The start line and header fields of one HTTP/1.1 message (RFC 9112), read as its bytes arrive. */
 public final class HttpHead {
     public static final int MAX_REQUEST = 32 << 10;
-    static final int MAX_RESPONSE = 256 << 10;
-    static final String TOKEN = "[\\w!#$%&'*+.^`|~-]++";
+    private static final int MAX_RESPONSE = 256 << 10;
+    public static final String TOKEN = "[\\w!#$%&'*+.^`|~-]++";
 
     private static final Pattern REQUEST = Pattern.compile("(" + TOKEN + ") ([^\\x00-\\x20]++) HTTP/1\\.([0-9])");
     private static final Pattern FIELD = Pattern.compile("(" + TOKEN + ")([ \\t]*+):([^\\x00\\r]*+)");
@@ -53,6 +53,7 @@ public final class HttpHead {
 
     private final boolean request;
     private final boolean strict;
+    private final int max;
     private final StringBuilder line = new StringBuilder();
     private final List<Field> fields = new ArrayList<>();
     private String startLine = "";
@@ -60,33 +61,44 @@ public final class HttpHead {
     private boolean mayFold;
     private boolean skipped;
 
-    private HttpHead(boolean request, boolean strict) {
+    private HttpHead(boolean request, boolean strict, int max) {
+        this.max = max;
         this.request = request;
         this.strict = strict;
     }
 
     public static HttpHead ofRequest() {
-        return new HttpHead(true, false);
+        return ofRequest(MAX_REQUEST);
+    }
+
+    /** @param max the longest head, in bytes */
+    public static HttpHead ofRequest(int max) {
+        return new HttpHead(true, false, max);
     }
 
     /** For requests from strangers. It repairs nothing: no line ends with a bare LF, or has a control character. */
     public static HttpHead ofStrictRequest() {
-        return new HttpHead(true, true);
+        return new HttpHead(true, true, MAX_REQUEST);
     }
 
     public static HttpHead ofResponse() {
-        return new HttpHead(false, false);
+        return ofResponse(MAX_RESPONSE);
+    }
+
+    /** @param max the longest head, in bytes */
+    public static HttpHead ofResponse(int max) {
+        return new HttpHead(false, false, max);
     }
 
     /** Returns what follows the head, once that is complete. */
     public Optional<ByteString> read(ByteString bytes) throws BadMessageException {
-        int max = request ? MAX_REQUEST : MAX_RESPONSE;
+
         int before = length;
         for (ByteIterator next = bytes.iterator(); next.hasNext(); ) {
             if (++length > max) {
                 throw request
                         ? new BadMessageException(
-                                "431 Request Header Fields Too Large", "the headers are longer than " + max + " bytes")
+                                BadMessageException.TOO_LARGE, "the headers are longer than " + max + " bytes")
                         : BadMessageException.ofServer("the server's headers are longer than " + max + " bytes");
             }
             char c = (char) (next.getByte() & 0xff);
