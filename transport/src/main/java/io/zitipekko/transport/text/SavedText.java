@@ -2,24 +2,18 @@ package io.zitipekko.transport.text;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.Charset;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
-import java.nio.charset.CodingErrorAction;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
+import okhttp3.ResponseBody;
+import okio.ByteString;
 
 /**
- * Reads text files as editors and shells save them: UTF-8 with or without a byte-order mark, and UTF-16 from Notepad
- * and PowerShell. Code pages cannot be told apart, so a file in a code page is refused with a message that names the
- * line.
+ * Reads text files as editors and shells save them: UTF-8, or what a byte order mark says, such as UTF-16 from Notepad and
+ * PowerShell. A file in another encoding is refused with a message that names the line.
  */
 public final class SavedText {
-    private static final char MARK = '\uFEFF';
+    /** A decoder puts this in place of bytes that are not text. */
+    private static final String REPLACEMENT = "\uFFFD";
 
     private SavedText() {}
 
@@ -38,8 +32,7 @@ public final class SavedText {
      * no harm there.
      */
     public static String readAscii(Path file, int longest) throws IOException {
-        byte[] bytes = bytes(file, longest);
-        return withoutMark(new String(bytes, charset(bytes)));
+        return text(bytes(file, longest));
     }
 
     private static byte[] bytes(Path file, int longest) throws IOException {
@@ -54,42 +47,22 @@ public final class SavedText {
 
     /** @throws IOException when the encoding is unknown */
     public static String decode(byte[] bytes) throws IOException {
-        Charset charset = charset(bytes);
-        CharsetDecoder decoder = charset.newDecoder()
-                .onMalformedInput(CodingErrorAction.REPORT)
-                .onUnmappableCharacter(CodingErrorAction.REPORT);
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        CharBuffer out = CharBuffer.allocate(bytes.length + 1);
-        CoderResult result = decoder.decode(in, out, true);
-        out.flip();
-        if (result.isError()) {
-            long line = 1 + out.chars().filter(c -> c == '\n').count();
-            throw new IOException(String.format(
-                    Locale.ROOT,
-                    "line %d has the byte 0x%02x, which is not %s text: save the file as UTF-8",
-                    line,
-                    bytes[in.position()],
-                    charset.name()));
+        String text = text(bytes);
+        // A file may have the replacement character itself, for example in a name that we have exported.
+        boolean hasOwn = ByteString.of(bytes).indexOf(ByteString.encodeUtf8(REPLACEMENT)) >= 0;
+        int wrong = hasOwn ? -1 : text.indexOf(REPLACEMENT);
+        if (wrong < 0) {
+            // UTF-16 without a mark has a zero byte in each ASCII character.
+            wrong = text.indexOf(0);
         }
-        return withoutMark(out.toString());
+        if (wrong >= 0) {
+            long line = text.substring(0, wrong + 1).lines().count();
+            throw new IOException("line " + line + " is not UTF-8 text: save the file as UTF-8");
+        }
+        return text;
     }
 
-    private static String withoutMark(String text) {
-        return !text.isEmpty() && text.charAt(0) == MARK ? text.substring(1) : text;
-    }
-
-    /** Recognizes UTF-16 by its byte-order mark, or by the zero byte in each ASCII character. */
-    private static Charset charset(byte[] bytes) {
-        if (bytes.length >= 2) {
-            int first = bytes[0] & 0xff;
-            int second = bytes[1] & 0xff;
-            if (first == 0xff && second == 0xfe || first != 0 && second == 0) {
-                return StandardCharsets.UTF_16LE;
-            }
-            if (first == 0xfe && second == 0xff || first == 0 && second != 0) {
-                return StandardCharsets.UTF_16BE;
-            }
-        }
-        return StandardCharsets.UTF_8;
+    private static String text(byte[] bytes) throws IOException {
+        return ResponseBody.create(bytes, null).string();
     }
 }

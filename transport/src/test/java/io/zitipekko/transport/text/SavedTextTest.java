@@ -29,8 +29,18 @@ class SavedTextTest {
                     .as("%s with a byte-order mark", charset)
                     .isEqualTo(text);
         }
-        assertThat(SavedText.decode(text.getBytes(StandardCharsets.UTF_16LE))).isEqualTo(text);
-        assertThat(SavedText.decode(text.getBytes(StandardCharsets.UTF_16BE))).isEqualTo(text);
+    }
+
+    @Test
+    void refusesUtf16WithoutAMark() {
+        assertThatThrownBy(() -> SavedText.decode("v: 3".getBytes(StandardCharsets.UTF_16LE)))
+                .hasMessage("line 1 is not UTF-8 text: save the file as UTF-8");
+    }
+
+    @Test
+    void aFileMayHaveTheReplacementCharacterItself() throws IOException {
+        assertThat(SavedText.decode("name: M\uFFFDller".getBytes(StandardCharsets.UTF_8)))
+                .endsWith("M\uFFFDller");
     }
 
     @Test
@@ -38,7 +48,7 @@ class SavedTextTest {
         assertThatThrownBy(() ->
                         SavedText.decode("v: 3\r\nname: M\u00fcller\r\n".getBytes(Charset.forName("windows-1252"))))
                 .isInstanceOf(IOException.class)
-                .hasMessage("line 2 has the byte 0xfc, which is not UTF-8 text: save the file as UTF-8");
+                .hasMessage("line 2 is not UTF-8 text: save the file as UTF-8");
     }
 
     @Test
