@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
-import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
@@ -26,21 +25,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers the commands {@code agent cluster …} of the same user on the same machine, over a Unix socket. Each command
- * has a connection and a thread of its own.
+ * Answers the commands {@code agent cluster …} of the same user on the same machine, over a {@link ProcessSocket} in the controller's
+ * {@link AgentFolder}. Unlike the process's own socket, each controller of a process has one, also while it waits for its cluster.
  */
 public final class AgentSocket implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AgentSocket.class);
 
-    private static final long ACCEPT_AGAIN_NANOS = 1_000_000_000;
-
     private static final Duration TRY_AGAIN = Duration.ofMinutes(1);
+
+    /** The command has its own timeout, which may be long: a new member can take hours to get a large log. */
+    private static final Duration REQUEST_TIMEOUT = Duration.ofDays(1);
 
     private static final Duration KEEP_EVERY = Duration.ofHours(1);
     /** A controller that waits for its cluster has a socket, but no actor system yet. */
@@ -59,7 +58,7 @@ public final class AgentSocket implements AutoCloseable {
         AgentFolder create() throws IOException;
     }
 
-    private record Listener(AgentFolder folder, ServerSocketChannel socket) {}
+    private record Listener(AgentFolder folder, ProcessSocket socket) {}
 
     private AgentSocket(Folders folders, Duration tryAgain, MemberCalls calls) {
         this.folders = folders;
@@ -89,9 +88,9 @@ public final class AgentSocket implements AutoCloseable {
         }
         try {
             AgentFolder folder = folders.create();
-            ServerSocketChannel socket = bind(folder);
+            ProcessSocket socket = ProcessSocket.serve(
+                    bind(folder), folder.socket(), ProcessSocket.OWNER_ONLY, this::answer, REQUEST_TIMEOUT, () -> {});
             door = new Listener(folder, socket);
-            thread(() -> accept(socket), "agent").start();
             timer = TIMERS.every(KEEP_EVERY, KEEP_EVERY, () -> keep(folder));
         } catch (IOException e) {
             unusable.log(
@@ -122,36 +121,12 @@ public final class AgentSocket implements AutoCloseable {
         }
     }
 
-    private static Thread thread(Runnable work, String name) {
-        Thread thread = new Thread(work, name);
-        thread.setDaemon(true);
-        return thread;
-    }
-
-    private void accept(ServerSocketChannel socket) {
-        while (socket.isOpen()) {
-            try {
-                SocketChannel command = socket.accept();
-                thread(() -> answer(command), "agent-call").start();
-            } catch (ClosedChannelException closed) {
-                return;
-            } catch (IOException e) {
-                LOG.warn("could not accept a 'ziti-pekko agent' connection: {}", Explanation.of(e));
-                // The cause may last, for example too many open files.
-                LockSupport.parkNanos(ACCEPT_AGAIN_NANOS);
-            }
-        }
-    }
-
-    private void answer(SocketChannel command) {
-        try (command) {
-            String answer = CallLine.answer(readLine(command), false, calls)
-                    .toCompletableFuture()
-                    .join();
-            writeLine(command, answer);
-        } catch (IOException e) {
-            LOG.debug("a 'ziti-pekko agent' command disconnected before its response: {}", Explanation.of(e));
-        }
+    private void answer(SocketChannel command) throws IOException {
+        writeLine(
+                command,
+                CallLine.answer(readLine(command), false, calls)
+                        .toCompletableFuture()
+                        .join());
     }
 
     /**
@@ -164,16 +139,13 @@ public final class AgentSocket implements AutoCloseable {
         try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(controller.socket()))) {
             writeLine(channel, CallLine.of(call));
             CompletableFuture<String> answer = new CompletableFuture<>();
-            thread(
-                            () -> {
-                                try {
-                                    answer.complete(readLine(channel));
-                                } catch (IOException e) {
-                                    answer.completeExceptionally(e);
-                                }
-                            },
-                            "agent-answer")
-                    .start();
+            Thread.ofPlatform().daemon().name("agent-answer").start(() -> {
+                try {
+                    answer.complete(readLine(channel));
+                } catch (IOException e) {
+                    answer.completeExceptionally(e);
+                }
+            });
             return CallLine.content(answer.get(limit.toMillis(), TimeUnit.MILLISECONDS));
         } catch (TimeoutException e) {
             throw new NodeException(
@@ -189,10 +161,7 @@ public final class AgentSocket implements AutoCloseable {
     }
 
     private static void writeLine(SocketChannel channel, String line) throws IOException {
-        ByteBuffer bytes = ByteBuffer.wrap((line + "\n").getBytes(StandardCharsets.UTF_8));
-        while (bytes.hasRemaining()) {
-            channel.write(bytes);
-        }
+        ProcessSocket.write(channel, StandardCharsets.UTF_8.encode(line + "\n"));
     }
 
     private static String readLine(SocketChannel channel) throws IOException {
