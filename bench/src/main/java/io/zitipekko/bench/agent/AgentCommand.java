@@ -1,7 +1,8 @@
 package io.zitipekko.bench.agent;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
@@ -19,8 +20,6 @@ import picocli.CommandLine.Parameters;
 /** {@code bench agent ROLE}: a process of the bench. It receives commands on its standard input and ends with it. */
 @Command(name = "agent", hidden = true, description = "A worker process, started by the bench.")
 public final class AgentCommand implements Callable<Integer> {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     @Parameters(paramLabel = "ROLE", description = "Its name, for process listings.")
     String role = "";
 

@@ -1,7 +1,8 @@
 package io.zitipekko.bench.agent;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
@@ -27,7 +28,6 @@ import java.util.concurrent.CompletionStage;
 
 /** Simulates the routers of a fleet. */
 final class FleetTasks {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int LARGEST_ANSWER = 1 << 20;
 

@@ -1,7 +1,8 @@
 package io.zitipekko.bench.control;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.bench.BenchException;
 import io.zitipekko.transport.text.Cause;
 import java.io.BufferedInputStream;
@@ -29,7 +30,6 @@ public final class ApiConnection implements AutoCloseable {
 
     private static final String FORM = "application/x-www-form-urlencoded";
     private static final int TIMEOUT_MILLIS = 30_000;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** A controller closes connections that are idle for five seconds. */
     private static final Duration MOST_IDLE = Duration.ofSeconds(2);

@@ -1,6 +1,7 @@
 package io.zitipekko.bench.gateway;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.nimbusds.jose.JOSEException;
 import io.zitipekko.bench.Setting;
 import io.zitipekko.bench.control.BenchProvider;
@@ -36,7 +37,6 @@ import javax.security.auth.x500.X500Principal;
  * oauth2-proxy in front of {@code tunnel proxy}.
  */
 final class GatewayNetwork implements AutoCloseable {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String NAME = "net.example.com";
     private static final String NAVIGATION = "Accept: text/html\r\n";
     private static final String SERVER = "server";

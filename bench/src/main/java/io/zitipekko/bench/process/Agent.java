@@ -1,7 +1,8 @@
 package io.zitipekko.bench.process;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.bench.BenchException;
 import java.io.BufferedReader;
@@ -14,8 +15,6 @@ import java.nio.charset.StandardCharsets;
  * thread-safe.
  */
 public final class Agent implements AutoCloseable {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private final RunningProcess process;
     private final Writer commands;
     private final BufferedReader answers;

@@ -1,7 +1,8 @@
 package io.zitipekko.bench.report;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
@@ -19,7 +20,6 @@ import java.util.TreeMap;
 
 /** Collects the figures of a run and its failures. Prints figures as they arrive. Not thread-safe. */
 public final class Report {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String ROW = "%-36s %-8s %10s %10s %10s %5s %10s %6s";
     private static final String PEER_ROW = "%-36s %-8s %10s %10s %6s";
     /** A smaller difference is noise. */

@@ -1,7 +1,8 @@
 package io.zitipekko.bench.tunnel;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.bench.BenchException;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.thread.Background;
@@ -22,7 +23,6 @@ public record Iperf(double megabytes, double seconds) {
     /** The server's port. The bench's namespace has no other users. */
     static final int PORT = 5201;
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final long PATIENCE_SECONDS = 60;
 
     /** @param time is rounded up to whole seconds */

@@ -1,8 +1,9 @@
 package io.zitipekko.command.credentials;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.zitipekko.sdk.http.HttpAnswer;
 import io.zitipekko.transport.refusal.PlainText;
@@ -18,8 +19,6 @@ import java.util.Set;
  * @param json has no members if the answer is not JSON
  */
 record ProviderAnswer(int status, JsonNode json) {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     static ProviderAnswer of(HttpAnswer answer) {
         try {
             return new ProviderAnswer(answer.status(), JSON.readTree(answer.body()));

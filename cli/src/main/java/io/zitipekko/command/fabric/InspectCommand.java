@@ -1,8 +1,9 @@
 package io.zitipekko.command.fabric;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Progress;
@@ -38,7 +39,6 @@ import picocli.CommandLine.Parameters;
         },
         footer = {"", "NODES is a regular expression for ids or names (default: all nodes)."})
 public final class InspectCommand implements Callable<Integer> {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String OURS = "connected-peers, connected-routers, data-model-index, ert-terminators,"
             + " identity-connection-statuses, links, router-circuits, router-controllers, router-data-model-index,"
             + " router-edge-circuits, router-sdk-circuits, sdk-terminators, stackdump";

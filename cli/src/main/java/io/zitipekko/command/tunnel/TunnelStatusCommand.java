@@ -1,7 +1,8 @@
 package io.zitipekko.command.tunnel;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.local.LocalTunneler;
@@ -43,11 +44,9 @@ final class TunnelStatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        ObjectMapper mapper = new ObjectMapper();
-        ArrayNode found = mapper.createArrayNode();
+        ArrayNode found = JSON.createArrayNode();
         for (AgentProcess process : AgentProcess.tunnelers(Optional.ofNullable(pid), TIMEOUT)) {
-            mapper.readerForUpdating(found.addObject().put("pid", process.pid()))
-                    .readValue(process.tunnelStatus());
+            JSON.readerForUpdating(found.addObject().put("pid", process.pid())).readValue(process.tunnelStatus());
         }
         // That of another user tells less.
         if (found.isEmpty()) {

@@ -1,7 +1,8 @@
 package io.zitipekko.local;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.SharedSettings;
@@ -37,7 +38,6 @@ public record JoinFile(
         List<String> otherPeers,
         SharedSettings settings) {
     private static final int MAX_BYTES = 8 << 20;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** The files of earlier releases lack the last two. */
     public JoinFile {

@@ -1,6 +1,7 @@
 package io.zitipekko.local;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.status.LinkStatus;
@@ -44,7 +45,6 @@ import java.util.function.BooleanSupplier;
  * methods are for a single thread.
  */
 public final class LocalNetwork implements AutoCloseable, NetworkNodes {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int MAX_PEM = 16 << 20;
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 

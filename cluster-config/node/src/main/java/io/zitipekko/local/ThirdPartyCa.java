@@ -1,6 +1,7 @@
 package io.zitipekko.local;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.transport.identity.pem.Pem;
@@ -17,7 +18,6 @@ import java.time.Duration;
  * certificates. Blocks. Not thread-safe.
  */
 public final class ThirdPartyCa {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration VALIDITY = Duration.ofDays(1);
 
     private final LocalNetwork network;

@@ -1,7 +1,8 @@
 package io.zitipekko.gateway.publicname;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.controller.settings.PublicName;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.InvalidIdentityException;
@@ -38,7 +39,6 @@ import org.slf4j.LoggerFactory;
  */
 final class AcmeCertificate implements PublicCertificate {
     private static final Logger LOG = LoggerFactory.getLogger(AcmeCertificate.class);
-    private static final ObjectMapper JSON = new ObjectMapper();
     /** Let's Encrypt allows five failed validations in an hour. */
     private static final Backoff.Policy RETRIES = Backoff.Policy.doubling(Duration.ofMinutes(2), Duration.ofHours(4));
 

@@ -1,7 +1,8 @@
 package io.zitipekko.api.management.network;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -70,7 +71,7 @@ public final class Shape {
     /** Not with the API's own reader, which the client package lacks. */
     private static JsonNode readSchema() {
         try {
-            return new ObjectMapper().readTree(schema());
+            return JSON.readTree(schema());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,7 +1,8 @@
 package io.zitipekko.command.quickstart.company;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.nimbusds.jose.JOSEException;
 import io.zitipekko.command.Passwords;
@@ -50,7 +51,6 @@ public final class SampleCompany {
 
     private static final String LIMITS =
             "The sample is for the browser alone. No device can join, and 'office' hosts only its two services.";
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int LARGEST_RESPONSE = 1 << 20;
     private static final Pattern TOKEN = Pattern.compile("eyJ[\\w.-]+");
 

@@ -1,7 +1,8 @@
 package io.zitipekko.node.agent;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.logging.LogLevel;
 import io.zitipekko.transport.channel.Message;
@@ -130,7 +131,7 @@ public final class AgentProcess {
     /** Empty for the socket of another user, and for one that a killed process has left. */
     private static Optional<AgentProcess> at(long pid, Path socket, Duration timeout) {
         try {
-            JsonNode info = new ObjectMapper().readTree(AgentConnection.text(socket, timeout, ProcessSocket.INFO));
+            JsonNode info = JSON.readTree(AgentConnection.text(socket, timeout, ProcessSocket.INFO));
             return Optional.of(new AgentProcess(
                     pid,
                     socket,

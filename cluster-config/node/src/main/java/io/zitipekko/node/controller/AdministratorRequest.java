@@ -1,6 +1,7 @@
 package io.zitipekko.node.controller;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import io.zitipekko.actors.controller.ControllerContext;
 import io.zitipekko.actors.controller.raft.RaftLogException;
 import io.zitipekko.actors.controller.raft.folder.StoreFolder;
@@ -36,7 +37,6 @@ import org.slf4j.LoggerFactory;
  */
 final class AdministratorRequest {
     private static final Logger LOG = LoggerFactory.getLogger(AdministratorRequest.class);
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration PAUSE = Duration.ofMillis(500);
     /** A controller that has not touched its file for this time is no longer running. */
     private static final Duration SILENCE = Duration.ofSeconds(10);

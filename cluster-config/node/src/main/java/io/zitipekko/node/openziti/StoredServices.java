@@ -1,5 +1,6 @@
 package io.zitipekko.node.openziti;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
 import static io.zitipekko.node.openziti.StoredEntity.attributes;
 import static io.zitipekko.node.openziti.StoredEntity.meta;
 import static io.zitipekko.node.openziti.StoredEntity.name;
@@ -8,7 +9,6 @@ import static io.zitipekko.node.openziti.StoredEntity.semantic;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.model.entity.Config;
 import io.zitipekko.actors.model.entity.ConfigType;
 import io.zitipekko.actors.model.entity.EdgeRouterPolicy;
@@ -37,7 +37,6 @@ import java.util.Optional;
 
 /** Reads services, their parts and policies from the fields that OpenZiti stores. */
 final class StoredServices {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int BIND = 2;
 
     private StoredServices() {}

@@ -1,8 +1,9 @@
 package io.zitipekko.node.router;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.crypto.factories.DefaultJWSVerifierFactory;
 import com.nimbusds.jwt.JWTClaimsSet;
@@ -57,7 +58,6 @@ import org.jspecify.annotations.Nullable;
  * node file (protocol/03 section 5.2). Blocks.
  */
 public final class RouterEnrollment {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int MAX_KEY = 1 << 20;
 
     private RouterEnrollment() {}

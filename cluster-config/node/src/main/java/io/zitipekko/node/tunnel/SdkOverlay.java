@@ -1,7 +1,8 @@
 package io.zitipekko.node.tunnel;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.tunneler.EngineSettings;
 import io.zitipekko.actors.tunneler.config.Intercept;
 import io.zitipekko.actors.tunneler.overlay.Binding;
@@ -67,7 +68,6 @@ public final class SdkOverlay implements Overlay {
             LoginRefusal.Reason.PERSON_DEACTIVATED);
 
     private static final Logger LOG = LoggerFactory.getLogger(SdkOverlay.class);
-    private static final ObjectMapper JSON = new ObjectMapper();
     /** The SDK fails a circuit for a longer one, which IPv6 allows. */
     private static final int MAX_DATAGRAM = 65_507;
 

@@ -1,6 +1,7 @@
 package io.zitipekko.bodies.destination;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import io.zitipekko.transport.address.IpLiteral;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.RouteErrorCode;
@@ -23,7 +24,6 @@ public record DialedAddress(Map<String, String> values) {
     /** Marks the dials of {@code explain} and {@code ping}. It is the client's word, so it must neither allow nor hide anything. */
     public static final String TRIAL = "ziti_pekko_trial";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     /** Those of TFTP, NTP, NetBIOS, SNMP, IKE, SQL Server Browser and RADIUS, whose servers do not listen for TCP. */
     private static final Pattern UDP_ONLY = Pattern.compile(".+:(69|123|137|138|161|162|500|4500|1434|1812|1813)");
 

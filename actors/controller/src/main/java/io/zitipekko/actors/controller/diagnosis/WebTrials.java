@@ -1,6 +1,7 @@
 package io.zitipekko.actors.controller.diagnosis;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.type.web.WebApp;
@@ -18,7 +19,6 @@ import java.util.concurrent.TimeUnit;
 public record WebTrials(ModelView view, FabricDirectory fabric) {
     private static final Duration PATIENCE = Duration.ofSeconds(3);
     private static final Duration PAUSE = Duration.ofMillis(200);
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** {@link WebQuestion#FINE}, the host's advice, or empty if none has answered. Never fails. */
     public CompletionStage<String> of(WebApp app, String origin) {

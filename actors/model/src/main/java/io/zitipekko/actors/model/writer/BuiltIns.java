@@ -1,7 +1,8 @@
 package io.zitipekko.actors.model.writer;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.Proposal;
@@ -111,7 +112,7 @@ public final class BuiltIns {
             if (in == null) {
                 throw new IllegalStateException("resource " + resource + " is missing from the distribution");
             }
-            return new ObjectMapper().readTree(in);
+            return JSON.readTree(in);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,7 +1,8 @@
 package io.zitipekko.actors.router.control;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.router.ControllerId;
@@ -35,7 +36,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ApiSessionSync {
     private static final Logger LOG = LoggerFactory.getLogger(ApiSessionSync.class);
-    private static final ObjectMapper JSON = new ObjectMapper();
     /** Chunks hold 100 sessions each, so this is far more than a router can hold. */
     private static final int MAX_CHUNKS = 100_000;
 

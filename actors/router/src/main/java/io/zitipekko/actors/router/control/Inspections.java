@@ -1,6 +1,7 @@
 package io.zitipekko.actors.router.control;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.proto.InspectRequest;
@@ -22,8 +23,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Inspections {
     private static final int MAX_NAMES = 128;
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Map<String, Supplier<? extends CompletionStage<String>>> values = new HashMap<>();
     private final Map<String, Function<String, Optional<CompletionStage<String>>>> byPrefix = new HashMap<>();

@@ -1,7 +1,8 @@
 package io.zitipekko.actors.router.inspection;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.router.circuit.SdkRelay;
@@ -24,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The state of one circuit at this router, in OpenZiti's form: its ways, its ends with their buffers, and its links. */
 final class CircuitInspection {
-    private static final ObjectMapper JSON = new ObjectMapper();
     /** Controllers wait some seconds for the whole answer. */
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     /** The state of an end is short. An SDK that sends a longer text must not fill the router's memory. */

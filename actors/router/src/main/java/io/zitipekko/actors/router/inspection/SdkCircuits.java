@@ -1,8 +1,9 @@
 package io.zitipekko.actors.router.inspection;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.router.ControllerId;
@@ -35,8 +36,6 @@ final class SdkCircuits {
     private static final int LONGEST_ANSWER = 64 << 10;
 
     private static final int LONGEST_CIRCUIT = 4 << 10;
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Forwarder forwarder;
 

@@ -1,7 +1,8 @@
 package io.zitipekko.actors.router.inspection;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.router.edge.EdgeConnection;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
@@ -20,7 +21,6 @@ final class SdkLimits {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private static final int LONGEST_RESPONSE = 8 << 10;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private SdkLimits() {}
 

@@ -4,9 +4,9 @@ import static io.zitipekko.bodies.destination.DialedAddress.HOST;
 import static io.zitipekko.bodies.destination.DialedAddress.IP;
 import static io.zitipekko.bodies.destination.DialedAddress.PORT;
 import static io.zitipekko.bodies.destination.DialedAddress.PROTOCOL;
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.tunneler.overlay.Catalog;
 import io.zitipekko.actors.tunneler.overlay.Client;
 import io.zitipekko.bodies.destination.DialedAddress;
@@ -35,7 +35,6 @@ public record AppData(Map<String, String> values) {
     private static final String SSH_KEYS = "ssh_keys";
 
     private static final Pattern PORT_NUMBER = Pattern.compile("[0-9]{1,5}");
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     public AppData {
         values = Map.copyOf(values);

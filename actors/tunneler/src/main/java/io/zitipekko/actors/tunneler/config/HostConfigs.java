@@ -1,8 +1,9 @@
 package io.zitipekko.actors.tunneler.config;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.tunneler.overlay.Precedence;
 import io.zitipekko.actors.tunneler.overlay.Rank;
 import io.zitipekko.bodies.destination.ExceptedTargets;
@@ -38,8 +39,6 @@ public final class HostConfigs {
 
     /** Shorter intervals would only cost work. */
     private static final Duration SHORTEST_INTERVAL = Duration.ofMillis(100);
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private HostConfigs() {}
 

@@ -1,8 +1,9 @@
 package io.zitipekko.actors.tunneler.config;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.tunneler.dns.HostNames;
 import io.zitipekko.actors.tunneler.overlay.Protocol;
 import io.zitipekko.bodies.destination.PortRange;
@@ -42,7 +43,6 @@ public record Intercept(
     private static final int MAX_PAIRS = 100_000;
 
     private static final Pattern NUMERIC = Pattern.compile("[0-9.]+");
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     public Intercept {
         protocols = distinct(protocols, "protocols");

@@ -1,8 +1,9 @@
 package io.zitipekko.actors.tunneler.config;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.tunneler.overlay.Catalog;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -12,7 +13,6 @@ import java.util.regex.Pattern;
 public final class Template {
     private static final Pattern VARIABLE = Pattern.compile("\\$(tunneler_id\\.name|tunneler_id\\.appData\\[([^]]*)]"
             + "|dst_hostname|(?:dst|src)_(?:protocol|ip|port))");
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private Template() {}
 

@@ -1,8 +1,9 @@
 package io.zitipekko.actors.tunneler.port;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.actors.tunneler.allow.AllowedAddresses;
 import io.zitipekko.actors.tunneler.dial.DialTable;
@@ -36,8 +37,6 @@ record WantedPorts(
         Map<String, String> problems,
         Map<String, String> unusable) {
     static final WantedPorts NONE = new WantedPorts(Set.of(), Map.of(), Map.of(), Map.of());
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** @param intercepts whether the table has the services' addresses */
     static WantedPorts of(
@@ -107,7 +106,7 @@ record WantedPorts(
             return Optional.of("local port " + port + " leads to "
                     + NetworkName.of(ofUser.get().target()));
         }
-        return table.networks().take(service.identity().key(), Name.port(port))
+        return table.networks().assignName(service.identity().key(), Name.port(port))
                 ? Optional.empty()
                 : Optional.of(Name.port(port) + " is kept for another network: see 'networks'");
     }

@@ -1,8 +1,9 @@
 package io.zitipekko.actors.tunneler.ssh;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.tunneler.overlay.Catalog;
 import io.zitipekko.actors.tunneler.overlay.Service;
 import io.zitipekko.transport.control.OwnerLimit;
@@ -11,8 +12,6 @@ import java.util.Optional;
 
 /** What a host needs of a service's {@value SshNames#CONFIG_TYPE}. */
 public record SshConfig(String user, boolean perMachine) {
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** @throws IllegalArgumentException when the config cannot be used */
     public static SshConfig of(Service service) {

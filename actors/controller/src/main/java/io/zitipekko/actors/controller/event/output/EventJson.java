@@ -1,8 +1,9 @@
 package io.zitipekko.actors.controller.event.output;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.event.AlertEvent;
@@ -57,8 +58,6 @@ import org.jspecify.annotations.Nullable;
  * @param nodeId id of this controller, the source of the events
  */
 record EventJson(String nodeId) {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
-
     /** The lines of an event, without line ends. Most events have one line; a router's report has many. */
     List<byte[]> lines(Event event, EventSubscription wanted) {
         String namespace = wanted.writtenAs();
@@ -97,7 +96,7 @@ record EventJson(String nodeId) {
     }
 
     private ObjectNode begin(String namespace, Instant at) {
-        return MAPPER.createObjectNode()
+        return JSON.createObjectNode()
                 .put("namespace", namespace)
                 .put("event_src_id", nodeId)
                 .put("timestamp", at.toString());
@@ -105,7 +104,7 @@ record EventJson(String nodeId) {
 
     private static byte[] bytes(ObjectNode json) {
         try {
-            return MAPPER.writeValueAsBytes(json);
+            return JSON.writeValueAsBytes(json);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a JSON tree can always be serialized", e);
         }
@@ -356,7 +355,7 @@ record EventJson(String nodeId) {
                 if (!peer.address().isEmpty()) {
                     one.put("addr", peer.address()).put("version", peer.version());
                 }
-                one.set("apiAddresses", MAPPER.valueToTree(peer.apiAddresses()));
+                one.set("apiAddresses", JSON.valueToTree(peer.apiAddresses()));
                 one.put("isPreferredLeader", peer.preferredLeader());
             }
         }

@@ -1,6 +1,7 @@
 package io.zitipekko.actors.controller.event.output;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.outbound.GuardedHttp;
 import io.zitipekko.transport.retry.LogOnce;
@@ -24,7 +25,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Webhook implements EventLines {
     private static final Logger LOG = LoggerFactory.getLogger(Webhook.class);
-    private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final Duration LONGEST_CLOSE = Duration.ofSeconds(2);
 
     /** How long {@code status} tells of a drop, and the least time between two log lines with the same reason. */
@@ -111,7 +111,7 @@ public final class Webhook implements EventLines {
 
     /** Sends one event of the type {@code webhook.test}, past the queue. Blocks, and returns the problem, or an empty text. */
     public String test(Instant now) {
-        ObjectNode event = MAPPER.createObjectNode()
+        ObjectNode event = JSON.createObjectNode()
                 .put("namespace", "webhook")
                 .put("event_type", "test")
                 .put("timestamp", now.toString())
@@ -126,7 +126,7 @@ public final class Webhook implements EventLines {
 
     @Override
     public void write(byte[] line) throws IOException {
-        offer(MAPPER.writeValueAsBytes(format.body(MAPPER.readTree(line), approvals.get())));
+        offer(JSON.writeValueAsBytes(format.body(JSON.readTree(line), approvals.get())));
     }
 
     private synchronized void offer(byte[] body) {

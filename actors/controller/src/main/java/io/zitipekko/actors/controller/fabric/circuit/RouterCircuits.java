@@ -1,8 +1,9 @@
 package io.zitipekko.actors.controller.fabric.circuit;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.controller.fabric.circuit.dial.RoutePlan;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Duration;
@@ -24,7 +25,6 @@ import java.util.Set;
  * @param idle the time without data of each circuit, in seconds and more
  */
 record RouterCircuits(Set<String> words, Set<String> missing, Map<String, Duration> idle) {
-    private static final ObjectMapper JSON = new ObjectMapper();
     /** The client's end appears at its router when the answer to the dial has arrived there. */
     private static final Duration OPENS_WITHIN = Duration.ofSeconds(10);
 

@@ -1,7 +1,8 @@
 package io.zitipekko.actors.controller.fabric.control;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.Proposal;
@@ -28,7 +29,6 @@ import java.util.stream.StreamSupport;
 
 /** Tells a router that it is out of the network, and stores whether it has stopped. Thread-safe. */
 public record Exclusions(Model model, Timers timers) {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String CIRCUITS = "router-circuits";
 
     /** Time for the last message, which may be on another of the channel's connections than the first to close. */

@@ -1,7 +1,8 @@
 package io.zitipekko.actors.controller.fabric.datamodel;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
 import io.zitipekko.actors.model.Entities;
@@ -31,8 +32,6 @@ import java.util.List;
 
 /** Converts entities of the model into their form for routers (protocol/03 sections 4.3 and 12.3). */
 final class DataModelEvents {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private DataModelEvents() {}
 
     static DataState.Event configType(Action action, ConfigType type) {

@@ -1,8 +1,9 @@
 package io.zitipekko.actors.controller.fabric.receipt;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.controller.status.RevocationReceipt.Node;
 import io.zitipekko.actors.controller.status.RevocationReceipt.State;
@@ -39,7 +40,6 @@ record RouterConfirmations(
         List<IdentityId> identities,
         Set<CircuitId> circuits,
         Deadline deadline) {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String POSITION = "router-data-model-index";
     private static final String CHANNELS = "identity-connection-statuses";
     private static final String CIRCUITS = "router-circuits";

@@ -1,7 +1,8 @@
 package io.zitipekko.actors.controller.history.store;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.controller.history.HistoryRecord;
 import io.zitipekko.actors.controller.history.HistoryRecord.Permit;
 import java.io.UncheckedIOException;
@@ -19,7 +20,6 @@ final class Columns {
 
     private static final int LONGEST_SUMMARY = 2000;
     private static final int UUID_LENGTH = 36;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private Columns() {}
 

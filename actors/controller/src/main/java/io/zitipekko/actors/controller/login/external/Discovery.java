@@ -1,8 +1,9 @@
 package io.zitipekko.actors.controller.login.external;
 
+import static io.zitipekko.bodies.json.SharedMapper.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.zitipekko.transport.refusal.PlainText;
 import java.io.IOException;
@@ -27,8 +28,6 @@ public record Discovery(
         List<String> scopes,
         Optional<String> deviceCodes,
         boolean secretInForm) {
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     static String addressOf(String issuer) {
         return issuer.replaceFirst("/+$", "") + "/.well-known/openid-configuration";
