@@ -231,11 +231,11 @@ class ChangedNetworkTest {
 
             toRouter.change();
 
-            eventually(() ->
-                    router.farewells.stream().anyMatch(close -> close.contentType() == EdgeContentType.CHANNEL_CLOSED));
+            eventually(() -> router.repeatedCloses.stream()
+                    .anyMatch(close -> close.contentType() == EdgeContentType.CHANNEL_CLOSED));
             assertThat(router.hosts.get("echo").channel()).isNotSameAs(old);
-            assertThat(router.farewells.get(0).contentType()).isEqualTo(EdgeContentType.STATE_CLOSED);
-            assertThat(router.farewells.get(0).headers().string(EdgeHeader.FORMER_CHANNEL))
+            assertThat(router.repeatedCloses.get(0).contentType()).isEqualTo(EdgeContentType.STATE_CLOSED);
+            assertThat(router.repeatedCloses.get(0).headers().string(EdgeHeader.FORMER_CHANNEL))
                     .contains(old.connectionId());
         }
     }

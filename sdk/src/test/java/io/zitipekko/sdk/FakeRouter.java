@@ -78,7 +78,7 @@ final class FakeRouter implements ChannelAcceptor, AutoCloseable {
     final List<Message> data = new CopyOnWriteArrayList<>();
     final List<Message> connects = new CopyOnWriteArrayList<>();
     final List<Message> closes = new CopyOnWriteArrayList<>();
-    final List<Message> farewells = new CopyOnWriteArrayList<>();
+    final List<Message> repeatedCloses = new CopyOnWriteArrayList<>();
     final AtomicInteger binds = new AtomicInteger();
     final Map<String, End> hosts = new ConcurrentHashMap<>();
     final List<Message> xgress = new CopyOnWriteArrayList<>();
@@ -180,7 +180,7 @@ final class FakeRouter implements ChannelAcceptor, AutoCloseable {
 
     private void onMessage(Channel channel, Message message) {
         if (message.headers().has(EdgeHeader.FORMER_CHANNEL)) {
-            farewells.add(message);
+            repeatedCloses.add(message);
             return;
         }
         End from = new End(channel, message.headers().int32(EdgeHeader.CONN_ID).orElse(0));

@@ -104,7 +104,7 @@ final class CommandAccess {
                 if (reach == DeviceReach.LED) {
                     process.command(
                             new CommandWay(new CommandWords(command), process.environment(), ports, CommandAccess::say)
-                                    .lead(awaitWay(service)));
+                                    .rewriteFor(awaitWay(service)));
                 }
                 return execute(process);
             }

@@ -68,7 +68,7 @@ final class CommandWay {
      *
      * @param way the tunneler's response for the service
      */
-    List<String> lead(Response.Way way) {
+    List<String> rewriteFor(Response.Way way) {
         if (command.hasOwnWay() || way.intercept().map(JsonNode::isEmpty).orElse(true)) {
             return command.words();
         }

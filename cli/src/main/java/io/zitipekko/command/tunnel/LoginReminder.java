@@ -119,7 +119,7 @@ public final class LoginReminder implements SsoLogins {
                 Known current = current(file, now, force);
                 next.put(file, current);
                 LoginState state = current.state();
-                networks.awaitLogin(
+                networks.setLoginProviders(
                         NetworksFile.key(file),
                         state.login()
                                 .filter(_ -> state.isExpired(now))

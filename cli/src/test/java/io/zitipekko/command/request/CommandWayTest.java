@@ -54,7 +54,7 @@ final class CommandWayTest {
         return String.join(
                 " ",
                 new CommandWay(words(line), environment, ports, said::add)
-                        .lead(Bodies.read(way, Response.Way.class)).stream()
+                        .rewriteFor(Bodies.read(way, Response.Way.class)).stream()
                                 .map(word -> word.replace(' ', '~'))
                                 .toList());
     }

@@ -24,20 +24,29 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds a tunneler's new connections while no server answers, so that a restart is a pause for their programs. Those to
- * one target wait in a line and take turns, so a server that returns gets about two dials a second from it, however many
- * wait. All of them are dialed once one gets an answer. Thread-safe; nothing blocks.
+ * Retries a tunneler's dials while no server answers, so that a server's restart is only a pause for the programs.
+ *
+ * <pre>
+ *                 no server answers             its turn, or another dial got an answer
+ *   attempting ----------------------&gt; queued -----------------------------------------&gt; attempting
+ *       |                                 |
+ *       '-&gt; opened, or refused            '-&gt; failed, after MAX_HOLD_TIME
+ * </pre>
+ *
+ * Each target has one {@link RetryQueue}, whose dials take turns. So a server that returns gets about two dials a second for a target,
+ * however many wait. This object's lock guards all queues and dials, because a dial's outcome changes the others. Attempts start and
+ * futures complete outside the lock, and nothing blocks.
  */
 final class HeldDials {
     static final Duration LONGEST = Duration.ofSeconds(15);
-    /** Further ones fail at once. UDP flows get only half, because each DNS query has its own. */
+    /** Further dials fail at once. UDP flows get only half, because each DNS query has its own. */
     static final int MOST = 256;
 
     /** A server whose machine is down refuses nothing. So a first attempt counts as held after this time. */
-    private static final Duration HANGS = Duration.ofSeconds(5);
+    private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(5);
 
-    /** How often an attempt that a server has looks whether that server still answers. */
-    private static final Duration WATCH = Duration.ofSeconds(1);
+    /** How often a dial that was sent checks whether its server still answers. */
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     private static final Backoff.Policy PAUSES =
             new Backoff.Policy(Duration.ofMillis(250), Duration.ofMillis(600), 1.5, Backoff.Jitter.SHORTEN);
@@ -46,31 +55,37 @@ final class HeldDials {
     private final Executor dispatcher;
     private final Predicate<Duration> sawRestartWithin;
 
-    // Guarded by this, as is all that a line and a dial have.
-    private final Map<Object, Line> lines = new HashMap<>();
+    // Guarded by this, as are the fields of each queue and each dial.
+    private final Map<Object, RetryQueue> queues = new HashMap<>();
+    /** The dials that have had to wait, and have no result yet. They count against the limit also during an attempt. */
     private final Set<Dial<?>> held = new HashSet<>();
+
+    /** When a dial last found no server. */
     private OptionalLong unansweredAt = OptionalLong.empty();
 
-    /** What an attempt tells of itself. */
+    /** The dialer reports here how far an attempt has come. */
     interface Progress {
         Progress UNWATCHED = new Progress() {};
 
-        /** It looks for a server from now on. */
+        /** The attempt has begun to look for a server. */
         default void searching() {}
 
         /**
+         * The attempt is about to send the dial to a server.
+         *
          * @param silent whether that server has stopped answering, which tells it from a slow host. It must not block
          * @throws CancellationException if no server may hear of the dial any more
          */
         default void sending(BooleanSupplier silent) {}
     }
 
-    private static final class Line {
+    /** The dials that wait for one target, in the order of their turns. */
+    private static final class RetryQueue {
         final Set<Dial<?>> waiting = new LinkedHashSet<>();
         final Backoff pauses = new Backoff(PAUSES);
         Throwable lastFailure;
 
-        Line(Throwable failure) {
+        RetryQueue(Throwable failure) {
             lastFailure = failure;
         }
     }
@@ -95,36 +110,38 @@ final class HeldDials {
         private final CompletableFuture<T> result = new CompletableFuture<>();
         private final CompletableFuture<Void> holding = new CompletableFuture<>();
         private final Object target;
-        private final int room;
+        private final int maxHeld;
         private final Function<Progress, CompletionStage<T>> attempt;
         private final Consumer<T> discard;
         private long deadline;
         /** Whether the deadline is in force. At a server that answers, an attempt has the usual time-outs. */
         private boolean timed;
 
-        private CircuitTimer.Scheduled hangs = () -> {};
+        private CircuitTimer.Scheduled check = () -> {};
         private @Nullable Throwable lastFailure;
         /** Whether a server has the present attempt, so that its answer counts. */
         private boolean sent;
 
         private volatile BooleanSupplier silent = () -> false;
         /** Whether no further attempt may reach a server. */
-        private boolean over;
+        private boolean abandoned;
 
-        private Dial(Object target, int room, Function<Progress, CompletionStage<T>> attempt, Consumer<T> discard) {
+        private Dial(Object target, int maxHeld, Function<Progress, CompletionStage<T>> attempt, Consumer<T> discard) {
             this.target = target;
-            this.room = room;
+            this.maxHeld = maxHeld;
             this.attempt = attempt;
             this.discard = discard;
         }
 
-        /** Fails with the reason of the last attempt. */
+        /** Makes the first attempt, unless other dials wait for the target already. The result fails with the reason of the last attempt. */
         CompletionStage<T> start() {
             Throwable known;
             synchronized (HeldDials.this) {
                 deadline = timer.nanoTime() + LONGEST.toNanos();
-                Line line = lines.get(target);
-                known = line != null && !line.waiting.isEmpty() && enter(line.lastFailure) ? line.lastFailure : null;
+                RetryQueue queue = queues.get(target);
+                known = queue != null && !queue.waiting.isEmpty() && enqueue(queue.lastFailure)
+                        ? queue.lastFailure
+                        : null;
             }
             if (known == null) {
                 attempt();
@@ -134,21 +151,21 @@ final class HeldDials {
             return result;
         }
 
-        /** Completes when it begins to wait, which most dials never do. */
+        /** Completes when the dial begins to wait. Most dials never do. */
         CompletionStage<Void> holding() {
             return holding;
         }
 
-        /** Its time is over, or its program no longer waits. An attempt goes on while its server answers. */
+        /** Fails the dial, because its time is over or its program no longer waits. An attempt that a server has goes on. */
         void giveUp() {
             Throwable failure;
             synchronized (HeldDials.this) {
-                over = true;
+                abandoned = true;
                 if (sent || lastFailure == null) {
                     return;
                 }
                 failure = lastFailure;
-                leave();
+                dequeue();
             }
             result.completeExceptionally(failure);
         }
@@ -168,9 +185,9 @@ final class HeldDials {
         private void opened(T value) {
             synchronized (HeldDials.this) {
                 sent = false;
-                hangs.cancel();
+                check.cancel();
             }
-            answered();
+            releaseQueue();
             if (!result.complete(value)) {
                 discard.accept(value);
             }
@@ -180,14 +197,14 @@ final class HeldDials {
         public void searching() {
             synchronized (HeldDials.this) {
                 if (lastFailure == null) {
-                    hangs = after(HANGS.toNanos(), this::hang);
+                    check = after(SEARCH_TIMEOUT.toNanos(), this::onSearchTimeout);
                 }
             }
         }
 
-        private void hang() {
+        private void onSearchTimeout() {
             synchronized (HeldDials.this) {
-                if (sent || lastFailure != null || result.isDone() || held.size() >= room) {
+                if (sent || lastFailure != null || result.isDone() || held.size() >= maxHeld) {
                     return;
                 }
                 hold(noResponse());
@@ -199,7 +216,7 @@ final class HeldDials {
         @Override
         public void sending(BooleanSupplier ofServer) {
             synchronized (HeldDials.this) {
-                if (over && lastFailure != null) {
+                if (abandoned && lastFailure != null) {
                     throw new CancellationException("its program no longer waits");
                 }
                 sent = true;
@@ -210,8 +227,8 @@ final class HeldDials {
 
         private void watchLater() {
             long left = deadline - timer.nanoTime();
-            hangs.cancel();
-            hangs = after(left > 0 ? Math.min(left, WATCH.toNanos()) : WATCH.toNanos(), this::watch);
+            check.cancel();
+            check = after(left > 0 ? Math.min(left, CHECK_INTERVAL.toNanos()) : CHECK_INTERVAL.toNanos(), this::watch);
         }
 
         /** A frozen server takes a dial, and neither answers nor closes the channel. */
@@ -229,55 +246,55 @@ final class HeldDials {
                     watchLater();
                     return;
                 }
-                over = true;
+                abandoned = true;
                 failure = noResponse();
                 lastFailure = failure;
-                leave();
+                dequeue();
             }
             result.completeExceptionally(failure);
         }
 
         private void failed(Throwable failure) {
             Outage outage = Outage.of(failure);
-            boolean passing = outage != Outage.NONE && (outage != Outage.POSSIBLE || isJustAfterAnOutage());
+            boolean temporary = outage != Outage.NONE && (outage != Outage.POSSIBLE || isJustAfterAnOutage());
             boolean waits;
             synchronized (HeldDials.this) {
                 sent = false;
-                hangs.cancel();
-                if (passing && outage != Outage.POSSIBLE) {
+                check.cancel();
+                if (temporary && outage != Outage.POSSIBLE) {
                     unansweredAt = OptionalLong.of(timer.nanoTime());
                 }
-                waits = passing && enter(failure);
-                Line line = lines.get(target);
-                if (waits && line != null) {
-                    line.lastFailure = failure;
+                waits = temporary && enqueue(failure);
+                RetryQueue queue = queues.get(target);
+                if (waits && queue != null) {
+                    queue.lastFailure = failure;
                 } else {
-                    leave();
+                    dequeue();
                 }
             }
             if (waits) {
                 holding.complete(null);
                 return;
             }
-            if (!passing && !(failure instanceof CancellationException)) {
-                answered();
+            if (!temporary && !(failure instanceof CancellationException)) {
+                releaseQueue();
             }
             result.completeExceptionally(failure);
         }
 
-        /** Takes the last place in its line, if it may wait. */
-        private boolean enter(Throwable failure) {
-            if (over || deadline - timer.nanoTime() <= 0 || !held.contains(this) && held.size() >= room) {
+        /** Puts the dial at the end of its target's queue. Returns false if its time is over, or too many dials wait. */
+        private boolean enqueue(Throwable failure) {
+            if (abandoned || deadline - timer.nanoTime() <= 0 || !held.contains(this) && held.size() >= maxHeld) {
                 return false;
             }
             hold(failure);
-            Line line = lines.get(target);
-            if (line == null) {
-                line = new Line(failure);
-                lines.put(target, line);
-                pause(target, line);
+            RetryQueue queue = queues.get(target);
+            if (queue == null) {
+                queue = new RetryQueue(failure);
+                queues.put(target, queue);
+                pause(target, queue);
             }
-            line.waiting.add(this);
+            queue.waiting.add(this);
             return true;
         }
 
@@ -290,19 +307,20 @@ final class HeldDials {
             }
         }
 
-        private void leave() {
-            Line line = held.remove(this) ? lines.get(target) : null;
-            if (line != null) {
-                line.waiting.remove(this);
+        private void dequeue() {
+            RetryQueue queue = held.remove(this) ? queues.get(target) : null;
+            if (queue != null) {
+                queue.waiting.remove(this);
             }
         }
 
-        private void answered() {
+        /** A server has answered for this target, so all dials in its queue make an attempt now. */
+        private void releaseQueue() {
             List<Dial<?>> released;
             synchronized (HeldDials.this) {
-                leave();
-                Line line = lines.remove(target);
-                released = line == null ? List.of() : List.copyOf(line.waiting);
+                dequeue();
+                RetryQueue queue = queues.remove(target);
+                released = queue == null ? List.of() : List.copyOf(queue.waiting);
             }
             released.forEach(next -> dispatcher.execute(next::attempt));
         }
@@ -320,25 +338,25 @@ final class HeldDials {
         return unanswered || sawRestartWithin.test(LONGEST);
     }
 
-    private void pause(Object target, Line line) {
-        boolean busy = Outage.of(line.lastFailure) == Outage.BUSY;
-        after(line.pauses.next(busy ? Urgency.AWAITED.whenBusy() : PAUSES).toNanos(), () -> turn(target, line));
+    private void pause(Object target, RetryQueue queue) {
+        boolean busy = Outage.of(queue.lastFailure) == Outage.BUSY;
+        after(queue.pauses.next(busy ? Urgency.AWAITED.whenBusy() : PAUSES).toNanos(), () -> turn(target, queue));
     }
 
-    /** The next one does not wait for the last one's result, which may hang on a lost path. */
-    private void turn(Object target, Line line) {
+    /** Lets the first dial of a queue make an attempt. The next turn does not wait for its result, which may hang on a lost path. */
+    private void turn(Object target, RetryQueue queue) {
         Dial<?> next;
         synchronized (this) {
-            if (lines.get(target) != line) {
+            if (queues.get(target) != queue) {
                 return;
             }
-            if (line.waiting.isEmpty()) {
-                lines.remove(target);
+            if (queue.waiting.isEmpty()) {
+                queues.remove(target);
                 return;
             }
-            next = line.waiting.iterator().next();
-            line.waiting.remove(next);
-            pause(target, line);
+            next = queue.waiting.iterator().next();
+            queue.waiting.remove(next);
+            pause(target, queue);
         }
         next.attempt();
     }

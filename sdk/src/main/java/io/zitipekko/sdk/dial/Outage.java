@@ -2,8 +2,8 @@ package io.zitipekko.sdk.dial;
 
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.auth.ApiException;
+import io.zitipekko.sdk.edge.AttemptFailure;
 import io.zitipekko.sdk.edge.RouterException;
-import io.zitipekko.sdk.edge.Setback;
 import io.zitipekko.transport.channel.ChannelClosedException;
 import io.zitipekko.transport.channel.hello.HandshakeException;
 import io.zitipekko.transport.dial.DialException;
@@ -45,11 +45,11 @@ enum Outage {
     }
 
     private static Outage atRouter(RouterException failure, List<Throwable> causes) {
-        if (failure.setback() == Setback.BUSY) {
+        if (failure.attemptFailure() == AttemptFailure.BUSY) {
             return BUSY;
         }
         // A load balancer takes the connection for a router that is down, and closes it without a word.
-        boolean answered = failure.setback() == Setback.REFUSED
+        boolean answered = failure.attemptFailure() == AttemptFailure.REFUSED
                 && causes.stream()
                         .anyMatch(cause -> cause instanceof SSLException || cause instanceof HandshakeException);
         return answered ? POSSIBLE : UNANSWERED;

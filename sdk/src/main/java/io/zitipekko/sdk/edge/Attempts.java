@@ -53,14 +53,14 @@ final class Attempts {
         }
 
         /** @param failure null if the router has closed the channel without an answer */
-        Setback setback(@Nullable Throwable failure, long now) {
+        AttemptFailure attemptFailure(@Nullable Throwable failure, long now) {
             if (stranded) {
-                return Setback.UNREACHED;
+                return AttemptFailure.UNREACHED;
             }
             if (isSlow(now) || failure != null && ConnectionFailure.of(failure) == ConnectionFailure.BUSY) {
-                return Setback.BUSY;
+                return AttemptFailure.BUSY;
             }
-            return tcp == null ? Setback.UNREACHED : Setback.REFUSED;
+            return tcp == null ? AttemptFailure.UNREACHED : AttemptFailure.REFUSED;
         }
 
         /** Whether it has a TCP connection whose path is not known to be lost. */
@@ -86,7 +86,7 @@ final class Attempts {
     private final Map<Urgency, Backoff> pauses = new EnumMap<>(Urgency.class);
 
     private final Map<Urgency, Long> notBefore = new EnumMap<>(Urgency.class);
-    private Setback last = Setback.UNREACHED;
+    private AttemptFailure last = AttemptFailure.UNREACHED;
     private long startedAt;
 
     Attempts(RandomGenerator random) {
@@ -109,12 +109,12 @@ final class Attempts {
 
     /** Whether the last attempt has found the router busy. */
     boolean wereTurnedAway() {
-        return last == Setback.BUSY;
+        return last == AttemptFailure.BUSY;
     }
 
     /** Whether the router's machine takes TCP connections. */
     boolean reachRouter() {
-        return last != Setback.UNREACHED || running.stream().anyMatch(each -> each.tcp != null);
+        return last != AttemptFailure.UNREACHED || running.stream().anyMatch(each -> each.tcp != null);
     }
 
     /**
@@ -164,10 +164,10 @@ final class Attempts {
     }
 
     /** Begins a pause. */
-    void failed(Setback setback, long now) {
-        last = setback;
+    void failed(AttemptFailure attemptFailure, long now) {
+        last = attemptFailure;
         pauses.forEach((urgency, pause) -> {
-            Backoff.Policy policy = switch (setback) {
+            Backoff.Policy policy = switch (attemptFailure) {
                 case UNREACHED -> UNREACHED;
                 case REFUSED -> REFUSED;
                 case BUSY -> urgency.whenBusy();
@@ -177,8 +177,8 @@ final class Attempts {
     }
 
     /** The router answers, so the next attempt is due at once. */
-    void forgetSetbacks() {
-        last = Setback.UNREACHED;
+    void forgetFailures() {
+        last = AttemptFailure.UNREACHED;
         notBefore.clear();
         pauses.values().forEach(Backoff::reset);
     }

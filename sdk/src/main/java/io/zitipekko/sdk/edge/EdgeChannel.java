@@ -58,7 +58,7 @@ public final class EdgeChannel implements ChannelHandler {
     private final Turns binds = new Turns(BINDS_AT_ONCE);
     private final AtomicInteger lastId = new AtomicInteger();
     private final Liveness liveness;
-    private final Succession succession = new Succession(sinks.values());
+    private final ChannelMigration migration = new ChannelMigration(sinks.values());
     private volatile boolean closed;
     private volatile @Nullable Consumer<Message> subscriber;
 
@@ -109,18 +109,18 @@ public final class EdgeChannel implements ChannelHandler {
         return liveness;
     }
 
-    Succession succession() {
-        return succession;
+    ChannelMigration migration() {
+        return migration;
     }
 
     /** Whether new dials and binds go elsewhere, see {@link MessageSink#onSuperseded}. */
     public boolean isSuperseded() {
-        return succession.isSuperseded();
+        return migration.isSuperseded();
     }
 
     /** Whether it was superseded for its silence. It is never chosen again. */
     public boolean wasSilent() {
-        return succession.isSilent() || succession.wasAbandoned();
+        return migration.isSilent() || migration.wasAbandoned();
     }
 
     /** Whether the channel is lost, or its router has left a probe unanswered for a second. */
@@ -130,7 +130,7 @@ public final class EdgeChannel implements ChannelHandler {
 
     /** Whether the router is about to stop. */
     public boolean drains() {
-        return succession.drains();
+        return migration.drains();
     }
 
     /** Says that something was sent which gets an answer, so that silence is noticed sooner. */
@@ -199,7 +199,7 @@ public final class EdgeChannel implements ChannelHandler {
 
     /** @param task runs whenever dials leave this channel for its silence, in place of an earlier task. It must not block */
     public void onSilent(Runnable task) {
-        succession.onAbandoned(task);
+        migration.onAbandoned(task);
     }
 
     /** Has no effect without a subscription. */
@@ -267,7 +267,7 @@ public final class EdgeChannel implements ChannelHandler {
     /** Sends a request and completes with its reply. Fails early if the channel is superseded for its silence. */
     public CompletionStage<Message> request(Message message, Duration timeout) {
         liveness.asked();
-        return succession.unlessSilent(
+        return migration.unlessSilent(
                 channel.request(Lane.HIGH, message, timeout).thenApply(reply -> {
                     liveness.heard();
                     return reply;
@@ -289,7 +289,7 @@ public final class EdgeChannel implements ChannelHandler {
 
     /** Queues a message behind the data, as soon as there is room. */
     public void sendInOrder(Message message) {
-        succession.sent(message);
+        migration.sent(message);
         queue(message);
     }
 
@@ -400,7 +400,7 @@ public final class EdgeChannel implements ChannelHandler {
                                 .toList()),
                         message.headers().string(EdgeHeader.RETIREMENTS).orElse(""));
             }
-            case EdgeContentType.DRAINING -> succession.drain(message);
+            case EdgeContentType.DRAINING -> migration.drain(message);
             case EdgeContentType.DIAL -> {
                 if (sink == null) {
                     refuseDial(message, "no listener for conn id [" + Integer.toUnsignedString(id.orElse(0)) + "]");

@@ -164,10 +164,10 @@ public final class EdgeChannels {
         }
         paths.forEach((key, path) -> path.working().filter(EdgeChannel::drains).ifPresent(channel -> {
             if (key.use() == Use.HOSTING) {
-                channel.succession().leaveIfRebound(now);
+                channel.migration().leaveIfRebound(now);
             } else if (dialsElsewhere(key.session())) {
-                channel.succession().supersede();
-            } else if (!channel.isIdle() && channel.succession().isSearchDue(now)) {
+                channel.migration().supersede();
+            } else if (!channel.isIdle() && channel.migration().isSearchDue(now)) {
                 listeners.forEach(PathListener::onRouterWanted);
             }
         }));
@@ -180,9 +180,9 @@ public final class EdgeChannels {
                 .filter(_ -> key.use() == Use.DIALING)
                 .ifPresent(channel -> {
                     if (dialsElsewhere(key.session())) {
-                        channel.succession().abandonRequests();
+                        channel.migration().abandonRequests();
                     } else if (path.urgency() != Urgency.IDLE
-                            && channel.succession().isSearchDue(now)) {
+                            && channel.migration().isSearchDue(now)) {
                         // The list of routers may be older than the other routers.
                         listeners.forEach(PathListener::onRouterWanted);
                     }
@@ -212,7 +212,7 @@ public final class EdgeChannels {
                         .toList()
                 : List.of();
         return choose(session, own.isEmpty() ? routers : own, urgency).thenApply(channel -> {
-            channel.succession().chosen();
+            channel.migration().chosen();
             return channel;
         });
     }

@@ -10,22 +10,22 @@ import io.zitipekko.transport.text.Explanation;
 public final class RouterException extends ZitiException {
     private static final long serialVersionUID = 1;
 
-    private final Setback setback;
+    private final AttemptFailure attemptFailure;
 
-    RouterException(String router, TransportAddress address, Setback setback, Throwable cause) {
+    RouterException(String router, TransportAddress address, AttemptFailure attemptFailure, Throwable cause) {
         super(
                 Kind.NO_ROUTER,
                 "router '" + router + "' at " + address + " cannot be reached: " + Explanation.of(cause),
                 cause);
-        this.setback = setback;
+        this.attemptFailure = attemptFailure;
     }
 
-    RouterException(String message, Setback setback) {
+    RouterException(String message, AttemptFailure attemptFailure) {
         super(Kind.NO_ROUTER, message);
-        this.setback = setback;
+        this.attemptFailure = attemptFailure;
     }
 
-    public Setback setback() {
-        return setback;
+    public AttemptFailure attemptFailure() {
+        return attemptFailure;
     }
 }

@@ -75,7 +75,7 @@ final class RouterPath {
     private final String router;
     private final boolean hosts;
     private final ChannelAttempt.Starter starter;
-    private final Farewells farewells = new Farewells();
+    private final RepeatedCloses repeatedCloses = new RepeatedCloses();
     private volatile PathState state = NoChannel.UNUSED;
 
     // Guarded by this.
@@ -157,9 +157,9 @@ final class RouterPath {
         if (!at.equals(address)) {
             address = at;
             lookup = new Lookup.Unknown();
-            attempts.forgetSetbacks();
+            attempts.forgetFailures();
         }
-        state.current().filter(EdgeChannel::isClosed).ifPresent(channel -> closed(channel, Setback.REFUSED));
+        state.current().filter(EdgeChannel::isClosed).ifPresent(channel -> closed(channel, AttemptFailure.REFUSED));
         silent().filter(silence::hasEnded).ifPresent(this::work);
         if (state instanceof Working working) {
             return CompletableFuture.completedStage(working.channel());
@@ -185,7 +185,7 @@ final class RouterPath {
         EdgeChannel doubtful = state.current().orElse(null);
         if (doubtful != null && !doubtful.liveness().hasAnswered()) {
             doubtful.channel().close("there is a newer access token");
-            closed(doubtful, Setback.REFUSED);
+            closed(doubtful, AttemptFailure.REFUSED);
             again = true;
         }
         if (again) {
@@ -235,7 +235,7 @@ final class RouterPath {
                         > 0) {
             String reason = "router '" + router + "' at " + address + " does not respond: it is overloaded or frozen";
             recoverWhileUnderWay(now);
-            answer(next -> next.completeExceptionally(new RouterException(reason, Setback.BUSY)));
+            answer(next -> next.completeExceptionally(new RouterException(reason, AttemptFailure.BUSY)));
         }
         boolean used = needed || isUsed();
         announce(used);
@@ -278,7 +278,7 @@ final class RouterPath {
         }
         state = verdict == Silence.Verdict.BUSY ? new Busy(channel) : new Suspect(channel);
         if (silence.stallsNow(now)) {
-            later(channel.succession()::tellSilence);
+            later(channel.migration()::tellSilence);
         }
         if (verdict == Silence.Verdict.LASTING) {
             state = NoChannel.LOST;
@@ -287,21 +287,21 @@ final class RouterPath {
     }
 
     private void lose(long recoverUntil) {
-        farewells.sendOver(null);
+        repeatedCloses.sendOver(null);
         recovery = recovery.until(recoverUntil);
     }
 
     private void supersede(EdgeChannel channel) {
         superseded.add(channel);
-        channel.succession().silent(close -> farewells.repeat(channel, close));
-        later(channel.succession()::supersede);
+        channel.migration().silent(close -> repeatedCloses.repeat(channel, close));
+        later(channel.migration()::supersede);
     }
 
     private void review(EdgeChannel old) {
         if (old.isSuperseded() && old.isIdle()) {
             old.channel().close("another channel has taken its place");
         } else {
-            later(old.succession()::supersede);
+            later(old.migration()::supersede);
         }
     }
 
@@ -392,7 +392,7 @@ final class RouterPath {
         InetAddress reached = fresh.channel().peer().remote().getAddress();
         lookup = reached == null ? new Lookup.Unknown() : new Lookup.ByName(reached);
         accepted.thenRunAsync(() -> answered(fresh), this::later);
-        fresh.channel().closed().thenRunAsync(() -> closed(fresh, attempt.setback(null, now())), this::later);
+        fresh.channel().closed().thenRunAsync(() -> closed(fresh, attempt.attemptFailure(null, now())), this::later);
         if (before != NoChannel.UNUSED && hosts) {
             tell(listener -> listener.onHostingAgain(router));
         }
@@ -403,14 +403,14 @@ final class RouterPath {
         lookup = lookup.afterSuccess();
         attempts.cancel();
         answered(channel);
-        farewells.sendOver(channel);
+        repeatedCloses.sendOver(channel);
         answer(next -> next.complete(channel));
     }
 
     /** A handshake alone does not end the backoff, because the router may still close the channel. */
     private synchronized void answered(EdgeChannel channel) {
         if (channel.liveness().hasAnswered() && working().equals(Optional.of(channel))) {
-            attempts.forgetSetbacks();
+            attempts.forgetFailures();
         }
     }
 
@@ -419,32 +419,32 @@ final class RouterPath {
             return;
         }
         boolean oldest = attempts.isOldest(attempt);
-        Setback setback = attempt.setback(cause, now());
+        AttemptFailure attemptFailure = attempt.attemptFailure(cause, now());
         attempts.remove(attempt);
-        attempts.failed(setback, now());
+        attempts.failed(attemptFailure, now());
         if (oldest) {
             Optional<EdgeChannel> slow = state.current();
-            RouterException failure = new RouterException(router, address, setback, cause);
+            RouterException failure = new RouterException(router, address, attemptFailure, cause);
             answer(next -> slow.isEmpty() ? next.completeExceptionally(failure) : next.complete(slow.get()));
         }
     }
 
     /** @param unanswered what it means if the router has never answered in this channel */
-    private synchronized void closed(EdgeChannel channel, Setback unanswered) {
+    private synchronized void closed(EdgeChannel channel, AttemptFailure unanswered) {
         if (state.current().equals(Optional.of(channel))) {
             boolean answered = channel.liveness().hasAnswered();
             if (state instanceof Silent) {
                 state = NoChannel.LOST;
-                farewells.closed(channel);
+                repeatedCloses.closed(channel);
             } else {
                 state = NoChannel.CLOSED;
                 // A router that refuses the session closes the channel without an answer.
                 lose(hosts && answered ? now() + RECOVERY_NANOS : now());
-                attempts.failed(answered ? Setback.UNREACHED : unanswered, now());
+                attempts.failed(answered ? AttemptFailure.UNREACHED : unanswered, now());
                 shared.watch().run();
             }
         } else if (superseded.remove(channel)) {
-            farewells.closed(channel);
+            repeatedCloses.closed(channel);
         }
     }
 

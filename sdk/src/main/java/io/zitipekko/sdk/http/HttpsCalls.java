@@ -144,7 +144,8 @@ public final class HttpsCalls {
         dispatcher.setMaxRequestsPerHost(MOST_AT_ONCE);
         OkHttpClient.Builder builder = new OkHttpClient.Builder()
                 .dispatcher(dispatcher)
-                .connectionPool(new ConnectionPool(MOST_AT_ONCE, KeptConnection.PROVEN.toSeconds(), TimeUnit.SECONDS))
+                .connectionPool(
+                        new ConnectionPool(MOST_AT_ONCE, KeptConnection.MAX_TRUSTED_IDLE.toSeconds(), TimeUnit.SECONDS))
                 .socketFactory(new PromptSockets())
                 .sslSocketFactory(tls, new TrustOfTheContext())
                 // The trust manager checks the name during the handshake, see NamedHostSockets.

@@ -32,13 +32,23 @@ import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one connection that stays open to a server, and which call may use it. When a machine changes its network, its
- * old connections neither answer nor fail. So this one is given up at any sign of that, and after a pause it carries
- * only calls that are safe to repeat. Thread-safe; nothing blocks.
+ * Keeps one HTTPS connection to a controller open, and lends it to one call at a time. A call takes it with {@link #turn}, and returns it
+ * with {@link #giveBack}. A few calls may wait for it, and the others open connections of their own.
+ *
+ * <p>When a machine changes its network, its old connections neither answer nor fail. Three rules keep a call from hanging on one:
+ *
+ * <ul>
+ *   <li>The connection is dropped after the machine has slept, or has got another source address.
+ *   <li>After a pause of {@link #MAX_TRUSTED_IDLE}, it carries only calls that are safe to repeat.
+ *   <li>If such a call gets no answer in time, its {@link RepeatableCall} repeats it on a new connection.
+ * </ul>
+ *
+ * This object's lock guards the connection and the waiting calls, because callers, timers and OkHttp's threads all change them. Futures
+ * complete outside the lock, and nothing blocks.
  */
 final class KeptConnection {
     /** For this time after an answer, any call may rely on a connection. */
-    static final Duration PROVEN = Duration.ofSeconds(3);
+    static final Duration MAX_TRUSTED_IDLE = Duration.ofSeconds(3);
 
     private static final Duration LEAST_PATIENCE = Duration.ofMillis(500);
     private static final Duration MOST_PATIENCE = Duration.ofSeconds(3);
@@ -49,11 +59,11 @@ final class KeptConnection {
 
     private static final int MOST_WAITING_IN_BACKGROUND = 8;
 
-    private static final Duration SLEEP = Duration.ofSeconds(2);
+    private static final Duration MIN_SLEEP = Duration.ofSeconds(2);
     /** A new connection resolves the server's name and verifies its certificate again. */
     private static final Duration LONGEST_LIFE = Duration.ofDays(1);
 
-    /** What tells of a sleep, of another network, or of a lost path. */
+    /** The machine's clocks, routes and TCP state. They show a sleep, another network, or a lost path. */
     record Machine(
             LongSupplier nanos,
             InstantSource wallClock,
@@ -75,12 +85,20 @@ final class KeptConnection {
 
     // Guarded by this.
     private final Queue<Waiting> waiting = new ArrayDeque<>();
+    /** Its pool holds the one connection. To drop that, the client is replaced. */
     private OkHttpClient client;
+
+    /** Null until the present connection has had its first answer. */
     private @Nullable Opened opened;
+
     private long answeredAt;
     private Instant answeredAtByWallClock = Instant.EPOCH;
+    /** How long the last answer took. */
     private Duration lastWait = Duration.ZERO;
+
+    /** Whether a call has the connection now. */
     private boolean taken;
+
     private CallKind takenBy = CallKind.CHANGE;
     /** Whether the call that has taken the connection has got as far as its request. */
     private boolean connected;
@@ -100,6 +118,7 @@ final class KeptConnection {
                 .build();
     }
 
+    /** Empty if the connection is in use, or if this kind of call must not rely on it. */
     private Optional<OkHttpClient> take(CallKind kind) {
         if (taken || closed) {
             return Optional.empty();
@@ -108,7 +127,7 @@ final class KeptConnection {
         if (opened != null && isOutdated(opened, idle)) {
             drop();
         }
-        if (opened != null && idle.compareTo(PROVEN) > 0 && kind == CallKind.CHANGE) {
+        if (opened != null && idle.compareTo(MAX_TRUSTED_IDLE) > 0 && kind == CallKind.CHANGE) {
             return Optional.empty();
         }
         taken = true;
@@ -136,9 +155,9 @@ final class KeptConnection {
         return call.turn();
     }
 
-    /** While the connection is being opened, another one would not be ready sooner. */
+    /** Lets a call give up its wait and open its own connection. It waits on while this one is being opened, which is no slower. */
     private void limitWait(Waiting call) {
-        Background.after(patience(call.kind())).execute(() -> {
+        Background.after(timeout(call.kind())).execute(() -> {
             boolean leaves;
             synchronized (this) {
                 leaves = connected && waiting.remove(call);
@@ -152,7 +171,7 @@ final class KeptConnection {
         });
     }
 
-    /** Whether a call may need no handshake. */
+    /** Whether the connection has worked, so that the next call probably needs no handshake. */
     synchronized boolean isOpen() {
         return opened != null;
     }
@@ -168,14 +187,14 @@ final class KeptConnection {
     private boolean isOutdated(Opened connection, Duration idle) {
         Instant now = machine.wallClock().instant();
         // On most systems only the wall clock goes on during a sleep.
-        boolean slept = Duration.between(answeredAtByWallClock, now).minus(idle).compareTo(SLEEP) > 0;
+        boolean slept = Duration.between(answeredAtByWallClock, now).minus(idle).compareTo(MIN_SLEEP) > 0;
         return slept
                 || now.isAfter(connection.until())
                 || !connection.source().equals(machine.source().apply(connection.remote()));
     }
 
     /** The time after which a call suspects that the connection is lost. A server that is far away or slow gets more. */
-    private synchronized Duration patience(CallKind kind) {
+    private synchronized Duration timeout(CallKind kind) {
         if (kind == CallKind.BACKGROUND) {
             return BACKGROUND_PATIENCE;
         }
@@ -223,19 +242,20 @@ final class KeptConnection {
         opened = null;
     }
 
+    /** The network interceptor of the kept connection. It records each answer, and watches for a missing one. */
     private Response exchange(Interceptor.Chain chain) throws IOException {
         SSLSocket socket =
                 (SSLSocket) Objects.requireNonNull(chain.connection()).socket();
         Optional<Opened> before = connected(socket);
         Opened used = before.isPresent() ? before.get() : opened(socket);
-        AtomicReference<@Nullable RepeatableCall> unanswered = watched(chain);
+        AtomicReference<@Nullable RepeatableCall> unanswered = watchDelivery(chain);
         if (before.isPresent()) {
             // After a pause, an acknowledgement proves little: it may be from a proxy that has lost its other side.
-            boolean paused = idle().compareTo(PROVEN) > 0;
-            Background.after(patience(takenBy())).execute(() -> {
+            boolean paused = idle().compareTo(MAX_TRUSTED_IDLE) > 0;
+            Background.after(timeout(takenBy())).execute(() -> {
                 RepeatableCall call = unanswered.get();
                 if (call != null && (paused || machine.delivery().apply(socket) == Delivery.UNKNOWN)) {
-                    call.doubt();
+                    call.suspectConnection();
                 }
             });
         }
@@ -254,7 +274,7 @@ final class KeptConnection {
 
     /** The network interceptor of the other connections to the server, which may be lost together with this one. */
     Response exchangeBeside(Interceptor.Chain chain) throws IOException {
-        AtomicReference<@Nullable RepeatableCall> unanswered = watched(chain);
+        AtomicReference<@Nullable RepeatableCall> unanswered = watchDelivery(chain);
         try {
             return chain.proceed(chain.request());
         } finally {
@@ -262,8 +282,8 @@ final class KeptConnection {
         }
     }
 
-    /** Doubts the connection if TCP gets no acknowledgement for the request, until the result is cleared. */
-    private AtomicReference<@Nullable RepeatableCall> watched(Interceptor.Chain chain) {
+    /** Tells the call if TCP gets no acknowledgement for its request. The caller clears the reference when it has the answer. */
+    private AtomicReference<@Nullable RepeatableCall> watchDelivery(Interceptor.Chain chain) {
         AtomicReference<@Nullable RepeatableCall> unanswered =
                 new AtomicReference<>(chain.request().tag(RepeatableCall.class));
         checkDelivery(LEAST_PATIENCE, Objects.requireNonNull(chain.connection()).socket(), unanswered);
@@ -280,7 +300,7 @@ final class KeptConnection {
             if (delivery == Delivery.UNDER_WAY) {
                 checkDelivery(RECHECK, socket, unanswered);
             } else if (delivery == Delivery.OVERDUE) {
-                call.doubt();
+                call.suspectConnection();
                 // A busy server may turn the new connection away, and no answer will come over this one.
                 checkDelivery(MOST_PATIENCE, socket, unanswered);
             }
@@ -295,7 +315,7 @@ final class KeptConnection {
         return new Opened(socket, remote, machine.source().apply(remote), expiry.isBefore(old) ? expiry : old);
     }
 
-    /** Empty if the socket is new. */
+    /** Notes that the present call has a socket. Returns what is known about that socket, or nothing if it is new. */
     private synchronized Optional<Opened> connected(Socket socket) {
         connected = true;
         return Optional.ofNullable(opened).filter(last -> last.socket() == socket);

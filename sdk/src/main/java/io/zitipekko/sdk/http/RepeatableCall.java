@@ -114,7 +114,7 @@ final class RepeatableCall {
      * Opens another connection beside one that may be lost. A busy server answers those who are connected before it
      * finishes a handshake, so it gets the request only once.
      */
-    synchronized void doubt() {
+    synchronized void suspectConnection() {
         if (repeatable && repeats == 0 && spare == null && unanswered.contains(this) && !call.isCanceled()) {
             Call other = client.newCall(request);
             spare = other;

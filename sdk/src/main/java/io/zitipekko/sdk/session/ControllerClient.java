@@ -97,7 +97,7 @@ public final class ControllerClient {
             inDoubt = false;
         }
 
-        void doubt(URI controller) {
+        void suspectConnection(URI controller) {
             if (controller.equals(preferred)) {
                 inDoubt = true;
             }
@@ -435,7 +435,7 @@ public final class ControllerClient {
      * that answers.
      */
     <T> CompletionStage<T> atOne(Function<ControllerSite, CompletionStage<T>> calls) {
-        controllers.doubt(controllers.preferred);
+        controllers.suspectConnection(controllers.preferred);
         return atOne(calls, controllers.inTurn());
     }
 
@@ -445,7 +445,7 @@ public final class ControllerClient {
                         .exceptionallyCompose(failure -> {
                             Throwable cause = ZitiException.unwrapped(failure);
                             if (FirstAnswer.isWorthAnotherController(cause)) {
-                                controllers.doubt(controller);
+                                controllers.suspectConnection(controller);
                                 if (left.size() > 1) {
                                     return atOne(
                                             calls,

@@ -2,8 +2,8 @@ package io.zitipekko.sdk.watch;
 
 import io.zitipekko.sdk.Internal;
 import io.zitipekko.sdk.ZitiException;
+import io.zitipekko.sdk.edge.AttemptFailure;
 import io.zitipekko.sdk.edge.RouterException;
-import io.zitipekko.sdk.edge.Setback;
 import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.text.ConnectionFailure;
 import io.zitipekko.transport.xgress.end.CircuitTimer;
@@ -94,7 +94,7 @@ public final class RouterReturn {
     private static boolean isOverload(Throwable failure) {
         return ConnectionFailure.of(failure) == ConnectionFailure.BUSY
                 || (ZitiException.unwrapped(failure) instanceof RouterException router
-                        && router.setback() == Setback.BUSY);
+                        && router.attemptFailure() == AttemptFailure.BUSY);
     }
 
     /** An exception must not end the attempts. */

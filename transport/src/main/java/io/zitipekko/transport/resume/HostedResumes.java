@@ -17,7 +17,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The resumable connections that one identity or router hosts. A host never dials: it waits for the dialer's request.
+ * The host's side of resuming. It keeps the resumable connections of one identity or router, so that a dialer whose circuit is lost can
+ * attach a new one. A host never dials: it waits for the dialer's request.
+ *
+ * <ol>
+ *   <li>At the first dial, {@link #agree} answers the dialer's offer, and {@link Agreement#accepted} registers the connection.
+ *   <li>After a loss, the dialer dials again with a {@link ResumeRequest}, and {@link #resume} checks it.
+ * </ol>
+ *
+ * A connection stays in the map until it closes. {@link WaitingConnections} watches its path, and ends it if no request comes in time.
  * Thread-safe; nothing blocks.
  */
 public final class HostedResumes {
@@ -29,13 +37,13 @@ public final class HostedResumes {
         this.waiting = waiting;
     }
 
-    /** For the terminators, by which controllers find this process again. Empty if it resumes nothing. */
+    /** Identifies this process in its terminators, so that a controller sends a request to resume back here. Empty if resuming is off. */
     public Optional<String> mark() {
         return waiting.isOn() ? Optional.of(HexFormat.of().toHexDigits(waiting.process())) : Optional.empty();
     }
 
     /**
-     * Takes up a dialer's offer.
+     * Accepts a dialer's offer to resume. Empty if it is malformed, or if resuming is off.
      *
      * @param offer the header {@code RESUME} of a dial whose controller has named a {@link ResumeTarget}
      */
@@ -52,12 +60,14 @@ public final class HostedResumes {
             this.ofDialer = ofDialer;
         }
 
-        /** For the header {@code RESUME} of the answer. */
+        /** The host's terms, for the header {@code RESUME} of its answer. */
         public byte[] answer() {
             return own.bytes();
         }
 
         /**
+         * Registers the connection, once the host has accepted the dial.
+         *
          * @param keys null without encryption. They are only read
          * @param admitAgain repeats the checks of this dial. Fails with the reason to refuse
          * @param lostAccess whether the dialer is known to have lost access. Asked a few times a second while it is away
@@ -116,9 +126,10 @@ public final class HostedResumes {
     private final class Hosted extends Resumable {
         final Function<Verification, CompletionStage<?>> admitAgain;
         final Predicate<Parties> lostAccess;
-        // Guarded by this.
+        /** The number of the last request, against replays. Guarded by this. */
         long lastRequest;
-        /** Of the last request, until the dialer has shown up on its circuit. */
+
+        /** Why the dialer has last resumed. It is null again once the new circuit works, and the resume was counted. */
         volatile @Nullable Resumed reason;
 
         Hosted(

@@ -61,7 +61,7 @@ public final class Engine implements AutoCloseable {
         this.state = new EngineState(settings);
         this.limits = new LimitAnswers(system, state, state.targets(system));
         this.actor = spawn.apply(EngineActor.create(state));
-        state.networks.whenOutdated(() -> actor.tell(EngineActor.Signal.CHANGED));
+        state.networks.onNewVersion(() -> actor.tell(EngineActor.Signal.CHANGED));
     }
 
     /** Starts an engine that stops with this actor. */

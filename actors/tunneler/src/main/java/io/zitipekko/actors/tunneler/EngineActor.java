@@ -196,11 +196,11 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
         if (mayAsk && (state.settings.intercepts() || state.settings.ports().isPresent()) && hasNews(now)) {
             ask(identities);
         }
-        state.networks.setAsking(asking);
+        state.networks.setQueryingOffers(asking);
         known = now;
         // First, so that no dial of a new service finds its right missing.
         state.circuits.follow(identities);
-        long changes = state.networks.changes();
+        long changes = state.networks.version();
         if (!identities.equals(state.identities())
                 || changes != changesOfNetworks
                 || state.dials.table().owners().isProvisional()) {

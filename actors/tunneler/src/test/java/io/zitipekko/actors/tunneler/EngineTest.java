@@ -135,7 +135,7 @@ final class EngineTest {
     private MemoryOverlay secondNetwork(Engine laptop, String... services) {
         MemoryOverlay guest = new MemoryOverlay(KIT.system(), "guest");
         laptop.networks()
-                .follow(
+                .setIdentities(
                         List.of(
                                 new Membership("alice", List.of("a"), List.of("work.test:443")),
                                 new Membership("guest", List.of("b"), List.of("other.test:443"))),

@@ -52,7 +52,7 @@ public final class NetworkMemory {
                     "cannot read which network has which name: {}. In several networks, no name then leads to a service, and the local DNS server may answer for it: {}",
                     Explanation.of(e),
                     Owners.REPAIR);
-            networks.loseRecord(file.orElseThrow().path().toString());
+            networks.markRecordLost(file.orElseThrow().path().toString());
             older = true;
         }
         networks.restore(stored, () -> {
@@ -64,7 +64,7 @@ public final class NetworkMemory {
 
     /** @param found the files that the directory has now */
     public void follow(Collection<Path> found) {
-        networks.follow(
+        networks.setIdentities(
                 Stream.concat(named.stream(), found.stream())
                         .map(NetworksFile::membership)
                         .distinct()
@@ -76,7 +76,7 @@ public final class NetworkMemory {
 
     /** Blocks. */
     public synchronized void flush() {
-        if (pending.getAndSet(false) && !networks.isUndecided()) {
+        if (pending.getAndSet(false) && !networks.isRecordLost()) {
             List<Network> now = networks.all();
             try {
                 file.orElseThrow().write(now);

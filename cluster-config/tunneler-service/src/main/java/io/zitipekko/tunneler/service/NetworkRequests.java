@@ -110,7 +110,7 @@ record NetworkRequests(Tunneler tunneler) {
         Foreground.await(tunneler.engine().move(moving, network));
         if (given.isEmpty()) {
             // Only now, or another network could take some of these names for a moment.
-            tunneler.engine().networks().awaitNone();
+            tunneler.engine().networks().stopWaiting();
         }
         tunneler.networks().flush();
         return moving.stream()
@@ -154,7 +154,7 @@ record NetworkRequests(Tunneler tunneler) {
                         offered.stream()
                                 .flatMap(DialedService::names)
                                 .filter(name -> name.toString().equals(address)),
-                        table.networks().called(address).stream()
+                        table.networks().namesMatching(address).stream()
                                 .filter(name -> name.kind() == Name.Kind.PORT
                                         || (name.kind() == Name.Kind.HOST && aliased.contains(name.text()))))
                 .map(Stream::toList)

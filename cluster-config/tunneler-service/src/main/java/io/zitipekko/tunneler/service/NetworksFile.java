@@ -70,7 +70,7 @@ public record NetworksFile(Path directory) {
     public List<Network> of(List<Path> files, boolean older) {
         Networks networks = new Networks(InstantSource.system());
         networks.restore(readOrNone(), () -> {});
-        networks.follow(files.stream().map(NetworksFile::membership).toList(), older);
+        networks.setIdentities(files.stream().map(NetworksFile::membership).toList(), older);
         return networks.all();
     }
 

@@ -27,25 +27,25 @@ final class CircuitOutput {
     }
 
     /** The message that tells the peer of the close. */
-    private sealed interface Farewell {
-        record None() implements Farewell {}
+    private sealed interface CloseMessage {
+        record None() implements CloseMessage {}
 
         /** @param message null until its first attempt */
-        record Due(long until, @Nullable Message message) implements Farewell {}
+        record Due(long until, @Nullable Message message) implements CloseMessage {}
 
-        record Offered(long until, Message message) implements Farewell {}
+        record Offered(long until, Message message) implements CloseMessage {}
     }
 
     static final Headers CAPABILITIES = Headers.builder()
             .bytes(XgressHeader.CAPABILITIES, new byte[] {0, 0, 1, 0})
             .build();
 
-    private static final Farewell NO_FAREWELL = new Farewell.None();
+    private static final CloseMessage NO_CLOSE = new CloseMessage.None();
     private static final int MAX_CONTROLS = 16;
     private static final long RETRY_NANOS = 20_000_000;
 
     /** The longest time that the closing message waits for room in the fabric. The controller learns of the end only afterwards. */
-    private static final long FAREWELL_NANOS = 200_000_000;
+    private static final long CLOSE_TIMEOUT_NANOS = 200_000_000;
 
     private final CircuitPath path;
     private final int ownMark;
@@ -55,7 +55,7 @@ final class CircuitOutput {
     private final AckBatch acks;
     private final ArrayDeque<CircuitControl> controls = new ArrayDeque<>();
 
-    private Farewell farewell = NO_FAREWELL;
+    private CloseMessage closeMessage = NO_CLOSE;
     private boolean payloadsBlocked;
     private boolean acksBlocked;
     private int timesUnblocked;
@@ -132,13 +132,13 @@ final class CircuitOutput {
     }
 
     void close(boolean tellPeer) {
-        farewell = tellPeer ? new Farewell.Due(timer.nanoTime() + FAREWELL_NANOS, null) : NO_FAREWELL;
+        closeMessage = tellPeer ? new CloseMessage.Due(timer.nanoTime() + CLOSE_TIMEOUT_NANOS, null) : NO_CLOSE;
         // Messages that found no room before are dropped now, so there may be room for the closing message.
         unblock();
     }
 
-    boolean owesFarewell() {
-        return farewell instanceof Farewell.Due;
+    boolean owesClose() {
+        return closeMessage instanceof CloseMessage.Due;
     }
 
     @Nullable
@@ -148,11 +148,11 @@ final class CircuitOutput {
             Acknowledgement ack = acks.take(path.id(), ownMark, 0, timer.nanoTime());
             return new Outgoing(ack.toMessage(), null, ack, null);
         }
-        if (payloadsBlocked || !(farewell instanceof Farewell.Due due)) {
+        if (payloadsBlocked || !(closeMessage instanceof CloseMessage.Due due)) {
             return null;
         }
         Message message = Objects.requireNonNullElseGet(due.message(), this::closeMessage);
-        farewell = new Farewell.Offered(due.until(), message);
+        closeMessage = new CloseMessage.Offered(due.until(), message);
         return new Outgoing(message);
     }
 
@@ -204,8 +204,8 @@ final class CircuitOutput {
         if (refused.ack != null) {
             acks.giveBack(refused.ack);
         }
-        if (farewell instanceof Farewell.Offered offered && refused.message.equals(offered.message())) {
-            farewell = new Farewell.Due(offered.until(), offered.message());
+        if (closeMessage instanceof CloseMessage.Offered offered && refused.message.equals(offered.message())) {
+            closeMessage = new CloseMessage.Due(offered.until(), offered.message());
         }
         if (timesUnblocked != unblockedBefore) {
             return;
@@ -225,12 +225,12 @@ final class CircuitOutput {
     }
 
     long deadlineOfClosed() {
-        return farewell instanceof Farewell.Due due ? Math.min(retryAt, due.until()) : SendBuffer.NEVER;
+        return closeMessage instanceof CloseMessage.Due due ? Math.min(retryAt, due.until()) : SendBuffer.NEVER;
     }
 
     void onTime(long now) {
-        if (farewell instanceof Farewell.Due due && now >= due.until()) {
-            farewell = NO_FAREWELL;
+        if (closeMessage instanceof CloseMessage.Due due && now >= due.until()) {
+            closeMessage = NO_CLOSE;
         }
         if (now >= retryAt) {
             unblock();

@@ -537,7 +537,7 @@ final class CircuitState {
 
     /** The fabric learns of the close only after the last message. */
     private @Nullable CircuitClosed closeToReport(boolean sent) {
-        return sent && phase instanceof CircuitPhase.Closed closed && !output.owesFarewell() ? closed.how() : null;
+        return sent && phase instanceof CircuitPhase.Closed closed && !output.owesClose() ? closed.how() : null;
     }
 
     // ---- time

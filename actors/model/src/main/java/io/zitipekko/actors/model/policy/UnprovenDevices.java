@@ -21,9 +21,19 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Tells what a service or a grant means for devices that cannot prove themselves. Not thread-safe. */
+/**
+ * Words the warnings for a grant whose holder has devices that cannot make verified connections, such as OpenZiti's tunnelers. The holder
+ * is a person or an identity. There are two cases:
+ *
+ * <ul>
+ *   <li>The service requires verified connections, so the grant will not work on those devices: {@link #refusal}.
+ *   <li>The service verifies only those who can, and has no trusted router, so a router could pose as those devices: {@link #lifting}.
+ * </ul>
+ *
+ * An instance reads one view of the model, and is not thread-safe.
+ */
 public final class UnprovenDevices {
-    private static final int FEW = 5;
+    private static final int MAX_NAMED = 5;
 
     private final ModelView view;
     private final AutoVerification rule;
@@ -33,18 +43,18 @@ public final class UnprovenDevices {
         this.rule = new AutoVerification(view);
     }
 
-    /** The first few of the holder's identities that the service would refuse. The holder is a person or an identity. */
+    /** The first few of the holder's identities that the service would refuse. */
     public List<Identity> of(EntityId holder, Service service) {
         return !VerifiedServices.requires(view, service)
                 ? List.of()
                 : identities(holder)
                         .flatMap(id -> view.get(Identities.TYPE, id).stream())
                         .filter(this::cannotProve)
-                        .limit(FEW)
+                        .limit(MAX_NAMED)
                         .toList();
     }
 
-    /** What whoever gives the grant must know beforehand; empty if there is nothing. */
+    /** Both warnings, for the person who is about to give the grant. Empty if neither applies. */
     public Optional<String> warning(EntityId holder, Service service) {
         return Stream.concat(lifting(holder, service).stream(), refusal(holder, service).stream())
                 .reduce((first, second) -> first + " " + second);
@@ -70,7 +80,7 @@ public final class UnprovenDevices {
         }
         String apps = hosts(identities(holder)
                 .filter(rule::lacksProof)
-                .limit(FEW)
+                .limit(MAX_NAMED)
                 .flatMap(id -> view.get(Identities.TYPE, id).stream()));
         boolean mayAdd = provider(holder).filter(SsoProvider::allowsApps).isPresent()
                 && (holder instanceof PersonId
@@ -91,6 +101,7 @@ public final class UnprovenDevices {
                 : LoginPeriods.provider(view, new IdentityId(holder.value()));
     }
 
+    /** The names of the devices as their owner knows them. */
     private String hosts(Stream<Identity> devices) {
         return devices.map(identity -> Devices.owner(view, identity.id())
                         .map(owner -> DeviceNames.host(view, identity, owner))
@@ -99,7 +110,10 @@ public final class UnprovenDevices {
                 .collect(Collectors.joining(", "));
     }
 
-    /** Our SDK proves itself without the mark too. But {@code up} leaves the mark out only if it cannot. */
+    /**
+     * Whether an identity cannot make verified connections. Our SDK makes them even if the identity is not marked as able to. But a device
+     * that has enrolled itself lacks that mark only if it really cannot.
+     */
     private boolean cannotProve(Identity identity) {
         return rule.cause(identity.id())
                 .filter(cause -> cause == AutoVerification.Cause.SELF_ENROLLED || !hasProvingSdk(identity))

@@ -147,9 +147,9 @@ public final class DialTable {
             Map<String, List<Route>> routes = new HashMap<>();
             dialed.forEach(service -> service.routes()
                     .forEach(routes.computeIfAbsent(service.identity().key(), _ -> new ArrayList<>())::add));
-            networks.remember(offers, routes);
+            networks.recordOffers(offers, routes);
         }
-        Owners now = networks.claim(offers);
+        Owners now = networks.assignNames(offers);
         return new DialTable(
                 List.copyOf(identities),
                 List.copyOf(dialed),

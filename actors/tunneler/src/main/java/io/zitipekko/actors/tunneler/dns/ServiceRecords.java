@@ -32,8 +32,16 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 /**
- * Answers for the names and addresses of services. It gives what the service's host gets from its own name server, with addresses of
- * the pool in place of the real ones, and without what would lead a program past the service. Thread-safe.
+ * Builds the DNS replies for the names and addresses of services. It asks the service's host what that machine's own name server says,
+ * and changes the answer in two ways, so that programs connect through the service:
+ *
+ * <ul>
+ *   <li>Addresses of the {@link AddressPool} replace the real ones.
+ *   <li>Records that would lead a program past the service are left out: aliases to other names, and address hints.
+ * </ul>
+ *
+ * It has no state of its own, so any thread may call it. {@link Zones} knows which host can answer for a name, and {@link OverlayQueries}
+ * asks that host and caches its answers.
  */
 public final class ServiceRecords {
     /** The real records of these types would lead a client past the service. */
@@ -58,7 +66,7 @@ public final class ServiceRecords {
     }
 
     /**
-     * For a wanted name. Empty if the machine's own name servers may add records to it. Fails if only the host could tell whether the
+     * The reply for a name that a service has. Empty if the machine's own name servers may add records to it. Fails if only the host could tell whether the
      * name exists, and it gives no answer.
      */
     CompletionStage<Optional<ByteString>> ofName(Replies replies, String name) {
@@ -85,7 +93,7 @@ public final class ServiceRecords {
         });
     }
 
-    /** Empty if no host can tell. Fails if the host is away. */
+    /** The reply that follows from the host's answer. Empty if no host can answer this question. Fails if the host is away. */
     CompletionStage<Optional<ByteString>> ofHost(Replies replies, String name) {
         int type = replies.question().getType();
         Reach needed = LEAD_TO_ADDRESSES.contains(type)
@@ -99,13 +107,14 @@ public final class ServiceRecords {
                 .thenApply(found -> found.answer().map(answer -> reply(replies, answer, found.ttl())));
     }
 
+    /** The zone of a name, if its host can answer this kind of question. */
     private Optional<Zone> zone(String name, Reach needed) {
         return name.startsWith(NameServer.CHECK_LABEL)
                 ? Optional.empty()
                 : zones.of(name).filter(zone -> zone.reach().includes(needed));
     }
 
-    /** For an address of the pool, the name that the real address has. Kerberos asks for it. Never fails. */
+    /** The reply to a reverse lookup of a pool address: the name that the real address has. Kerberos asks for it. Never fails. */
     CompletionStage<ByteString> ofPoolAddress(Replies replies, String name) {
         if (replies.question().getType() != Type.PTR) {
             return CompletableFuture.completedStage(replies.empty(Rcode.NOERROR));
@@ -122,7 +131,7 @@ public final class ServiceRecords {
                         .orElseGet(() -> List.of(new PTRRecord(asked, DClass.IN, found.ttl(), own)))));
     }
 
-    /** For an address of a service's subnet, or a reverse zone inside it. Empty if no host can tell. Fails if the host is away. */
+    /** The reply to a reverse lookup in a service's subnet. Empty if no single host can answer it. Fails if the host is away. */
     CompletionStage<Optional<ByteString>> ofRealAddresses(Replies replies, AddressRange range) {
         Name asked = replies.question().getName();
         int type = replies.question().getType();
@@ -153,7 +162,7 @@ public final class ServiceRecords {
                 .toList();
     }
 
-    /** The name's address from the pool, whatever a host may know. */
+    /** The reply with the name's pool address, without asking a host. */
     ByteString ownAddress(Replies replies, String name, long ttl) {
         Record question = replies.question();
         if (!isAddressType(question.getType())) {
@@ -178,6 +187,7 @@ public final class ServiceRecords {
                 .toList();
     }
 
+    /** Rewrites a host's answer: first the aliases that stay inside the service, then the pool addresses, then the other records. */
     private ByteString reply(Replies replies, HostAnswer real, long ttl) {
         int type = replies.question().getType();
         HostAnswer answer = real.following(this::isFollowed);
@@ -196,12 +206,12 @@ public final class ServiceRecords {
         }
         int chain = records.size();
         String name = HostNames.standIn(owner).orElse("");
-        boolean decided = zone(name, Reach.EXISTENCE).isPresent();
+        boolean hostDecides = zone(name, Reach.EXISTENCE).isPresent();
         // The reply to ANY ends at an alias.
         boolean hasAddress =
                 real.hasAddress() || (type == Type.ANY && !real.aliases().isEmpty());
         if (isAddressType(type)
-                && (hasAddress || !decided)
+                && (hasAddress || !hostDecides)
                 && HostNames.of(owner).isPresent()) {
             List<Record> addresses = addresses(owner, name, type, ttl);
             if (addresses.isEmpty()) {
@@ -217,17 +227,17 @@ public final class ServiceRecords {
                 owner,
                 ttl));
         List<Record> authority = records.size() == chain ? authority(answer, owner, ttl) : List.of();
-        if (decided && !answer.exists()) {
+        if (hostDecides && !answer.exists()) {
             pool.forget(name);
         }
         return replies.of(
-                answer.exists() || !decided ? Rcode.NOERROR : Rcode.NXDOMAIN,
+                answer.exists() || !hostDecides ? Rcode.NOERROR : Rcode.NXDOMAIN,
                 records,
                 authority,
                 additional(answer, ttl));
     }
 
-    /** A resolver may look the target up by itself, so it must lead to the same services. */
+    /** Whether a CNAME record stays in the reply. A resolver may look its target up by itself, so that must lead to the same services. */
     private boolean isFollowed(CNAMERecord alias) {
         return HostNames.of(alias.getName())
                 .filter(name -> zone(name, Reach.ALIASES).isPresent())
@@ -249,7 +259,7 @@ public final class ServiceRecords {
                 .isPresent();
     }
 
-    /** Without the real addresses that an HTTPS or SVCB record may have. Empty if it needs them, or names another server. */
+    /** Removes the real addresses from an HTTPS or SVCB record. Empty if the record needs them, or names another server. */
     private Optional<Record> withinService(Record record, String name) {
         if (!(record instanceof SVCBBase binding)) {
             return Optional.of(record);

@@ -23,24 +23,37 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The networks of an engine's identities, and the names of each. Thread-safe, and no method blocks.
+ * Decides which network owns each name, on a machine that has joined several. It holds the list of networks and the owner of each name.
+ * Its own lock guards both, because the engine, the SSH follower and the tunneler's requests all call it. No method blocks.
  *
- * <p>A name belongs to the first network that offers it, if only on request, unless a wildcard or range of another network includes it already. It stays there
- * while that network is away, has withdrawn it or refuses the identity. Only {@link #move} and leaving the network change that.
+ * <ol>
+ *   <li>{@link #restore} reads what the last run has stored, and {@link #setIdentities} sorts the identities into networks.
+ *   <li>Whenever services change, the engine calls {@link #assignNames}, and builds its dial table from the result.
+ * </ol>
+ *
+ * <p>A name belongs to the first network that offers it, even if only on request, unless a wildcard or range of another network includes
+ * it already. The other networks get an alias for it. The owner keeps the name while it is away, has withdrawn the service or refuses the
+ * identity, so that no other network can take over the traffic. Only {@link #move} and leaving the network change the owner.
  */
 public final class Networks {
     /** How long a network that has never listed its services is awaited, so that the faster login does not decide who gets a name. */
     static final Duration GRACE = Duration.ofSeconds(10);
 
-    /** Of each network. Beyond it, the oldest names that it no longer offers are forgotten. */
+    /** How many names a network keeps that it no longer offers. Beyond this, it loses the oldest. */
     static final int MOST_WITHDRAWN = 20_000;
 
     /** A network while the engine runs. */
     private static final class Joined {
         Network network;
+        /** Whether it has ever listed its services. Until then, the other networks wait for it. */
         boolean listed;
+
+        /** Its host names that another network owns, and for which it has an alias. */
         final Set<String> aliased;
+
+        /** The names and routes that it has last offered. They stay closed to the local network while it is away. */
         List<Name> offered;
+
         List<Route> routes;
 
         @Nullable
@@ -67,6 +80,7 @@ public final class Networks {
 
     private final InstantSource clock;
     private final List<Joined> joined = new ArrayList<>();
+    /** The name of the network that owns each name, the oldest first. */
     private final Map<Name, String> owners = new LinkedHashMap<>();
 
     /** The identities that have failed, the latest last. */
@@ -78,13 +92,15 @@ public final class Networks {
     /** The names of the services that each identity may ask for, by its key. */
     private final Map<String, List<Name>> onRequest = new HashMap<>();
 
-    private boolean asking;
-    private Runnable store = () -> {};
-    private Runnable onOutdated = () -> {};
-    private long changes;
+    /** See {@link #setQueryingOffers}. */
+    private boolean querying;
 
-    /** The record that could not be read. */
-    private Optional<String> damaged = Optional.empty();
+    private Runnable store = () -> {};
+    private Runnable versionListener = () -> {};
+    private long version;
+
+    /** The file with the stored owners, if it could not be read. */
+    private Optional<String> lostRecord = Optional.empty();
 
     public Networks(InstantSource clock) {
         this.clock = clock;
@@ -104,14 +120,17 @@ public final class Networks {
         this.store = store;
     }
 
-    /** Any name may have had an owner. So of several networks, none gets one until {@link #awaitNone}. Call it before {@link #follow}. */
-    public synchronized void loseRecord(String file) {
-        damaged = Optional.of(file);
+    /**
+     * Says that the file with the stored owners is unreadable. Nobody knows then which names had an owner. So if there are several
+     * networks, no name is assigned until the user calls for {@link #stopWaiting}. Call it before {@link #setIdentities}.
+     */
+    public synchronized void markRecordLost(String file) {
+        lostRecord = Optional.of(file);
     }
 
-    /** Whether the record is {@linkplain #loseRecord lost}. Nothing may replace it meanwhile. */
-    public synchronized boolean isUndecided() {
-        return damaged.isPresent();
+    /** While the record is {@linkplain #markRecordLost lost}, its file must not be overwritten. */
+    public synchronized boolean isRecordLost() {
+        return lostRecord.isPresent();
     }
 
     /** In the order in which the machine has joined them. */
@@ -159,8 +178,8 @@ public final class Networks {
         return Owners.ownerIn(owners, name).orElse(network.name()).equals(network.name());
     }
 
-    /** @param servers of the identity's SSO provider; none unless its login has expired */
-    public synchronized void awaitLogin(String identity, List<HostPort> servers) {
+    /** Sets the SSO servers at which an identity must log in again. The list is empty unless its login has expired. */
+    public synchronized void setLoginProviders(String identity, List<HostPort> servers) {
         providers.compute(identity, (_, _) -> servers.isEmpty() ? null : servers);
     }
 
@@ -169,9 +188,9 @@ public final class Networks {
         return joined.stream().flatMap(each -> each.routes.stream()).toList();
     }
 
-    /** @param listener is told whenever {@link #changes} grows. It must not block */
-    public synchronized void whenOutdated(Runnable listener) {
-        onOutdated = listener;
+    /** @param listener is told whenever {@link #version} grows. It must not block */
+    public synchronized void onNewVersion(Runnable listener) {
+        versionListener = listener;
     }
 
     /** An identity that its network refuses keeps its last services. So it must give way to the others of that network. */
@@ -182,19 +201,19 @@ public final class Networks {
         if (hasPeers && (demoted.isEmpty() || !demoted.getLast().equals(identity))) {
             demoted.remove(identity);
             demoted.add(identity);
-            changes++;
-            onOutdated.run();
+            version++;
+            versionListener.run();
         }
     }
 
-    /** Of the identities that may dial a service, that with the lowest rank does. */
+    /** The rank of each demoted identity. Among the identities that may dial a service, the one with the lowest rank dials. */
     public synchronized Map<String, Integer> ranks() {
         return demoted.stream().collect(Collectors.toMap(key -> key, key -> demoted.indexOf(key) + 1));
     }
 
-    /** Grows whenever the same offers could give another table. */
-    public synchronized long changes() {
-        return changes;
+    /** A number that grows whenever {@link #assignNames} could give another result for the same offers. */
+    public synchronized long version() {
+        return version;
     }
 
     /**
@@ -202,7 +221,7 @@ public final class Networks {
      *
      * @param older whether the new ones among them may have had names that are not recorded
      */
-    public synchronized void follow(List<Membership> identities, boolean older) {
+    public synchronized void setIdentities(List<Membership> identities, boolean older) {
         List<Network> before = joined.stream().map(each -> each.network).toList();
         Map<Joined, List<Membership>> members = new HashMap<>();
         for (Membership identity : identities) {
@@ -219,7 +238,7 @@ public final class Networks {
         List.copyOf(joined).stream()
                 .filter(own -> !members.containsKey(own))
                 .forEach(left -> forget(left, members.keySet()));
-        damaged = damaged.filter(_ -> joined.size() > 1);
+        lostRecord = lostRecord.filter(_ -> joined.size() > 1);
         if (!before.equals(joined.stream().map(each -> each.network).toList())) {
             changed();
         }
@@ -305,7 +324,7 @@ public final class Networks {
      *
      * @param routes by the same keys
      */
-    public synchronized void remember(Map<String, List<Name>> offers, Map<String, List<Route>> routes) {
+    public synchronized void recordOffers(Map<String, List<Name>> offers, Map<String, List<Route>> routes) {
         for (Joined each : joined) {
             List<Name> names = latest(each, offers.keySet(), offers, each.offered)
                     .filter(Name::isOfDns)
@@ -320,7 +339,7 @@ public final class Networks {
         }
     }
 
-    /** What was known stays while an identity of the network has not listed its services. */
+    /** A network's present offers. Its former ones stay among them until all of its identities have listed their services. */
     private static <T> Stream<T> latest(
             Joined network, Set<String> listed, Map<String, List<T>> offers, List<T> known) {
         List<String> identities = network.network.identities();
@@ -334,17 +353,17 @@ public final class Networks {
     public synchronized void offerOnRequest(String identity, List<Name> names) {
         if (!names.equals(onRequest.getOrDefault(identity, List.of()))) {
             onRequest.put(identity, names);
-            changes++;
-            onOutdated.run();
+            version++;
+            versionListener.run();
         }
     }
 
-    /** While the networks are asked what they offer on request, none of several gets a new name. */
-    public synchronized void setAsking(boolean now) {
-        if (asking && !now && areSeveral()) {
-            changes++;
+    /** While the networks are being asked what they offer on request, no name is assigned, so that the faster answer does not win. */
+    public synchronized void setQueryingOffers(boolean now) {
+        if (querying && !now && areSeveral()) {
+            version++;
         }
-        asking = now;
+        querying = now;
     }
 
     public synchronized boolean areSeveral() {
@@ -356,7 +375,7 @@ public final class Networks {
      *
      * @param offers those of each identity that has listed its services, by its key
      */
-    public synchronized Owners claim(Map<String, List<Name>> offers) {
+    public synchronized Owners assignNames(Map<String, List<Name>> offers) {
         Map<Joined, Set<Name>> offered = new LinkedHashMap<>();
         for (Joined each : joined) {
             each.network.identities().stream()
@@ -365,7 +384,7 @@ public final class Networks {
                     .forEach(names -> offered.computeIfAbsent(each, _ -> new LinkedHashSet<>())
                             .addAll(names));
         }
-        boolean news = offered.keySet().stream().anyMatch(each -> !each.listed);
+        boolean mustStore = offered.keySet().stream().anyMatch(each -> !each.listed);
         offered.keySet().forEach(each -> each.listed = true);
         Map<String, String> awaited = new HashMap<>();
         offered.keySet().forEach(each -> awaitedBy(each).ifPresent(other -> awaited.put(each.name(), other.name())));
@@ -379,34 +398,37 @@ public final class Networks {
                 .sorted(Comparator.comparing(
                                 (Offer offer) -> !offer.by().network.older())
                         .thenComparing(Offer::exactness, Comparator.reverseOrder()))
-                .forEachOrdered(offer -> give(offer.by(), offer.name()));
-        news |= owners.size() > known;
+                .forEachOrdered(offer -> tryAssign(offer.by(), offer.name()));
+        mustStore |= owners.size() > known;
         for (Map.Entry<Joined, Set<Name>> each : offered.entrySet()) {
             for (Name name : each.getValue()) {
-                news |= giveAlias(each.getKey(), name);
+                mustStore |= tryAssignAlias(each.getKey(), name);
             }
             forgetWithdrawn(each.getKey(), each.getValue());
         }
-        if (news) {
+        if (mustStore) {
             store.run();
         }
         return snapshot(awaited);
     }
 
-    /** Like {@link #claim}, for a name that is not among the addresses of a service. Returns whether the identity may use it. */
-    public synchronized boolean take(String identity, Name name) {
+    /** Like {@link #assignNames}, for a name that is not among the addresses of a service. Returns whether the identity may use it. */
+    public synchronized boolean assignName(String identity, Name name) {
         Optional<Joined> own = find(network -> network.identities().contains(identity));
-        if (own.isPresent() && !owners.containsKey(name) && awaitedBy(own.get()).isEmpty() && give(own.get(), name)) {
+        if (own.isPresent()
+                && !owners.containsKey(name)
+                && awaitedBy(own.get()).isEmpty()
+                && tryAssign(own.get(), name)) {
             store.run();
         }
         return joined.size() < 2
                 || own.filter(its -> its.name().equals(owners.get(name))).isPresent();
     }
 
-    /** The alias of a host name that {@link #take} refuses, or has ever refused. */
-    public synchronized Optional<String> takeAlias(String identity, String host) {
+    /** Returns the identity's alias for a host name that {@link #assignName} refuses, or has ever refused. */
+    public synchronized Optional<String> assignAlias(String identity, String host) {
         return find(network -> network.identities().contains(identity)).flatMap(own -> {
-            if (giveAlias(own, Name.host(host))) {
+            if (tryAssignAlias(own, Name.host(host))) {
                 store.run();
             }
             return Owners.aliasIn(own.name(), host)
@@ -414,15 +436,19 @@ public final class Networks {
         });
     }
 
-    private boolean give(Joined to, Name name) {
+    /** Returns whether the network has become the owner. It cannot if another network owns the name, or a wildcard or range around it. */
+    private boolean tryAssign(Joined to, Name name) {
         boolean free = joined.size() < 2
-                || (damaged.isEmpty()
+                || (lostRecord.isEmpty()
                         && Owners.ownerIn(owners, name).orElse(to.name()).equals(to.name()));
         return free && owners.putIfAbsent(name, to.name()) == null;
     }
 
-    /** Returns whether the name has got one now. A wildcard for the whole domain of the aliases does not prevent it. */
-    private boolean giveAlias(Joined to, Name name) {
+    /**
+     * Gives a network an alias for its host name, if another network owns that name. Returns whether the alias is new. Another network's
+     * wildcard for the whole domain of the aliases does not prevent it.
+     */
+    private boolean tryAssignAlias(Joined to, Name name) {
         Predicate<Name> ofAnother =
                 wider -> !owners.getOrDefault(wider, to.name()).equals(to.name());
         if (joined.size() < 2
@@ -458,7 +484,10 @@ public final class Networks {
         }
     }
 
-    /** An earlier network whose names were never recorded may have any of them, so it is awaited without an end. */
+    /**
+     * The network for which this one must wait before it gets new names. The wait for a new network ends after {@link #GRACE}. But an
+     * earlier network whose names were never recorded may own any name, so the wait for that one has no end.
+     */
     private Optional<Joined> awaitedBy(Joined waiting) {
         List<Joined> unknown = joined.stream()
                 .filter(other -> !other.listed && !other.equals(waiting))
@@ -471,7 +500,7 @@ public final class Networks {
                         isInGrace(other) || (other.network.older() && joined.indexOf(other) < joined.indexOf(waiting)))
                 .findFirst()
                 .or(() -> joined.stream()
-                        .filter(other -> asking && !other.equals(waiting))
+                        .filter(other -> querying && !other.equals(waiting))
                         .findFirst());
     }
 
@@ -489,11 +518,11 @@ public final class Networks {
                 joined.stream().collect(Collectors.toMap(Joined::name, each -> new HashSet<>(each.aliased))),
                 awaited,
                 !awaited.isEmpty() && joined.stream().anyMatch(this::isInGrace),
-                damaged,
+                lostRecord,
                 withheld());
     }
 
-    /** A name that may be public must work again once it is withdrawn. */
+    /** The names that the machine's own DNS server must not answer. A name outside .ziti may be public, so it counts only while offered. */
     private Set<Name> withheld() {
         return Stream.concat(
                         owners.keySet().stream().filter(Name::isBelowZiti),
@@ -509,23 +538,23 @@ public final class Networks {
         }
     }
 
-    /** No network waits any longer for one that has never listed its services, or for a lost record. */
-    public synchronized void awaitNone() {
-        damaged = Optional.empty();
+    /** Ends the wait for networks that have never listed their services, and for a lost record. */
+    public synchronized void stopWaiting() {
+        lostRecord = Optional.empty();
         joined.forEach(each -> each.listed = true);
         changed();
     }
 
     /** The recorded names that a user means by this text. */
-    public synchronized List<Name> called(String text) {
+    public synchronized List<Name> namesMatching(String text) {
         return owners.keySet().stream()
                 .filter(name -> name.toString().equals(text))
                 .toList();
     }
 
     private void changed() {
-        changes++;
+        version++;
         store.run();
-        onOutdated.run();
+        versionListener.run();
     }
 }

@@ -43,7 +43,7 @@ public record Owners(
     public static Owners of(List<Network> stored) {
         Networks networks = new Networks(InstantSource.system());
         networks.restore(stored, () -> {});
-        return networks.claim(Map.of());
+        return networks.assignNames(Map.of());
     }
 
     public boolean areSeveral() {

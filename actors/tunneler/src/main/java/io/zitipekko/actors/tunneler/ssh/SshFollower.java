@@ -199,7 +199,7 @@ public final class SshFollower extends AbstractBehavior<SshFollower.Command> {
         return connected(table).stream()
                 .map(identity -> List.of(
                         identity.key(),
-                        table.owners().areSeveral() ? table.networks().changes() : 0,
+                        table.owners().areSeveral() ? table.networks().version() : 0,
                         table.owners().awaited(),
                         table.owners().aliased(),
                         identity.catalog().services().stream()

@@ -47,11 +47,11 @@ public record SshMachine(
     /** This machine without the names of other networks. Empty if no address leads to it. */
     Optional<SshMachine> within(DialTable table, String identity) {
         Owners owners = table.owners();
-        Predicate<String> own = name -> table.networks().take(identity, Name.host(name));
+        Predicate<String> own = name -> table.networks().assignName(identity, Name.host(name));
         Optional<String> alias = owners.alias(identity, address).filter(SshNames::isName);
         Stream<String> reached = names.stream()
-                .flatMap(name ->
-                        Stream.concat(Stream.of(name).filter(own), table.networks().takeAlias(identity, name).stream()))
+                .flatMap(name -> Stream.concat(
+                        Stream.of(name).filter(own), table.networks().assignAlias(identity, name).stream()))
                 .filter(SshNames::isName);
         List<String> left = Stream.concat(reached, alias.stream()).distinct().toList();
         String called = owners.mayUse(identity, Name.service(service))

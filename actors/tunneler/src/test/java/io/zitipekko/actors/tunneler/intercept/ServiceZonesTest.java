@@ -93,7 +93,7 @@ class ServiceZonesTest {
     @Test
     void anotherNetworkIsNeitherAskedAboutANameNorTheTargetOfItsAlias() {
         Networks networks = new Networks(InstantSource.system());
-        networks.follow(
+        networks.setIdentities(
                 Stream.of("work", "other")
                         .map(key ->
                                 new Membership(key, List.of("root of " + key), List.of("ziti." + key + ".example:443")))

@@ -46,7 +46,7 @@ final class NetworksTest {
     }
 
     private void join(boolean older, Membership... identities) {
-        networks.follow(List.of(identities), older);
+        networks.setIdentities(List.of(identities), older);
         catalogs.keySet().retainAll(Stream.of(identities).map(Membership::key).toList());
         Stream.of(identities).forEach(identity -> catalogs.putIfAbsent(identity.key(), Catalog.unavailable("away")));
         compare();
@@ -201,7 +201,7 @@ final class NetworksTest {
         assertThat(table.detour(table.named("db@other").orElseThrow()).orElseThrow())
                 .contains("may belong to network work");
 
-        networks.awaitNone();
+        networks.stopWaiting();
         compare();
         assertThat(at("db.ziti")).isEqualTo("other");
     }
@@ -211,7 +211,7 @@ final class NetworksTest {
         join(false, WORK, OTHER);
         offer(WORK, "db=db.ziti");
         offer(OTHER, "db=db.ziti");
-        networks.move(networks.called("db.ziti"), "other");
+        networks.move(networks.namesMatching("db.ziti"), "other");
         restart(WORK, OTHER);
         offer(WORK, "db=db.ziti");
         offer(OTHER, "db=db.ziti");
@@ -310,12 +310,12 @@ final class NetworksTest {
         join(false, WORK, OTHER);
         offer(WORK, "db=db.ziti");
         offer(OTHER);
-        networks.claim(Map.of(
+        networks.assignNames(Map.of(
                 OTHER.key(),
                 IntStream.range(0, Networks.MOST_WITHDRAWN + 500)
                         .mapToObj(i -> Name.service("s" + i))
                         .toList()));
-        networks.claim(Map.of(OTHER.key(), List.of()));
+        networks.assignNames(Map.of(OTHER.key(), List.of()));
 
         assertThat(networks.all()).map(network -> network.names().size()).containsExactly(2, Networks.MOST_WITHDRAWN);
     }
@@ -351,16 +351,16 @@ final class NetworksTest {
         HostPort foreign = new HostPort("db.other.example", 443);
         assertThat(networks.loginServers()).hasSize(2);
 
-        networks.awaitLogin(WORK.key(), List.of(provider, foreign));
+        networks.setLoginProviders(WORK.key(), List.of(provider, foreign));
         assertThat(networks.loginServers()).contains(provider).doesNotContain(foreign);
 
-        networks.awaitLogin(WORK.key(), List.of());
+        networks.setLoginProviders(WORK.key(), List.of());
         assertThat(networks.loginServers()).doesNotContain(provider);
     }
 
     @Test
     void withoutItsRecordNoNetworkGetsANameUntilTheUserDecides() {
-        networks.loseRecord(".networks");
+        networks.markRecordLost(".networks");
         join(true, WORK, OTHER);
         offer(WORK, "db=db.ziti");
         offer(OTHER, "db=db.ziti");
@@ -368,17 +368,17 @@ final class NetworksTest {
         assertThat(table.owners().withheld()).contains(Name.host("db.ziti"));
 
         networks.move(List.of(Name.host("db.ziti")), "other");
-        networks.awaitNone();
+        networks.stopWaiting();
         compare();
         assertThat(at("db.ziti")).isEqualTo("other");
     }
 
     @Test
     void aSingleNetworkNeedsNoRecord() {
-        networks.loseRecord(".networks");
+        networks.markRecordLost(".networks");
         join(true, WORK);
 
-        assertThat(networks.isUndecided()).isFalse();
+        assertThat(networks.isRecordLost()).isFalse();
     }
 
     @ParameterizedTest

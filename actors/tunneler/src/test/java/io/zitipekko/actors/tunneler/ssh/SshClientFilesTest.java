@@ -57,12 +57,12 @@ final class SshClientFilesTest {
     @Test
     void anotherNetworkGetsNeitherTheNameOfAMachineNorAKeyForIt() {
         Networks networks = new Networks(InstantSource.system());
-        networks.follow(
+        networks.setIdentities(
                 List.of(
                         new Membership("a", List.of("a"), List.of("work.test:443")),
                         new Membership("b", List.of("b"), List.of("other.test:443"))),
                 false);
-        networks.claim(Map.of("a", List.of(), "b", List.of()));
+        networks.assignNames(Map.of("a", List.of(), "b", List.of()));
         DialTable table = DialTable.of(networks).next(List.of(), true, AllowList.OPEN);
         assertThat(WEB.within(table, "a")).map(SshMachine::names).contains(WEB.names());
 

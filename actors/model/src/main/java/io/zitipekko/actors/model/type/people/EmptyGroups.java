@@ -26,8 +26,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the rules whose group nobody has, and the groups that they probably mean. Providers spell a group differently in their
- * pages, their tokens and SCIM. It reads all people once, and leaves out what {@link GroupNames#lost} explains.
+ * Warns of rules that name a group without members, and suggests the groups that they probably mean. That happens often, because a
+ * provider spells one group differently in its pages, its tokens and SCIM:
+ *
+ * <pre>
+ * 'group:Eng-Team' is named by policy 'db', but nobody has it. Did you mean 'group:eng_team'?
+ * </pre>
+ *
+ * An instance serves one call. It reads all people once, and indexes their groups by their names without case, punctuation and qualifiers.
+ * Groups that {@link GroupNames#lost} explains get no warning here.
  */
 public final class EmptyGroups {
     private static final int MOST_MATCHES = 3;
@@ -42,42 +49,47 @@ public final class EmptyGroups {
     private static final Pattern QUALIFIERS = Pattern.compile("^\\p{Alpha}+=|^.*[:/\\\\]|[@,].*$");
 
     /**
+     * A group as a rule names it.
+     *
      * @param written as the rule has it
      * @param provider null unless the rule is one of its settings
      */
-    private record Named(
+    private record NamedGroup(
             String key, String written, @Nullable SsoProvider provider) {}
 
-    private record Rule(String described, Named group) {}
+    private record Rule(String described, NamedGroup group) {}
 
-    private record Finding(Named group, List<String> rules, boolean hasMembers, List<String> matches) {}
+    /** @param hasMembers whether it has members, although none of them is from a provider */
+    private record Finding(NamedGroup group, List<String> rules, boolean hasMembers, List<String> matches) {}
 
     private final Entities entities;
-    private final Set<String> inhabited = new TreeSet<>();
+    /** The groups that have members. */
+    private final Set<String> withMembers = new TreeSet<>();
 
     /** The groups in which a provider has somebody, by SCIM if that is on. */
-    private final Set<String> provided = new HashSet<>();
+    private final Set<String> withProviderMembers = new HashSet<>();
 
-    /** By prefix and folded name, with and without its qualifiers. */
-    private final Map<List<String>, List<String>> byName = new HashMap<>();
+    /** The groups with members, by each of their {@link #spellings}. */
+    private final Map<List<String>, List<String>> bySpelling = new HashMap<>();
 
     private EmptyGroups(Entities entities) {
         this.entities = entities;
         for (Person person : entities.all(People.TYPE)) {
-            inhabited.addAll(person.groups());
+            withMembers.addAll(person.groups());
             if (person.provisioned()
                     || SsoProviders.of(entities, person)
                             .filter(provider -> ScimTokens.provisions(entities, provider.id()))
                             .isEmpty()) {
-                provided.addAll(person.providerGroups());
+                withProviderMembers.addAll(person.providerGroups());
             }
         }
-        for (String key : inhabited) {
+        for (String key : withMembers) {
             Stream.of(key, GroupNames.present(entities, key))
-                    .flatMap(EmptyGroups::forms)
+                    .flatMap(EmptyGroups::spellings)
                     .distinct()
-                    .forEach(form ->
-                            byName.computeIfAbsent(form, _ -> new ArrayList<>()).add(key));
+                    .forEach(form -> bySpelling
+                            .computeIfAbsent(form, _ -> new ArrayList<>())
+                            .add(key));
         }
     }
 
@@ -92,11 +104,11 @@ public final class EmptyGroups {
     }
 
     private List<String> sentences(Predicate<String> ofKey) {
-        Map<Named, List<String>> rules = rules().collect(Collectors.groupingBy(
+        Map<NamedGroup, List<String>> rules = rules().collect(Collectors.groupingBy(
                 Rule::group, LinkedHashMap::new, Collectors.mapping(Rule::described, Collectors.toList())));
         List<Finding> findings = rules.keySet().stream()
                 .filter(group -> ofKey.test(group.key())
-                        && !provided.contains(group.key())
+                        && !withProviderMembers.contains(group.key())
                         && GroupNames.lost(entities, group.key()).isEmpty())
                 .map(group -> new Finding(
                         group, rules.getOrDefault(group, List.of()), hasMembers(group.key()), matches(group)))
@@ -119,28 +131,29 @@ public final class EmptyGroups {
                 settings,
                 PersonRoles.groups(entities)
                         .distinct()
-                        .map(use -> new Rule(use.rule(), new Named(use.key(), GROUP + use.key(), null))));
+                        .map(use -> new Rule(use.rule(), new NamedGroup(use.key(), GROUP + use.key(), null))));
     }
 
     private Rule setting(SsoProvider provider, String option, String group) {
         return new Rule(
                 "the " + option + " of provider '" + provider.name() + "'",
-                new Named(GroupNames.inSettings(entities, provider, group), group, provider));
+                new NamedGroup(GroupNames.inSettings(entities, provider, group), group, provider));
     }
 
     /** In a network without people, identities may have such attributes of their own. */
     private boolean hasMembers(String key) {
-        return inhabited.contains(key)
+        return withMembers.contains(key)
                 || entities.count(Identities.TYPE, Identities.BY_ROLE_ATTRIBUTE, GROUP + key) > 0;
     }
 
-    private List<String> matches(Named group) {
+    /** The groups that a rule probably means: one of another provider, one with a similar spelling, or else the provider's own spelling. */
+    private List<String> matches(NamedGroup group) {
         List<String> elsewhere = group.provider() == null ? withoutPrefix(group.key()) : List.of();
         List<String> found = elsewhere.isEmpty() ? allowed(group, matches(group.key())) : elsewhere;
         return found.isEmpty() && !hasMembers(group.key()) ? respelled(group.key()) : found;
     }
 
-    /** The product's spelling is known before the first member has logged in. */
+    /** The group as its provider's product would spell it. That is known before the first member has logged in. */
     private List<String> respelled(String key) {
         String prefix = GroupPrefixes.of(key);
         return GroupPrefixes.provider(entities, prefix)
@@ -152,50 +165,51 @@ public final class EmptyGroups {
                 .toList();
     }
 
-    /** A rule for exactly another provider's ORG:TEAM has lost its prefix, and does not mean the first provider's TEAM. */
+    /** The groups of other providers that are exactly this ORG:TEAM. The rule then lacks their prefix, and does not mean the first provider's TEAM. */
     private List<String> withoutPrefix(String key) {
         String name = Groups.name(key);
         return GroupPrefixes.of(key).isEmpty() && name.contains(":") && !hasMembers(key)
                 ? entities.all(SsoProviders.TYPE).stream()
                         .map(provider -> Groups.key(provider.groupPrefix(), name))
-                        .filter(provided::contains)
+                        .filter(withProviderMembers::contains)
                         .sorted()
                         .limit(MOST_MATCHES)
                         .toList()
                 : List.of();
     }
 
-    /** A provider's settings refuse a group that its users could create. A rule for ORG:TEAM means no local group. */
-    private List<String> allowed(Named group, List<String> keys) {
+    /** Leaves out useless suggestions: a local group for a rule with ORG:TEAM, and a group that the provider's settings would refuse. */
+    private List<String> allowed(NamedGroup group, List<String> keys) {
         SsoProvider provider = group.provider();
         boolean isTeam = GroupPrefixes.provider(entities, GroupPrefixes.of(group.key()))
                 .flatMap(SsoProviders::namespaces)
                 .filter(form -> Groups.name(group.key()).indexOf(form.separator()) > 0)
                 .isPresent();
         return keys.stream()
-                .filter(key -> !isTeam || provided.contains(key))
+                .filter(key -> !isTeam || withProviderMembers.contains(key))
                 .filter(key -> provider == null
                         || !ClaimTrust.believed(provider, List.of(Groups.name(key)))
                                 .isEmpty())
                 .toList();
     }
 
-    /** Only among one provider's groups, because another provider could give a group any name. */
+    /** The groups with the same spelling. It searches only the rule's provider, because another one could give a group any name. */
     private List<String> matches(String key) {
         String prefix = GroupPrefixes.of(key);
         // Earlier releases took the organization in 'acme:eng' for a provider.
         String meant = GroupPrefixes.isUsed(entities, prefix) || prefix.isEmpty() ? key : Groups.key("", key);
         boolean hasMembers = hasMembers(key);
         return Stream.concat(
-                        Stream.of(meant).filter(inhabited::contains),
-                        forms(meant).flatMap(form -> byName.getOrDefault(form, List.of()).stream()))
-                .filter(other -> !other.equals(key) && (!hasMembers || provided.contains(other)))
+                        Stream.of(meant).filter(withMembers::contains),
+                        spellings(meant).flatMap(form -> bySpelling.getOrDefault(form, List.of()).stream()))
+                .filter(other -> !other.equals(key) && (!hasMembers || withProviderMembers.contains(other)))
                 .distinct()
                 .limit(MOST_MATCHES)
                 .toList();
     }
 
-    private static Stream<List<String>> forms(String key) {
+    /** A group's prefix with its name in lower case and without punctuation, once with and once without the qualifiers. */
+    private static Stream<List<String>> spellings(String key) {
         String name = Groups.name(key);
         return Stream.of(name, QUALIFIERS.matcher(name).replaceAll(""))
                 .map(form -> PUNCTUATION.matcher(form).replaceAll("").toLowerCase(Locale.ROOT))
@@ -204,7 +218,7 @@ public final class EmptyGroups {
     }
 
     private String sentence(Finding finding, boolean search) {
-        Named group = finding.group();
+        NamedGroup group = finding.group();
         List<String> matches =
                 finding.matches().isEmpty() && search ? allowed(group, similar(group.key())) : finding.matches();
         int more = finding.rules().size() - MOST_RULES;
@@ -217,10 +231,11 @@ public final class EmptyGroups {
                         .toList());
     }
 
+    /** The groups of the same provider that differ by a typing mistake. */
     private List<String> similar(String key) {
         String prefix = GroupPrefixes.of(key);
         int start = prefix.isEmpty() ? 0 : prefix.length() + 1;
-        List<String> names = inhabited.stream()
+        List<String> names = withMembers.stream()
                 .filter(other -> GroupPrefixes.of(other).equals(prefix))
                 .map(other -> other.substring(start))
                 .toList();
@@ -229,7 +244,7 @@ public final class EmptyGroups {
                 .toList();
     }
 
-    /** Settings take a group by its present name, without a prefix. */
+    /** A suggestion as the user must type it. A provider's settings take a group by its present name, without a prefix. */
     private String written(String key, @Nullable SsoProvider provider) {
         if (provider == null) {
             return GroupNames.unique(entities, key);

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Moves the sinks of an open channel elsewhere, because it is silent or its router drains. Thread-safe. */
-final class Succession {
+final class ChannelMigration {
     /** Time that the connections of a draining router wait for the last listeners to move. */
     private static final long REBIND_NANOS = TimeUnit.SECONDS.toNanos(3);
 
@@ -28,7 +28,7 @@ final class Succession {
 
     private final Collection<MessageSink> sinks;
     private final Set<CompletableFuture<Message>> requests = ConcurrentHashMap.newKeySet();
-    private volatile @Nullable Consumer<Message> farewells;
+    private volatile @Nullable Consumer<Message> repeatedCloses;
     private volatile boolean superseded;
     private volatile boolean drains;
     private volatile boolean abandoned;
@@ -44,7 +44,7 @@ final class Succession {
     private int listeners;
 
     /** @param sinks a live view */
-    Succession(Collection<MessageSink> sinks) {
+    ChannelMigration(Collection<MessageSink> sinks) {
         this.sinks = sinks;
     }
 
@@ -53,7 +53,7 @@ final class Succession {
     }
 
     boolean isSilent() {
-        return farewells != null;
+        return repeatedCloses != null;
     }
 
     boolean drains() {
@@ -62,12 +62,12 @@ final class Succession {
 
     /** The channel is silent. From now on, {@code repeat} gets the closes that are sent in it. */
     void silent(Consumer<Message> repeat) {
-        farewells = repeat;
+        repeatedCloses = repeat;
         lastResort = false;
     }
 
     void sent(Message message) {
-        Consumer<Message> repeat = farewells;
+        Consumer<Message> repeat = repeatedCloses;
         int type = message.contentType();
         if (repeat != null && (type == EdgeContentType.XG_CLOSE || type == EdgeContentType.STATE_CLOSED)) {
             repeat.accept(message);

@@ -4,7 +4,7 @@ import io.zitipekko.sdk.Internal;
 
 /** What a failed attempt says about a node. */
 @Internal
-public enum Setback {
+public enum AttemptFailure {
     /** There was no TCP connection: the path is lost, or the node is down. Further attempts cost it nothing. */
     UNREACHED,
     /** The node has refused without delay, so it has time to spare. It may be starting. */

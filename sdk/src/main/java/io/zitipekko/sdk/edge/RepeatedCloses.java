@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Tells a router over a working channel what was closed in a silent one. Otherwise its dead terminators would get dials,
  * and the peers of its circuits would wait, until TCP gives up after minutes. Thread-safe.
  */
-final class Farewells {
+final class RepeatedCloses {
     private static final int MOST_CHANNELS = 16;
 
     /** By the connection id of the silent channel. At most one message for each of its sinks. */
